@@ -7,25 +7,27 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.spec.ClusterKey;
 
-/** Sees clusters with as much of their surroundings as their next pass needs. */
+/**
+ * Adds the unwatched resources (Nodes, PVs, Prometheus objects) that a reconcile needs.
+ */
 public final class EnrichingObserver implements ClusterObserver {
   private final ClusterObserver clusters;
-  private final UnwatchedResourceReader surveyor;
+  private final UnwatchedResourceReader unwatched;
 
-  public EnrichingObserver(ClusterObserver clusters, UnwatchedResourceReader surveyor) {
+  public EnrichingObserver(ClusterObserver clusters, UnwatchedResourceReader unwatched) {
     this.clusters = clusters;
-    this.surveyor = surveyor;
+    this.unwatched = unwatched;
   }
 
   @Override
   public ReadResult<ObservedCluster> observe(ClusterKey key) {
-    return clusters.observe(key).map(this::surveyed);
+    return clusters.observe(key).map(this::enriched);
   }
 
-  private ObservedCluster surveyed(ObservedCluster cluster) {
-    UnwatchedResourceQuery inquiry = UnwatchedResourceQuery.of(cluster);
-    return inquiry.isEmpty()
+  private ObservedCluster enriched(ObservedCluster cluster) {
+    UnwatchedResourceQuery query = UnwatchedResourceQuery.of(cluster);
+    return query.isEmpty()
         ? cluster
-        : cluster.withSurroundings(surveyor.survey(cluster.resource().key(), inquiry));
+        : cluster.withSurroundings(unwatched.survey(cluster.resource().key(), query));
   }
 }

@@ -6,13 +6,16 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
 import java.util.function.Predicate;
 
-/** Sees the clusters of one shard; for its passes there are no others. */
+/**
+ * Reports clusters outside this operator's shard as not found.
+ */
 public final class ShardFilteringObserver implements ClusterObserver {
   private final ClusterObserver clusters;
   private final Predicate<ClusterKey> shard;
 
   /**
-   * @param shard whether a cluster belongs to it, as far as is known now
+   * Creates the observer.
+   * @param shard whether a cluster currently belongs to this shard
    */
   public ShardFilteringObserver(ClusterObserver clusters, Predicate<ClusterKey> shard) {
     this.clusters = clusters;
@@ -21,10 +24,10 @@ public final class ShardFilteringObserver implements ClusterObserver {
 
   @Override
   public ReadResult<ObservedCluster> observe(ClusterKey key) {
-    ReadResult<ObservedCluster> sighting = clusters.observe(key);
-    // After the look, so that no cluster is seen that had been given away before.
-    return sighting instanceof ReadResult.Found && !shard.test(key)
+    ReadResult<ObservedCluster> result = clusters.observe(key);
+    // Checked after the read, so that a cluster that had already left the shard is never returned.
+    return result instanceof ReadResult.Found && !shard.test(key)
         ? new ReadResult.NotFound<>()
-        : sighting;
+        : result;
   }
 }

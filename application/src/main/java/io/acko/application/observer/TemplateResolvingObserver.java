@@ -10,7 +10,9 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.spec.ClusterKey;
 
-/** Sees clusters with the values of their templates where their authors leave them open. */
+/**
+ * Fills the unset fields of a cluster's spec from its template.
+ */
 public final class TemplateResolvingObserver implements ClusterObserver {
   private static final ReadResult<JsonObject> NONE = new ReadResult.NotFound<>();
 
@@ -32,11 +34,13 @@ public final class TemplateResolvingObserver implements ClusterObserver {
         .map(cluster -> cluster.withResource(completed(cluster.resource())));
   }
 
-  /** A resource as a pass over it would see it. */
+  /**
+   * Returns the resource with its template applied, as a reconcile sees it.
+   */
   public ClusterResource completed(ClusterResource resource) {
-    TemplateResolver choice = resource.templateChoice();
+    TemplateResolver resolver = resource.templateChoice();
     ReadResult<JsonObject> live =
         resource.spec().templateName().map(templates::template).orElse(NONE);
-    return resource.with(choice.with(live, time.now()));
+    return resource.with(resolver.with(live, time.now()));
   }
 }

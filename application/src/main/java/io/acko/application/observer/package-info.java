@@ -1,7 +1,6 @@
 /**
- * What no watch tells of a cluster's surroundings, looked up where its next pass needs it.
- *
- * <p>Most clusters need nothing of it, and for those nobody is asked.
+ * Decorators of {@code ClusterObserver} that filter by shard, resolve templates and add resources
+ * that have no informer.
  */
 @NullMarked
 package io.acko.application.observer;

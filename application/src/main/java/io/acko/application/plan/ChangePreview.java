@@ -9,13 +9,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a spec would do to a cluster.
- *
- * @param seen the cluster as it was seen, with the stored spec; absent if it is to be created
- * @param next the pass that would follow the change
- * @param then the pass after that one, had the API server taken its steps and nobody acted on them
- *     yet; absent if the first ends where nothing more can be known
- * @param rejection why no pass would do anything about it
+ * The effect that a proposed spec would have on a cluster.
+ * @param seen the observed cluster with its stored spec; empty if it would be created
+ * @param next the first reconcile after the change
+ * @param then the second reconcile, assuming that the API server accepted every step of the first;
+ * empty if it cannot be predicted
+ * @param rejection why the operator would reject the spec
  */
 public record ChangePreview(
     ClusterKey key,
@@ -33,7 +32,9 @@ public record ChangePreview(
     dangers = List.copyOf(dangers);
   }
 
-  /** Whether running servers may be told another configuration. */
+  /**
+   * Returns whether the proposed spec enables dynamic configuration updates.
+   */
   public boolean isDynamic() {
     return PodImpactAnalyzer.isDynamic(wanted);
   }

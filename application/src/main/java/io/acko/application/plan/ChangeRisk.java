@@ -1,16 +1,19 @@
 package io.acko.application.plan;
 
 /**
- * One thing that a person should know before a change is applied.
- *
- * @param where the pods, namespace or parameter
- * @param what happens there, for a person
+ * A risk that the user should know about before applying a change.
+ * @param where the affected pods, Aerospike namespace or parameter
+ * @param what a description of the consequence
  */
 public record ChangeRisk(Type harm, String where, String what) {
 
-  /** What is at stake. */
+  /**
+   * The kind of risk.
+   */
   public enum Type {
-    /** Nobody can read or write for a while. */
+    /**
+     * Reads and writes are temporarily unavailable.
+     */
     SERVICE,
     /** Data could be lost. */
     RECORDS

@@ -13,40 +13,39 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Every way in which a change could cost records or stops the whole service.
+ * Finds the ways in which a change could cause data loss or downtime.
  *
- * <p>That pods go or come back empty is none as long as others have what they had: they go one at a
- * time, and only when every record has its copies. A warning of that would be read once and never
- * again.
+ * <p>Restarting or removing pods is not a risk while the data is replicated: the operator disrupts
+ * one pod at a time and waits for migrations.
  */
 public final class ChangeRiskAnalyzer {
   private final ClusterSpec before;
-  private final ClusterSpec wanted;
+  private final ClusterSpec desired;
   private final ObjectNames names;
   private final Set<ChangeRisk> found = new LinkedHashSet<>();
 
-  public ChangeRiskAnalyzer(ClusterSpec before, ClusterSpec wanted, ObjectNames names) {
+  public ChangeRiskAnalyzer(ClusterSpec before, ClusterSpec desired, ObjectNames names) {
     this.before = before;
-    this.wanted = wanted;
+    this.desired = desired;
     this.names = names;
   }
 
   public List<ChangeRisk> of(List<PodImpact> pods, List<ConfigChangeImpact> configuration) {
     configuration.forEach(
-        outlook -> outlook.change().map(ConfigChangeSet::changes).ifPresent(this::changes));
-    List<NamespaceStorage> now = held(before);
+        impact -> impact.change().map(ConfigChangeSet::changes).ifPresent(this::changes));
+    List<NamespaceStorage> now = storageOf(before);
     for (NamespaceStorage data : now) {
       if (data.copies() == 1) {
         removals(data, select(pods, PodImpact.Action.REMOVED));
         restarts(data, select(pods, PodImpact.Action.RESTART));
       }
     }
-    for (NamespaceStorage data : held(wanted)) {
+    for (NamespaceStorage data : storageOf(desired)) {
       if (data.copies() == 1) {
-        now.stream().filter(data::hasFewerCopiesThan).findFirst().ifPresent(_ -> lastCopy(data));
+        now.stream().filter(data::hasFewerCopiesThan).findFirst().ifPresent(_ -> lastReplica(data));
       }
     }
-    sleep(now, select(pods, PodImpact.Action.SLEEPS));
+    hibernation(now, select(pods, PodImpact.Action.SLEEPS));
     return List.copyOf(found);
   }
 
@@ -59,52 +58,52 @@ public final class ChangeRiskAnalyzer {
     }
   }
 
-  private void sleep(List<NamespaceStorage> now, List<String> sleepers) {
-    if (!sleepers.isEmpty()) {
+  private void hibernation(List<NamespaceStorage> now, List<String> stopped) {
+    if (!stopped.isEmpty()) {
       found.add(
           new ChangeRisk(
               ChangeRisk.Type.SERVICE,
-              String.join(", ", sleepers),
-              "stop together: nobody can read or write until spec.lifecycle.hibernated is removed"
-                  + " and all are back"));
+              String.join(", ", stopped),
+              "stop at the same time: the cluster is unavailable until " + "spec.lifecycle.hibernated is removed and all pods are ready"));
       now.stream()
           .filter(data -> !data.survives())
-          .forEach(data -> tell(data, "keeps its records in no claim: all end with the last pod"));
+          .forEach(data -> addDataRisk(data, "is not stored on a PVC: all its data is lost when the cluster hibernates"));
     }
   }
 
   private void removals(NamespaceStorage data, List<String> removed) {
     if (!removed.isEmpty()) {
-      tell(data, "has one copy of each record: those on " + String.join(", ", removed) + " go too");
+      addDataRisk(data, "has replication factor 1: the records on " + String.join(", ", removed) + " are lost");
     }
   }
 
   private void restarts(NamespaceStorage data, List<String> restarted) {
     if (!restarted.isEmpty()) {
-      tell(
+      addDataRisk(
           data,
           data.survives()
-              ? "has one copy of each record: those of a pod cannot be read while it restarts"
-              : "has one copy of each record and keeps it in memory or on storage that goes with"
-                  + " the pod: each restart loses that pod's records for good");
+              ? "has replication factor 1: a pod's records are unavailable while it restarts"
+              : "has replication factor 1 and no persistent storage: each restart permanently" + " loses that pod's records");
     }
   }
 
-  private void lastCopy(NamespaceStorage data) {
-    tell(
+  private void lastReplica(NamespaceStorage data) {
+    addDataRisk(
         data,
-        "will have one copy of each record, and has more now: from then on "
+        "drops to replication factor 1: "
             + (data.survives()
-                ? "those of a pod cannot be read while it is away"
-                : "a pod that restarts or fails loses its records for good"));
+                ? "a pod's records are unavailable while it is down"
+                : "a pod that restarts or fails permanently loses its records"));
   }
 
-  private void tell(NamespaceStorage data, String what) {
+  private void addDataRisk(NamespaceStorage data, String what) {
     found.add(new ChangeRisk(ChangeRisk.Type.RECORDS, "namespace " + data.namespace(), what));
   }
 
-  /** What the racks hold by a spec, each thing once. */
-  private List<NamespaceStorage> held(ClusterSpec spec) {
+  /**
+   * Returns the distinct namespace storage settings of all racks.
+   */
+  private List<NamespaceStorage> storageOf(ClusterSpec spec) {
     List<NamespaceStorage> all = new ArrayList<>();
     for (Rack rack : spec.racks()) {
       all.addAll(NamespaceStorage.of(ServerConfig.of(spec, rack), spec, rack, names));
@@ -112,7 +111,7 @@ public final class ChangeRiskAnalyzer {
     return all.stream().distinct().toList();
   }
 
-  private static List<String> select(List<PodImpact> pods, PodImpact.Action fate) {
-    return pods.stream().filter(pod -> pod.fate() == fate).map(PodImpact::pod).toList();
+  private static List<String> select(List<PodImpact> pods, PodImpact.Action action) {
+    return pods.stream().filter(pod -> pod.fate() == action).map(PodImpact::pod).toList();
   }
 }

@@ -12,30 +12,35 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What another configuration asks of pods of one rack that run the same one now.
- *
- * @param running the configuration they run, and the change to the wanted one; absent if theirs is
- *     neither that of the stored spec nor that of the spec last reached, so that nobody can say
+ * The configuration change for the pods of one rack that currently run the same configuration.
+ * @param running their configuration and its difference from the desired one; empty if it matches
+ * neither the stored spec nor the last applied spec
  */
 public record ConfigChangeImpact(int rack, List<String> pods, Optional<Running> running) {
   public ConfigChangeImpact {
     pods = List.copyOf(pods);
   }
 
-  /** A configuration that runs, and what it takes to another. */
+  /**
+   * A running configuration and the changes that lead to the desired one.
+   */
   public record Running(ServerConfig config, ConfigChangeSet change) {}
 
-  /** The change, if what runs is known. */
+  /**
+   * Returns the changes, if the running configuration is known.
+   */
   public Optional<ConfigChangeSet> change() {
     return running.map(Running::change);
   }
 
-  /** Of every rack, those pods that do not have the wanted configuration. */
+  /**
+   * Groups the pods that do not run the desired configuration by rack and configuration hash.
+   */
   public static List<ConfigChangeImpact> of(
-      ClusterResource stored, ClusterSpec wanted, List<ObservedPod> pods) {
+      ClusterResource stored, ClusterSpec desired, List<ObservedPod> pods) {
     List<ConfigChangeImpact> all = new ArrayList<>();
-    for (Rack rack : wanted.racks()) {
-      ServerConfig next = ServerConfig.of(wanted, rack);
+    for (Rack rack : desired.racks()) {
+      ServerConfig next = ServerConfig.of(desired, rack);
       TreeMap<String, List<String>> byHash = new TreeMap<>();
       pods.stream()
           .filter(
@@ -54,7 +59,7 @@ public record ConfigChangeImpact(int rack, List<String> pods, Optional<Running> 
                       find(stored, rack.id(), hash)
                           .map(
                               now ->
-                                  new Running(now, now.changeTo(next, stored.names(), wanted))))));
+                                  new Running(now, now.changeTo(next, stored.names(), desired))))));
     }
     return all;
   }

@@ -17,10 +17,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where a namespace keeps its records on one server, as its configuration and volumes tell.
- *
- * @param copies how many servers have each record: the replication factor, at most the size
- * @param survives whether a pod that is made again finds its records
+ * How an Aerospike namespace stores its data, according to the configuration and the volumes.
+ * @param copies the effective replication factor, which is at most the cluster size
+ * @param survives whether the data survives a pod restart
  */
 record NamespaceStorage(String namespace, int copies, boolean survives) {
   private static final String NAMESPACE = "namespace";
@@ -33,7 +32,9 @@ record NamespaceStorage(String namespace, int copies, boolean survives) {
         .toList();
   }
 
-  /** Whether it is the same namespace after a change that leaves fewer copies. */
+  /**
+   * Returns whether this is the same namespace as {@code before}, with fewer replicas.
+   */
   boolean hasFewerCopiesThan(NamespaceStorage before) {
     return before.namespace().equals(namespace) && copies < before.copies();
   }
@@ -43,7 +44,7 @@ record NamespaceStorage(String namespace, int copies, boolean survives) {
         block
             .values(FACTOR)
             .map(List::getFirst)
-            .or(() -> usual(spec))
+            .or(() -> defaultFactor(spec))
             .map(NamespaceStorage::number)
             .orElse(1);
     return new NamespaceStorage(
@@ -52,7 +53,7 @@ record NamespaceStorage(String namespace, int copies, boolean survives) {
         survives(block, spec, rack));
   }
 
-  private static Optional<String> usual(ClusterSpec spec) {
+  private static Optional<String> defaultFactor(ClusterSpec spec) {
     return ParameterTable.of(ServerVersion.ofImage(spec.image()))
         .parameter(NAMESPACE, FACTOR)
         .map(ConfigParameter::fallback)
@@ -63,9 +64,11 @@ record NamespaceStorage(String namespace, int copies, boolean survives) {
     return text.matches("\\d{1,4}") ? Integer.parseInt(text) : 1;
   }
 
-  /** Whether every device and file, or its shadow, is on a claim; memory alone is on none. */
+  /**
+   * Returns whether there are devices or files, and each of them or its shadow is on a PVC.
+   */
   private static boolean survives(ConfBlock namespace, ClusterSpec spec, Rack rack) {
-    List<List<String>> places =
+    List<List<String>> locations =
         namespace.block("storage-engine").stream()
             .flatMap(engine -> engine.items().stream())
             .filter(ConfSetting.class::isInstance)
@@ -73,21 +76,23 @@ record NamespaceStorage(String namespace, int copies, boolean survives) {
             .filter(line -> line.name().equals("device") || line.name().equals("file"))
             .map(ConfSetting::values)
             .toList();
-    return !places.isEmpty()
-        && places.stream()
-            .allMatch(words -> words.stream().anyMatch(path -> isOnAClaim(path, spec, rack)));
+    return !locations.isEmpty()
+        && locations.stream()
+            .allMatch(paths -> paths.stream().anyMatch(path -> isOnPvc(path, spec, rack)));
   }
 
-  /** The volume with the longest path that leads there decides. */
-  private static boolean isOnAClaim(String path, ClusterSpec spec, Rack rack) {
+  /**
+   * The volume with the longest matching mount path decides.
+   */
+  private static boolean isOnPvc(String path, ClusterSpec spec, Rack rack) {
     return spec.storageOf(rack).volumes().stream()
-        .filter(volume -> leadsTo(volume, path))
+        .filter(volume -> containsPath(volume, path))
         .reduce((one, other) -> mount(one).length() >= mount(other).length() ? one : other)
         .filter(volume -> volume.source() instanceof VolumeSource.Claim)
         .isPresent();
   }
 
-  private static boolean leadsTo(Volume volume, String path) {
+  private static boolean containsPath(Volume volume, String path) {
     String mount = mount(volume);
     return !mount.isEmpty() && (path.equals(mount) || path.startsWith(mount + "/"));
   }

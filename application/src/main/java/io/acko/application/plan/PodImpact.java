@@ -3,28 +3,41 @@ package io.acko.application.plan;
 import java.util.List;
 
 /**
- * What becomes of one pod in the end.
- *
- * @param why one clause for each reason
+ * The final effect of a change on one pod.
+ * @param why the reasons, one clause each
  */
 public record PodImpact(String pod, int rack, Action fate, List<String> why) {
   public PodImpact {
     why = List.copyOf(why);
   }
 
-  /** From the mildest to the hardest. */
+  /**
+   * What happens to the pod, from least to most disruptive.
+   */
   public enum Action {
-    /** Nothing happens to it. */
+    /**
+     * The pod is not affected.
+     */
     STAYS,
-    /** It does not exist yet. */
+    /**
+     * The pod is created.
+     */
     MADE,
-    /** Its server takes another value while it runs. */
+    /**
+     * The Aerospike node is reconfigured without a restart.
+     */
     LIVE,
-    /** It stops with all others, and comes back with its claims. */
+    /**
+     * The pod stops for hibernation and keeps its PVCs.
+     */
     SLEEPS,
-    /** It has to be made again to have what is wanted. */
+    /**
+     * The pod is recreated.
+     */
     RESTART,
-    /** It goes, and its copies of the data with it. */
+    /**
+     * The pod is removed, with its replicas of the data.
+     */
     REMOVED
   }
 }

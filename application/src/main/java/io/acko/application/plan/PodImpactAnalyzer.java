@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Holds the pods that are there against the templates a pass would apply. */
+/**
+ * Determines the effect of a change on each pod by comparing the current and desired manifests.
+ */
 public final class PodImpactAnalyzer {
-  private final ObservedCluster seen;
-  private final ClusterSpec wanted;
+  private final ObservedCluster observed;
+  private final ClusterSpec desired;
   private final ObjectNames names;
   private final RenderedManifests before;
   private final RenderedManifests after;
@@ -26,66 +28,69 @@ public final class PodImpactAnalyzer {
   private final Optional<OperationState> operation;
 
   /**
-   * @param seen the cluster with its stored spec
-   * @param before what the stored spec would be made into by this version of the operator, so that
-   *     a pod of another version's making does not count as another wish
-   * @param after what the wanted spec would be made into
-   * @param operation the operation on demand that the wanted spec has
+   * Creates the analyzer.
+   * @param observed the cluster with its stored spec
+   * @param before the stored spec as this operator version renders it, so that an operator upgrade
+   * does not count as a spec change
+   * @param after the rendered desired spec
+   * @param operation the on-demand operation in the desired spec
    */
   public PodImpactAnalyzer(
-      ObservedCluster seen,
-      ClusterSpec wanted,
+      ObservedCluster observed,
+      ClusterSpec desired,
       RenderedManifests before,
       RenderedManifests after,
       List<ConfigChangeImpact> configuration,
       Optional<OperationState> operation) {
-    this.seen = seen;
-    this.wanted = wanted;
-    this.names = seen.resource().names();
+    this.observed = observed;
+    this.desired = desired;
+    this.names = observed.resource().names();
     this.before = before;
     this.after = after;
     this.configuration = configuration;
     this.operation = operation;
   }
 
-  /** Every pod that is there or is wanted, the wanted ones first. */
+  /**
+   * Returns the impact on every desired pod, followed by the pods that are removed.
+   */
   public List<PodImpact> all() {
-    return wanted.lifecycle().isHibernated()
-        ? seen.pods().stream().map(PodImpactAnalyzer::asleep).toList()
-        : awake();
+    return desired.lifecycle().isHibernated()
+        ? observed.pods().stream().map(PodImpactAnalyzer::hibernated).toList()
+        : whenRunning();
   }
 
-  private static PodImpact asleep(ObservedPod pod) {
+  private static PodImpact hibernated(ObservedPod pod) {
     return new PodImpact(
-        pod.name(), pod.rack(), PodImpact.Action.SLEEPS, List.of("the cluster is to hibernate"));
+        pod.name(), pod.rack(), PodImpact.Action.SLEEPS, List.of("the cluster hibernates"));
   }
 
-  private List<PodImpact> awake() {
-    Map<String, ObservedPod> there = new LinkedHashMap<>();
-    seen.pods().forEach(pod -> there.put(pod.name(), pod));
+  private List<PodImpact> whenRunning() {
+    Map<String, ObservedPod> existing = new LinkedHashMap<>();
+    observed.pods().forEach(pod -> existing.put(pod.name(), pod));
     List<PodImpact> all = new ArrayList<>();
-    for (int i = 0; i < wanted.racks().size(); i++) {
-      Rack rack = wanted.racks().get(i);
-      for (int ordinal = 0; ordinal < wanted.rackSizes().get(i); ordinal++) {
+    for (int i = 0; i < desired.racks().size(); i++) {
+      Rack rack = desired.racks().get(i);
+      for (int ordinal = 0; ordinal < desired.rackSizes().get(i); ordinal++) {
         String name = names.pod(rack.id(), ordinal);
-        ObservedPod pod = there.remove(name);
+        ObservedPod pod = existing.remove(name);
         all.add(
             pod == null
                 ? new PodImpact(name, rack.id(), PodImpact.Action.MADE, List.of())
                 : of(pod, rack));
       }
     }
-    there.values().forEach(pod -> all.add(removed(pod)));
+    existing.values().forEach(pod -> all.add(removed(pod)));
     return all;
   }
 
   private PodImpact removed(ObservedPod pod) {
-    boolean listed = wanted.racks().stream().anyMatch(rack -> rack.id() == pod.rack());
+    boolean listed = desired.racks().stream().anyMatch(rack -> rack.id() == pod.rack());
     return new PodImpact(
         pod.name(),
         pod.rack(),
         PodImpact.Action.REMOVED,
-        List.of(listed ? "the cluster becomes smaller" : "its rack is no longer listed"));
+        List.of(listed ? "the cluster scales down" : "its rack was removed from the spec"));
   }
 
   private PodImpact of(ObservedPod pod, Rack rack) {
@@ -93,62 +98,63 @@ public final class PodImpactAnalyzer {
         new ArrayList<>(template(pod, names.statefulSet(rack.id())).stream().toList());
     operation
         .filter(run -> run.isDue(pod.name(), pod.uid()))
-        .ifPresent(run -> why.add("operation " + run.id() + " asks for it"));
+        .ifPresent(run -> why.add("operation " + run.id() + " requests a restart"));
     boolean restart = !why.isEmpty();
     Optional<ConfigChangeImpact> config =
         configuration.stream().filter(one -> one.pods().contains(pod.name())).findFirst();
     config.ifPresent(one -> why.add(reason(one)));
-    PodImpact.Action fate =
-        restart ? PodImpact.Action.RESTART : config.map(this::fate).orElse(PodImpact.Action.STAYS);
-    return new PodImpact(pod.name(), rack.id(), fate, why);
+    PodImpact.Action action =
+        restart ? PodImpact.Action.RESTART : config.map(this::action).orElse(PodImpact.Action.STAYS);
+    return new PodImpact(pod.name(), rack.id(), action, why);
   }
 
-  /** Why another pod is wanted in its place; nothing if none is. */
+  /**
+   * Returns why the pod's template is outdated, or empty if it is up to date.
+   */
   private Optional<String> template(ObservedPod pod, ObjectRef set) {
-    if (!pod.revision().image().isEmpty() && !pod.revision().image().equals(wanted.image())) {
-      return Optional.of("image " + pod.revision().image() + " → " + wanted.image());
+    if (!pod.revision().image().isEmpty() && !pod.revision().image().equals(desired.image())) {
+      return Optional.of("image " + pod.revision().image() + " → " + desired.image());
     }
     if (!before.podSpecHash(set).equals(after.podSpecHash(set))) {
-      return Optional.of("its pod template becomes another");
+      return Optional.of("its pod template changes");
     }
-    return seen.object(set)
+    return observed.object(set)
         .flatMap(object -> RenderedManifests.podSpecHash(object.body()))
         .filter(hash -> !hash.equals(pod.revision().podSpecHash()))
-        .map(_ -> "it was made from an older template than its StatefulSet has");
+        .map(_ -> "its pod template is older than that of its StatefulSet");
   }
 
-  private PodImpact.Action fate(ConfigChangeImpact outlook) {
+  private PodImpact.Action action(ConfigChangeImpact impact) {
     boolean live =
-        outlook.change().map(ConfigChangeSet::kind).filter(this::needsNoRestart).isPresent();
+        impact.change().map(ConfigChangeSet::kind).filter(this::needsNoRestart).isPresent();
     return live ? PodImpact.Action.LIVE : PodImpact.Action.RESTART;
   }
 
   private boolean needsNoRestart(ChangeImpact kind) {
     return switch (kind) {
       case NONE -> true;
-      case DYNAMIC -> isDynamic(wanted);
+      case DYNAMIC -> isDynamic(desired);
       case RESTART, NEW_VOLUME_OR_WIPE, FORBIDDEN -> false;
     };
   }
 
-  private String reason(ConfigChangeImpact outlook) {
-    Optional<ChangeImpact> kind = outlook.change().map(ConfigChangeSet::kind);
+  private String reason(ConfigChangeImpact impact) {
+    Optional<ChangeImpact> kind = impact.change().map(ConfigChangeSet::kind);
     if (kind.isEmpty()) {
-      return "runs a configuration that is not known here";
+      return "its current configuration is unknown";
     }
     return switch (kind.get()) {
-      case NONE -> "its configuration is written otherwise and means the same";
+      case NONE -> "its configuration changes in form only";
       case DYNAMIC ->
-          isDynamic(wanted)
-              ? "its server takes the new configuration while it runs"
-              : "its configuration could change live, but spec.enableDynamicConfigUpdate is not true";
-      case RESTART -> "its server reads the new configuration at start only";
-      case NEW_VOLUME_OR_WIPE -> "its server starts without data it had";
-      case FORBIDDEN -> "its configuration cannot change server by server";
+          isDynamic(desired)
+              ? "its configuration is applied dynamically"
+              : "its configuration could be applied dynamically, but " + "spec.enableDynamicConfigUpdate is not true";
+      case RESTART -> "its configuration change requires a restart";
+      case NEW_VOLUME_OR_WIPE -> "its configuration change discards stored data";
+      case FORBIDDEN -> "its configuration change is not possible with a rolling restart";
     };
   }
 
-  /** Whether the user lets running servers be changed. */
   static boolean isDynamic(ClusterSpec spec) {
     return spec.enableDynamicConfigUpdate();
   }

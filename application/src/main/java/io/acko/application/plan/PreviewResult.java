@@ -1,11 +1,17 @@
 package io.acko.application.plan;
 
-/** What a preview came to. */
+/**
+ * The result of previewing a change.
+ */
 public sealed interface PreviewResult {
 
-  /** It could be told. */
+  /**
+   * The preview was computed.
+   */
   record Available(ChangePreview preview) implements PreviewResult {}
 
-  /** The cluster could not be seen, and nothing is guessed. */
+  /**
+   * The cluster could not be read.
+   */
   record Unavailable(String why) implements PreviewResult {}
 }

@@ -18,23 +18,25 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The view as it would be had the API server taken a plan, and nobody acted on it yet.
+ * Predicts the observed state right after the API server has accepted a plan.
  *
- * <p>It goes no further than that: what pods and servers make of it is not for a preview to assume.
+ * <p>The reactions of controllers, pods and Aerospike nodes are not predicted.
  */
 public final class ProjectedClusterState {
   private ProjectedClusterState() {}
 
-  /** The view after the steps; nothing once a step leaves the objects behind. */
+  /**
+   * Returns the state after the steps, or empty if a step affects pods or Aerospike nodes.
+   */
   public static Optional<ObservedCluster> after(ObservedCluster before, ReconcilePlan plan) {
-    ObservedCluster view = before;
+    ObservedCluster cluster = before;
     for (Step step : plan.steps()) {
       switch (step) {
         case Step.Apply(Manifest manifest, Optional<Uid> uid, var _) ->
-            view = applied(view, manifest, uid);
-        case Step.PatchMetadata(_, MetadataPatch amendment, _) ->
-            view = view.withResource(amended(view.resource(), amendment));
-        case Step.Delete(ObjectRef target, _, _) -> view = without(view, target);
+            cluster = applied(cluster, manifest, uid);
+        case Step.PatchMetadata(_, MetadataPatch patch, _) ->
+            cluster = cluster.withResource(patched(cluster.resource(), patch));
+        case Step.Delete(ObjectRef target, _, _) -> cluster = without(cluster, target);
         case Step.Annotate note when note.revokes() -> {}
         case Step.Scale _,
             Step.RestartPod _,
@@ -46,44 +48,44 @@ public final class ProjectedClusterState {
         }
       }
     }
-    return Optional.of(view);
+    return Optional.of(cluster);
   }
 
   private static ObservedCluster applied(
-      ObservedCluster view, Manifest manifest, Optional<Uid> expected) {
-    Optional<ObservedObject> there = view.object(manifest.ref());
+      ObservedCluster cluster, Manifest manifest, Optional<Uid> expected) {
+    Optional<ObservedObject> existing = cluster.object(manifest.ref());
     JsonObject body =
-        there.map(object -> object.body().overlaidBy(manifest.body())).orElse(manifest.body());
-    TreeMap<ObjectRef, ObservedObject> objects = new TreeMap<>(view.objects());
+        existing.map(object -> object.body().overlaidBy(manifest.body())).orElse(manifest.body());
+    TreeMap<ObjectRef, ObservedObject> objects = new TreeMap<>(cluster.objects());
     objects.put(
         manifest.ref(),
         new ObservedObject(
             manifest.ref(),
             expected.orElse(RenderedManifests.NOT_CREATED_YET),
-            there.map(ObservedObject::version).orElse(ResourceVersion.ZERO),
-            Optional.of(view.resource().uid()),
+            existing.map(ObservedObject::version).orElse(ResourceVersion.ZERO),
+            Optional.of(cluster.resource().uid()),
             false,
             body));
-    return with(view, objects);
+    return with(cluster, objects);
   }
 
-  private static ObservedCluster without(ObservedCluster view, ObjectRef target) {
-    TreeMap<ObjectRef, ObservedObject> objects = new TreeMap<>(view.objects());
+  private static ObservedCluster without(ObservedCluster cluster, ObjectRef target) {
+    TreeMap<ObjectRef, ObservedObject> objects = new TreeMap<>(cluster.objects());
     objects.remove(target);
-    return with(view, objects);
+    return with(cluster, objects);
   }
 
   private static ObservedCluster with(
-      ObservedCluster view, TreeMap<ObjectRef, ObservedObject> objects) {
-    return ObservedCluster.of(view.resource(), objects, view.pods(), view.kubernetes().seenUpTo())
-        .withNodes(view.aerospike().nodes())
-        .withUnserved(view.kubernetes().unserved());
+      ObservedCluster cluster, TreeMap<ObjectRef, ObservedObject> objects) {
+    return ObservedCluster.of(cluster.resource(), objects, cluster.pods(), cluster.kubernetes().seenUpTo())
+        .withNodes(cluster.aerospike().nodes())
+        .withUnserved(cluster.kubernetes().unserved());
   }
 
-  private static ClusterResource amended(ClusterResource resource, MetadataPatch amendment) {
+  private static ClusterResource patched(ClusterResource resource, MetadataPatch patch) {
     SortedSet<String> finalizers = new TreeSet<>(resource.finalizers());
     SortedMap<String, String> annotations = new TreeMap<>(resource.annotations());
-    switch (amendment) {
+    switch (patch) {
       case MetadataPatch.AddFinalizer(String finalizer) -> finalizers.add(finalizer);
       case MetadataPatch.RemoveFinalizer(String finalizer) -> finalizers.remove(finalizer);
       case MetadataPatch.RemoveAnnotation(String name, _) -> annotations.remove(name);

@@ -28,14 +28,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Every object of a cluster as the first pass over it would apply them, in that order.
- *
- * @param awaited what that pass waits for before it would apply more
- * @param rejection why no pass would apply anything; the objects are none then
+ * The objects that the first reconcile of a cluster would apply, in order.
+ * @param awaited what that reconcile would wait for before applying more
+ * @param rejection why the spec is invalid; there are no objects in that case
  */
 public record RenderedManifests(
     List<Manifest> objects, List<WaitReason> awaited, Optional<Failure> rejection) {
-  /** Stands in owner references for the UID that only the API server can give. */
+  /**
+   * A placeholder for the cluster's UID in owner references.
+   */
   public static final Uid NOT_CREATED_YET = new Uid("00000000-0000-0000-0000-000000000000");
 
   public RenderedManifests {
@@ -43,9 +44,11 @@ public record RenderedManifests(
     awaited = List.copyOf(awaited);
   }
 
-  /** Decides on a view in which nothing of the cluster is there yet. */
+  /**
+   * Renders a cluster that does not exist yet.
+   */
   public static RenderedManifests of(
-      Reconciler reconciliation,
+      Reconciler reconciler,
       ClusterKey key,
       ClusterSpec spec,
       TemplateRepository templates,
@@ -54,15 +57,17 @@ public record RenderedManifests(
     ClusterResource created =
         new TemplateResolvingObserver(none, templates, () -> now)
             .completed(fresh(key, NOT_CREATED_YET, spec));
-    return of(reconciliation, created, now);
+    return of(reconciler, created, now);
   }
 
-  /** Never paused: a paused cluster has no objects to show. */
+  /**
+   * Renders the resource as if it were new. Ignores {@code spec.paused}.
+   */
   public static RenderedManifests of(
-      Reconciler reconciliation, ClusterResource resource, Instant now) {
+      Reconciler reconciler, ClusterResource resource, Instant now) {
     ClusterSpec spec = ClusterSpec.read(resource.written().without("paused"));
     ClusterResource running = fresh(resource.key(), resource.uid(), spec).with(resource.template());
-    ReconcileDecision decision = reconciliation.decide(bare(running), now);
+    ReconcileDecision decision = reconciler.decide(bare(running), now);
     List<Manifest> objects =
         decision.plan().steps().stream()
             .filter(Step.Apply.class::isInstance)
@@ -78,21 +83,25 @@ public record RenderedManifests(
     };
   }
 
-  /** The hash of the pods of a StatefulSet, as their template bears it. */
-  Optional<String> podSpecHash(ObjectRef set) {
+  /**
+   * Returns the pod spec hash in the pod template of a StatefulSet.
+   */
+  Optional<String> podSpecHash(ObjectRef statefulSet) {
     return objects.stream()
-        .filter(manifest -> manifest.ref().equals(set))
+        .filter(manifest -> manifest.ref().equals(statefulSet))
         .findFirst()
         .flatMap(manifest -> podSpecHash(manifest.body()));
   }
 
-  public static Optional<String> podSpecHash(JsonObject set) {
-    return set.map("spec")
+  public static Optional<String> podSpecHash(JsonObject statefulSet) {
+    return statefulSet.map("spec")
         .map("template")
         .text("metadata", "annotations", ObjectNames.POD_SPEC_HASH);
   }
 
-  /** A resource nobody has looked at yet. */
+  /**
+   * Returns a newly created resource without a status.
+   */
   public static ClusterResource fresh(ClusterKey key, Uid uid, ClusterSpec spec) {
     return new ClusterResource(
         key,

@@ -1,9 +1,8 @@
 /**
- * What a spec would do to a cluster, before anybody applies it.
+ * Previews the effect of a spec change, for {@code acko plan} and {@code acko render}.
  *
- * <p>Everything here comes from the same {@code decide} that passes run on, on a view of the
- * cluster whose spec is replaced by the one asked about: a preview that decides by itself would
- * come to promise something else. It reads and never writes.
+ * <p>A preview runs the real reconciler on the observed state with the proposed spec, so it cannot
+ * diverge from the operator's behaviour. It never writes.
  */
 @NullMarked
 package io.acko.application.plan;

@@ -1,6 +1,6 @@
 /**
- * What the core needs of the world, as interfaces over domain types. Every port has one contract
- * test that real and simulated adapters pass alike.
+ * The ports: interfaces over domain types that adapters implement. A port's contract test runs on
+ * both the real and the simulated adapter.
  */
 @NullMarked
 package io.acko.application.port;

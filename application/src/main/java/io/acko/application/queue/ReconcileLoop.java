@@ -15,21 +15,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Starts passes when they are due.
+ * Starts reconciles when they are due.
  *
- * <p>Every cluster has its own pass in flight and none waits for another's, so one whose servers do
- * not answer holds nobody up.
+ * <p>Clusters are reconciled independently, so one with unresponsive nodes does not delay the
+ * others.
  */
 public final class ReconcileLoop {
   /**
-   * A wait is over when the clock says so: one that was set forward meanwhile is noticed by then.
+   * The longest timer. It bounds the delay after the wall clock jumps forward.
    */
   static final Duration CLOCK_WATCH = Duration.ofMinutes(1);
 
   private final ReconcileCluster reconcile;
-  private final ReconcileExecutor execution;
+  private final ReconcileExecutor executor;
   private final TimeSource time;
-  private final ReconcileListener journal;
+  private final ReconcileListener listener;
   private final WorkQueue queue;
   private final Map<ClusterKey, ReconcileMemory> memories = new TreeMap<>();
   private boolean stopped;
@@ -37,53 +37,65 @@ public final class ReconcileLoop {
   /** Creates a loop with the default delays. */
   public ReconcileLoop(
       ReconcileCluster reconcile,
-      ReconcileExecutor execution,
+      ReconcileExecutor executor,
       TimeSource time,
-      ReconcileListener journal) {
-    this(reconcile, execution, time, journal, ReconcileDelays.DEFAULT);
+      ReconcileListener listener) {
+    this(reconcile, executor, time, listener, ReconcileDelays.DEFAULT);
   }
 
   public ReconcileLoop(
       ReconcileCluster reconcile,
-      ReconcileExecutor execution,
+      ReconcileExecutor executor,
       TimeSource time,
-      ReconcileListener journal,
+      ReconcileListener listener,
       ReconcileDelays delays) {
     this.queue = new WorkQueue(delays.pollInterval());
     this.reconcile = reconcile;
-    this.execution = execution;
+    this.executor = executor;
     this.time = time;
-    this.journal = journal;
+    this.listener = listener;
   }
 
-  /** Something about a cluster changed, or it is seen for the first time. */
+  /**
+   * Enqueues a cluster that was added or has changed.
+   */
   public synchronized void changed(ClusterKey key) {
     queue.changed(key, time.now());
     dispatch();
   }
 
-  /** A cluster that has waited for this process to lead: there is nothing more to gather. */
+  /**
+   * Enqueues a cluster without the debounce delay, after this replica has become the leader.
+   */
   public synchronized void takeUp(ClusterKey key) {
     queue.dueAtOnce(key, time.now());
     dispatch();
   }
 
-  /** Starts no more passes; those under way go on to their end. */
+  /**
+   * Starts no further reconciles. Running ones complete.
+   */
   public synchronized void stop() {
     stopped = true;
   }
 
-  /** How the queue stands. */
+  /**
+   * Returns a snapshot of the queue.
+   */
   public synchronized WorkQueueState queueState() {
     return queue.state(time.now());
   }
 
-  /** How a pass of a cluster is to begin. */
+  /**
+   * Returns the state that the cluster's previous reconcile left.
+   */
   public synchronized ReconcileMemory memoryOf(ClusterKey key) {
     return memories.getOrDefault(key, ReconcileMemory.EMPTY);
   }
 
-  /** Takes the end of a pass that was started. */
+  /**
+   * Handles the result of a reconcile and requeues the cluster.
+   */
   public void ended(ClusterKey key, ReconcileRunResult end) {
     boolean gone =
         end.finish().report().decision().isEmpty() && end.finish().requeue().at().isEmpty();
@@ -96,9 +108,9 @@ public final class ReconcileLoop {
       }
       dispatch();
     }
-    journal.passed(end.finish().report());
+    listener.passed(end.finish().report());
     if (gone) {
-      journal.forgotten(key);
+      listener.forgotten(key);
     }
   }
 
@@ -110,13 +122,13 @@ public final class ReconcileLoop {
     Optional<ClusterKey> due = queue.take(now);
     while (due.isPresent()) {
       ClusterKey key = due.get();
-      execution.start(key, () -> ended(key, reconcile.run(key, memoryOf(key))));
+      executor.start(key, () -> ended(key, reconcile.run(key, memoryOf(key))));
       due = queue.take(now);
     }
-    Instant nextLook = now.plus(CLOCK_WATCH);
+    Instant latestWakeUp = now.plus(CLOCK_WATCH);
     queue
         .nextDue()
-        .map(at -> at.isAfter(nextLook) ? nextLook : at)
-        .ifPresent(at -> execution.wakeAt(at, this::dispatch));
+        .map(at -> at.isAfter(latestWakeUp) ? latestWakeUp : at)
+        .ifPresent(at -> executor.wakeAt(at, this::dispatch));
   }
 }

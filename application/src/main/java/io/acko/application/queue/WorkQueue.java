@@ -12,38 +12,46 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Which cluster is due when: at most one pass at a time for each, and many changes make one pass.
+ * Tracks when each cluster is due. Changes are coalesced, and a cluster has at most one running
+ * reconcile.
  *
- * <p>A plain value holder without threads; {@link ReconcileLoop} guards it.
+ * <p>Not thread-safe: {@link ReconcileLoop} synchronizes access.
  */
 public final class WorkQueue {
-  /** How long a change waits for others that come with it. */
+  /**
+   * How long a change waits for related changes.
+   */
   static final Duration GATHERING = Duration.ofMillis(100);
 
-  /** A clock that goes back by more than this was set. */
+  /**
+   * A larger backward step of the clock is treated as a clock adjustment.
+   */
   static final Duration BACKWARDS = Duration.ofSeconds(5);
 
   private final Map<ClusterKey, Entry> entries = new TreeMap<>();
 
-  /** Those that are due some time, in that order: it is asked after every pass of every cluster. */
-  private final TreeSet<Turn> turns =
-      new TreeSet<>(Comparator.comparing(Turn::at).thenComparing(Turn::key));
+  /**
+   * Sorted by due time, because the first entry is needed after every reconcile.
+   */
+  private final TreeSet<DueTime> dueTimes =
+      new TreeSet<>(Comparator.comparing(DueTime::at).thenComparing(DueTime::key));
 
   private final Duration spacing;
   private Instant latest = Instant.MIN;
 
   /**
    * Creates an empty queue.
-   *
-   * @param spacing the shortest time between two reconciles of a cluster that changes trigger
+   * @param spacing the minimum interval between two change-triggered reconciles of a cluster
    */
   public WorkQueue(Duration spacing) {
     this.spacing = spacing;
   }
 
-  private record Turn(Instant at, ClusterKey key) {}
+  private record DueTime(Instant at, ClusterKey key) {}
 
-  /** What is known of one cluster; one that runs is not due. */
+  /**
+   * The state of one cluster. It has no due time while it is being reconciled.
+   */
   private record Entry(Optional<Instant> due, boolean running, boolean dirty, Instant started) {
     Entry dueAt(Instant time) {
       boolean sooner = due.filter(now -> !now.isAfter(time)).isPresent();
@@ -56,9 +64,11 @@ public final class WorkQueue {
     }
   }
 
-  /** Something about a cluster changed. */
+  /**
+   * Enqueues a cluster that has changed.
+   */
   public void changed(ClusterKey key, Instant now) {
-    follow(now);
+    adjustForClock(now);
     Entry entry = entries.getOrDefault(key, new Entry(Optional.empty(), false, false, Instant.MIN));
     put(
         key,
@@ -67,7 +77,9 @@ public final class WorkQueue {
             : entry.dueAt(afterChange(entry, now)));
   }
 
-  /** A change that waits for no others. */
+  /**
+   * Enqueues a cluster without the debounce delay.
+   */
   public void dueAtOnce(ClusterKey key, Instant now) {
     changed(key, now);
     Optional.ofNullable(entries.get(key))
@@ -75,17 +87,21 @@ public final class WorkQueue {
         .ifPresent(entry -> put(key, entry.dueAt(now)));
   }
 
-  /** Takes a cluster that is due, the longest due first; it runs until {@link #finished}. */
+  /**
+   * Returns the most overdue cluster and marks it as running until {@link #finished}.
+   */
   public Optional<ClusterKey> take(Instant now) {
-    follow(now);
-    Optional<ClusterKey> next = first().filter(turn -> !turn.at().isAfter(now)).map(Turn::key);
+    adjustForClock(now);
+    Optional<ClusterKey> next = first().filter(dueTime -> !dueTime.at().isAfter(now)).map(DueTime::key);
     next.ifPresent(key -> put(key, new Entry(Optional.empty(), true, false, now)));
     return next;
   }
 
-  /** A pass ended; a change that came meanwhile brings the next one forward. */
+  /**
+   * Requeues a cluster after its reconcile; earlier if it changed in the meantime.
+   */
   public void finished(ClusterKey key, Requeue requeue, Instant now) {
-    follow(now);
+    adjustForClock(now);
     Entry entry = entries.get(key);
     if (entry == null || !entry.running()) {
       return;
@@ -94,7 +110,9 @@ public final class WorkQueue {
     put(key, entry.dirty() ? idle.dueAt(afterChange(idle, now)) : idle);
   }
 
-  /** Drops a cluster that does not exist any more, unless it has changed since. */
+  /**
+   * Removes a deleted cluster, unless it has been enqueued again.
+   */
   public void forget(ClusterKey key) {
     Entry entry = entries.get(key);
     if (entry != null && !entry.running() && entry.due().isEmpty()) {
@@ -102,23 +120,27 @@ public final class WorkQueue {
     }
   }
 
-  /** When the next cluster is due that does not run. */
+  /**
+   * Returns the earliest due time.
+   */
   public Optional<Instant> nextDue() {
-    return first().map(Turn::at);
+    return first().map(DueTime::at);
   }
 
-  private Optional<Turn> first() {
-    return turns.isEmpty() ? Optional.empty() : Optional.of(turns.first());
+  private Optional<DueTime> first() {
+    return dueTimes.isEmpty() ? Optional.empty() : Optional.of(dueTimes.first());
   }
 
   private void put(ClusterKey key, Entry entry) {
     Optional.ofNullable(entries.put(key, entry))
         .flatMap(Entry::due)
-        .ifPresent(at -> turns.remove(new Turn(at, key)));
-    entry.due().ifPresent(at -> turns.add(new Turn(at, key)));
+        .ifPresent(at -> dueTimes.remove(new DueTime(at, key)));
+    entry.due().ifPresent(at -> dueTimes.add(new DueTime(at, key)));
   }
 
-  /** How it stands, for metrics; nothing is changed. */
+  /**
+   * Returns a snapshot for metrics.
+   */
   public WorkQueueState state(Instant now) {
     return new WorkQueueState(
         entries.size(),
@@ -140,16 +162,18 @@ public final class WorkQueue {
         .orElse(Duration.ZERO);
   }
 
-  /** How many clusters are known, for a metric. */
+  /**
+   * Returns the number of known clusters.
+   */
   public int size() {
     return entries.size();
   }
 
   /**
-   * Keeps every wait as long as it was when the clock is set back: else what is due in a minute
-   * would be due a minute after the time from which it was set back, which may be days away.
+   * Preserves the remaining delays when the clock is set back. Otherwise they would grow by the
+   * size of the adjustment, which may be days.
    */
-  private void follow(Instant now) {
+  private void adjustForClock(Instant now) {
     if (now.isBefore(latest) && now.isBefore(latest.minus(BACKWARDS))) {
       Duration back = Duration.between(now, latest);
       new TreeMap<>(entries).forEach((key, entry) -> put(key, entry.earlierBy(back)));
@@ -163,11 +187,11 @@ public final class WorkQueue {
   }
 
   private Instant afterChange(Entry entry, Instant now) {
-    Instant gathered = now.plus(GATHERING);
+    Instant debounced = now.plus(GATHERING);
     if (entry.started().equals(Instant.MIN)) {
-      return gathered;
+      return debounced;
     }
     Instant spaced = entry.started().plus(spacing);
-    return spaced.isAfter(gathered) ? spaced : gathered;
+    return spaced.isAfter(debounced) ? spaced : debounced;
   }
 }

@@ -3,13 +3,12 @@ package io.acko.application.queue;
 import java.time.Duration;
 
 /**
- * How the queue stands at a moment.
- *
- * @param clusters that are looked after
- * @param waiting whose pass is due and has not started
- * @param running whose pass is under way
- * @param overdue how long the one that waits longest has been due; zero when none is
- * @param longest how long the longest pass under way has taken; zero when none is
+ * A snapshot of the work queue.
+ * @param clusters the number of known clusters
+ * @param waiting the number of reconciles that are due but not started
+ * @param running the number of running reconciles
+ * @param overdue the longest wait of a due reconcile, or zero
+ * @param longest the age of the oldest running reconcile, or zero
  */
 public record WorkQueueState(
     int clusters, int waiting, int running, Duration overdue, Duration longest) {}

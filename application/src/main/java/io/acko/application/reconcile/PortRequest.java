@@ -15,22 +15,25 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a pass asks of the world next.
+ * An I/O operation that a {@link ReconcileRun} needs next.
  *
- * <p>A pass is a loop of {@code next() -> call -> feed(answer)} and not a blocking method, so that
- * a simulator can let the world move, or the process die, between any two calls.
+ * <p>Requests are values, so the simulator can advance time or crash the operator between any two.
  */
 public sealed interface PortRequest {
 
-  /** The call that runs a step. */
+  /**
+   * Returns the request that executes a step.
+   */
   static PortRequest of(ClusterResource owner, Step step) {
     return switch (step) {
       case Step.OnObject write -> new Write(owner, write);
-      case Step.SendInfoCommands instruct -> new Instruct(instruct, ReconcileTimeouts.NODE_REQUEST);
+      case Step.SendInfoCommands commands -> new Instruct(commands, ReconcileTimeouts.NODE_REQUEST);
     };
   }
 
-  /** What it is about, for whoever keeps account of passes. */
+  /**
+   * Returns the call type for the reconcile report.
+   */
   default Question question() {
     return switch (this) {
       case Observe _ -> Question.OBSERVE;
@@ -41,43 +44,58 @@ public sealed interface PortRequest {
       case Write _, Instruct _ -> Question.STEP;
       case Tell _ -> Question.TELL;
       case Publish _ -> Question.PUBLISH;
-      case Finish _ -> throw new IllegalStateException("a finished pass asks nothing");
+      case Finish _ -> throw new IllegalStateException("Finish is not a port call");
     };
   }
 
-  /** See the cluster; answered by {@link PortResponse.Sighted}. */
+  /**
+   * Reads the informer caches. The response is {@link PortResponse.Sighted}.
+   */
   record Observe() implements PortRequest {}
 
-  /** Ask the servers; answered by {@link PortResponse.Probed}. */
+  /**
+   * Reads the state of the Aerospike nodes. The response is {@link PortResponse.Probed}.
+   */
   record Probe(List<AerospikeEndpoint> nodes, Duration within) implements PortRequest {}
 
-  /** Read settings of servers; answered by {@link PortResponse.Consulted}. */
+  /**
+   * Reads the runtime configuration. The response is {@link PortResponse.Consulted}.
+   */
   record Consult(GetConfigQuery inquiry, Duration within) implements PortRequest {}
 
   /**
-   * Ask what of it would be refused, without any effect; answered by {@link
-   * PortResponse.Rehearsed}.
+   * Runs a server-side dry run. The response is {@link PortResponse.Rehearsed}.
    */
   record Rehearse(ClusterResource owner, List<Step.Apply> steps) implements PortRequest {}
 
   /**
-   * Read past all caches what a disruption rests on; answered by {@link PortResponse.Rechecked}.
+   * Reads resource versions without a cache. The response is {@link PortResponse.Rechecked}.
    */
   record Recheck(ObservedResourceVersions seen) implements PortRequest {}
 
-  /** Run a step against the API server; answered by {@link PortResponse.Ran}. */
+  /**
+   * Executes a step against the API server. The response is {@link PortResponse.Ran}.
+   */
   record Write(ClusterResource owner, Step.OnObject step) implements PortRequest {}
 
-  /** Give orders to servers; answered by {@link PortResponse.Ran}. */
+  /**
+   * Sends commands to Aerospike nodes. The response is {@link PortResponse.Ran}.
+   */
   record Instruct(Step.SendInfoCommands step, Duration within) implements PortRequest {}
 
-  /** Tell a notice; answered by {@link PortResponse.Told}. */
+  /**
+   * Records an Event. The response is {@link PortResponse.Told}.
+   */
   record Tell(ClusterResource about, ClusterEvent notice) implements PortRequest {}
 
-  /** Write the status; answered by {@link PortResponse.Ran}. */
+  /**
+   * Updates the status. The response is {@link PortResponse.Ran}.
+   */
   record Publish(ClusterResource resource, ResourceVersion version, ClusterStatus status)
       implements PortRequest {}
 
-  /** The pass is over. */
+  /**
+   * Ends the reconcile. There is no response.
+   */
   record Finish(Requeue requeue, ReconcileReport report) implements PortRequest {}
 }

@@ -12,7 +12,9 @@ import io.acko.domain.spec.ObjectRef;
 import java.util.List;
 import java.util.SortedMap;
 
-/** What the world answered to a call. */
+/**
+ * The response to a {@link PortRequest}.
+ */
 public sealed interface PortResponse {
   record Sighted(ReadResult<ObservedCluster> sighting) implements PortResponse {}
 
@@ -20,13 +22,16 @@ public sealed interface PortResponse {
 
   record Consulted(ObservedRuntimeConfig settings) implements PortResponse {}
 
-  /** What of the plan would be refused, in its order. */
+  /**
+   * The objects that the dry run rejected, in plan order.
+   */
   record Rehearsed(List<Refusal> refusals) implements PortResponse {}
 
-  /** Why one object would be refused. */
+  /**
+   * Why the dry run rejected an object.
+   */
   record Refusal(ObjectRef object, Failure failure) {}
 
-  /** What is stored at this moment. */
   record Rechecked(Latest latest) implements PortResponse {}
 
   record Ran(StepOutcome outcome) implements PortResponse {}

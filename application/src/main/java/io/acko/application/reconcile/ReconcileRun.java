@@ -53,7 +53,7 @@ import java.util.stream.Stream;
  */
 public final class ReconcileRun {
   private final ClusterKey key;
-  private final Reconciler reconciliation;
+  private final Reconciler reconciler;
   private final Instant started;
   private Instant now;
 
@@ -77,9 +77,9 @@ public final class ReconcileRun {
 
   /** Starts a reconcile with the state that the previous one left. */
   public ReconcileRun(
-      ClusterKey key, Reconciler reconciliation, ReconcileMemory memory, Instant started) {
+      ClusterKey key, Reconciler reconciler, ReconcileMemory memory, Instant started) {
     this.key = key;
-    this.reconciliation = reconciliation;
+    this.reconciler = reconciler;
     this.started = started;
     this.now = started;
     this.guard = memory.guard();
@@ -109,7 +109,7 @@ public final class ReconcileRun {
   /** Ends the reconcile after an exception in the operator, and schedules a retry. */
   public ReconcileRunResult abort(String error, Instant at) {
     now = at;
-    backOff(Cause.BUG, "mistake in the operator: " + error);
+    backOff(Cause.BUG, "internal operator error: " + error);
     return new ReconcileRunResult((PortRequest.Finish) request, memory());
   }
 
@@ -118,7 +118,7 @@ public final class ReconcileRun {
   private void observe(PortResponse.Sighted response) {
     switch (response.sighting()) {
       case ReadResult.NotFound<ObservedCluster> _ ->
-          finish(Requeue.ON_CHANGE, "the resource is gone, or another operator's");
+          finish(Requeue.ON_CHANGE, "the cluster was deleted or belongs to another shard");
       case ReadResult.Unknown(String why) -> finish(after(ReconcileTimeouts.CACHE_LAG), why);
       case ReadResult.Found(ObservedCluster cluster) -> checkPreconditions(cluster);
     }
@@ -135,17 +135,17 @@ public final class ReconcileRun {
     if (unseen.isPresent()) {
       finish(
           after(ReconcileTimeouts.CACHE_LAG),
-          "the view is older than our write of " + unseen.get());
+          "the cache does not show the last write of " + unseen.get());
     } else if (backoff.retryAfter().isPresent()) {
       finish(
-          Requeue.at(backoff.retryAfter().get().until()), "the API server asked to be left alone");
+          Requeue.at(backoff.retryAfter().get().until()), "waiting for the API server's Retry-After deadline");
     } else {
       readNodes(cluster);
     }
   }
 
   private void readNodes(ObservedCluster cluster) {
-    List<AerospikeEndpoint> nodes = reconciliation.inquiry(cluster, now);
+    List<AerospikeEndpoint> nodes = reconciler.inquiry(cluster, now);
     if (nodes.isEmpty()) {
       // The caches were read at some point since the start.
       plan(cluster, started, now);
@@ -159,7 +159,7 @@ public final class ReconcileRun {
   }
 
   private void readRuntimeConfig(ObservedCluster cluster, Instant requested, Instant answered) {
-    reconciliation
+    reconciler
         .settingsInquiry(cluster)
         .ifPresentOrElse(
             inquiry ->
@@ -175,10 +175,10 @@ public final class ReconcileRun {
 
   /** The nodes' state was read between {@code requested} and {@code answered}. */
   private void plan(ObservedCluster cluster, Instant requested, Instant answered) {
-    ReconcileDecision decision = reconciliation.decide(cluster, answered);
+    ReconcileDecision decision = reconciler.decide(cluster, answered);
     planned = Optional.of(decision);
     if (StaleCacheGuard.isTooSlow(Duration.between(requested, answered), decision.plan().steps())) {
-      finish(after(ReconcileTimeouts.OUTDATED_PLAN), "the answers of the servers came too late");
+      finish(after(ReconcileTimeouts.OUTDATED_PLAN), "the Aerospike nodes responded too slowly");
     } else {
       verify(decision);
     }
@@ -220,7 +220,7 @@ public final class ReconcileRun {
                         ref ->
                             finish(
                                 after(ReconcileTimeouts.OUTDATED_PLAN),
-                                "the view of " + ref + " is old"),
+                                "the cached " + ref + " is outdated"),
                         () -> verifyStatus(decision));
           }
         });
@@ -265,7 +265,7 @@ public final class ReconcileRun {
   // Phase 5: report.
 
   private void report(ReconcileDecision decision, List<StepOutcome> outcomes) {
-    ReconcileResult result = reconciliation.settle(decision, outcomes, now);
+    ReconcileResult result = reconciler.settle(decision, outcomes, now);
     completed = Optional.of(result);
     recordEvents(resource(decision), result, result.notices().iterator());
   }
@@ -379,7 +379,7 @@ public final class ReconcileRun {
     if (outcome instanceof StepOutcome.Failed) {
       backOff(Cause.WRITE_FAILED, "the status could not be written");
     } else {
-      backOff(Cause.CONFLICT, "the status write was superseded");
+      backOff(Cause.CONFLICT, "the status write had a conflict");
     }
   }
 

@@ -1,4 +1,6 @@
 package io.acko.application.reconcile;
 
-/** How a pass ended, and what the next one of the cluster needs. */
+/**
+ * The result of a reconcile, and the state for the cluster's next one.
+ */
 public record ReconcileRunResult(PortRequest.Finish finish, ReconcileMemory memory) {}

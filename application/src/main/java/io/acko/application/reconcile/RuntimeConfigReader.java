@@ -17,17 +17,19 @@ import java.util.TreeMap;
 public final class RuntimeConfigReader {
   private RuntimeConfigReader() {}
 
-  /** Sends one request per configuration context, each with the timeout {@code within}. */
+  /**
+   * Sends one request per configuration context, each with the given timeout.
+   */
   public static ObservedRuntimeConfig read(
-      AerospikeCommander control, GetConfigQuery inquiry, Duration within) {
+      AerospikeCommander commander, GetConfigQuery query, Duration timeout) {
     SortedMap<String, SortedMap<String, Reading<String>>> all = new TreeMap<>();
-    List<ConfigContext> parts =
-        inquiry.settings().stream().map(DynamicSetting::context).distinct().toList();
-    for (ConfigContext part : parts) {
+    List<ConfigContext> contexts =
+        query.settings().stream().map(DynamicSetting::context).distinct().toList();
+    for (ConfigContext context : contexts) {
       List<DynamicSetting> settings =
-          inquiry.settings().stream().filter(setting -> setting.context().equals(part)).toList();
-      Map<String, Reading<InfoFields>> told = control.settings(inquiry.nodes(), part, within);
-      told.forEach(
+          query.settings().stream().filter(setting -> setting.context().equals(context)).toList();
+      Map<String, Reading<InfoFields>> responses = commander.settings(query.nodes(), context, timeout);
+      responses.forEach(
           (pod, fields) -> {
             SortedMap<String, Reading<String>> values =
                 all.computeIfAbsent(pod, _ -> new TreeMap<>());

@@ -1,4 +1,7 @@
-/** A pass from observation to requeue, and the queue that starts passes. */
+/**
+ * One reconcile as a state machine, from observation to requeue, with its stale-cache checks and
+ * retry backoff. It does no I/O: {@code ReconcileCluster} performs its requests.
+ */
 @NullMarked
 package io.acko.application.reconcile;
 

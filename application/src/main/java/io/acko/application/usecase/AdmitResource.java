@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The use case: judges a change of a cluster or template and fills in its defaults.
+ * Use case: validates a cluster or template and applies its defaults.
  *
- * <p>The webhook, the command line and the reconcile pass all end in the same rules; this looks up
- * what those rules may see of the world.
+ * <p>Looks up the templates and stored clusters that the validation rules need. The webhook, the
+ * CLI and the reconciler all use the same rules.
  */
 public final class AdmitResource {
   private final TemplateRepository templates;
@@ -29,17 +29,21 @@ public final class AdmitResource {
     this.clusters = clusters;
   }
 
-  /** Whether a change may be stored. */
+  /**
+   * Validates a request.
+   */
   public AdmissionResult judge(AdmissionRequest request) {
-    return SpecValidator.judge(sighted(request));
+    return SpecValidator.judge(withTemplates(request));
   }
 
   /** Returns the requested object with its defaults filled in. */
   public JsonObject withDefaults(AdmissionRequest request) {
-    return SpecDefaulter.complete(sighted(request));
+    return SpecDefaulter.complete(withTemplates(request));
   }
 
-  /** Whether a cluster may have another size, as the scale subresource asks. */
+  /**
+   * Validates an update of the scale subresource.
+   */
   public AdmissionResult scale(ClusterKey key, int size) {
     return switch (clusters.observe(key)) {
       case ReadResult.Found(var cluster) -> judge(AdmissionRequest.scale(cluster.resource(), size));
@@ -48,7 +52,7 @@ public final class AdmitResource {
     };
   }
 
-  private AdmissionRequest sighted(AdmissionRequest request) {
+  private AdmissionRequest withTemplates(AdmissionRequest request) {
     Map<String, ReadResult<JsonObject>> found = new TreeMap<>(request.templates());
     request.templateNames().forEach(name -> found.computeIfAbsent(name, templates::template));
     return request.withTemplates(found);

@@ -14,63 +14,67 @@ import io.acko.domain.spec.Uid;
 import java.util.Optional;
 
 /**
- * The use case: puts a wish into a cluster's resource.
+ * Use case: pauses, resumes or restarts a cluster by editing its spec.
  *
- * <p>A resource that changed between the look and the write is looked at again, since the operator
- * writes its status often and a wish may come to something else on what is there now.
+ * <p>The write is conditional on the version that was read. Conflicts are common because the
+ * operator updates the status, so the edit is recomputed and retried.
  */
 public final class EditCluster {
-  private static final int TRIES = 5;
+  private static final int MAX_ATTEMPTS = 5;
 
-  private final ClusterReader records;
+  private final ClusterReader reader;
   private final ClusterEditor editor;
 
-  public EditCluster(ClusterReader records, ClusterEditor editor) {
-    this.records = records;
+  public EditCluster(ClusterReader reader, ClusterEditor editor) {
+    this.reader = reader;
     this.editor = editor;
   }
 
-  /** What came of it; whatever was refused changed nothing. */
-  public EditResult ask(ClusterKey key, SpecEdit wish) {
-    for (int i = 0; i < TRIES; i++) {
-      Optional<EditResult> now = attempt(key, wish);
+  /**
+   * Applies the edit to the stored resource.
+   */
+  public EditResult ask(ClusterKey key, SpecEdit edit) {
+    for (int i = 0; i < MAX_ATTEMPTS; i++) {
+      Optional<EditResult> now = attempt(key, edit);
       if (now.isPresent()) {
         return now.get();
       }
     }
-    return new EditResult.Refused("keeps changing", "try again in a moment");
+    return new EditResult.Refused("was modified concurrently", "try again");
   }
 
-  /** Nothing if somebody else was first. */
-  private Optional<EditResult> attempt(ClusterKey key, SpecEdit wish) {
-    return switch (records.stored(key)) {
+  /**
+   * Returns empty after a conflict.
+   */
+  private Optional<EditResult> attempt(ClusterKey key, SpecEdit edit) {
+    return switch (reader.stored(key)) {
       case ReadResult.Unknown<JsonObject>(String why) ->
           Optional.of(new EditResult.Refused("cannot be read: " + why, "nothing was changed"));
       case ReadResult.NotFound<JsonObject> _ ->
           Optional.of(
               new EditResult.Refused(
-                  "does not exist", "look for it with: kubectl get asc --all-namespaces"));
-      case ReadResult.Found(JsonObject stored) -> pursue(key, stored, wish.on(stored));
+                  "does not exist", "list clusters with: kubectl get asc --all-namespaces"));
+      case ReadResult.Found(JsonObject stored) -> applyIntent(key, stored, edit.on(stored));
     };
   }
 
-  private Optional<EditResult> pursue(ClusterKey key, JsonObject stored, SpecEdit.Intent intent) {
+  private Optional<EditResult> applyIntent(ClusterKey key, JsonObject stored, SpecEdit.Intent intent) {
     return switch (intent) {
       case SpecEdit.Keep(String why) -> Optional.of(new EditResult.Already(why));
       case SpecEdit.Refuse(String why, String fix) -> Optional.of(new EditResult.Refused(why, fix));
-      case SpecEdit.Change(JsonObject spec, String told) -> write(key, stored, spec, told);
+      case SpecEdit.Change(JsonObject spec, String message) -> write(key, stored, spec, message);
     };
   }
 
   private Optional<EditResult> write(
-      ClusterKey key, JsonObject stored, JsonObject spec, String told) {
+      ClusterKey key, JsonObject stored, JsonObject spec, String message) {
     WritePrecondition seen =
         new WritePrecondition(
             new Uid(stored.text("metadata", "uid").orElse("")),
             new ResourceVersion(stored.text("metadata", "resourceVersion").orElse("")));
 
     return switch (editor.edit(key, seen, spec)) {
-      case StepOutcome.Done _, StepOutcome.Unchanged _ -> Optional.of(new EditResult.Done(told));
+      case StepOutcome.Done _, StepOutcome.Unchanged _ -> Optional.of(new EditResult.Done(message));
       case StepOutcome.Conflict _, StepOutcome.Deferred _ -> Optional.empty();
       case StepOutcome.Failed(Failure failure) ->
           Optional.of(new EditResult.Refused(failure.message(), fix(failure)));
@@ -79,7 +83,7 @@ public final class EditCluster {
 
   private static String fix(Failure failure) {
     return failure.kind() == FailureKind.PERMANENT
-        ? "correct what is refused"
-        : "nothing is known to be changed; look at the resource before trying again";
+        ? "correct the reported error"
+        : "the change may have been applied; check the resource before trying again";
   }
 }

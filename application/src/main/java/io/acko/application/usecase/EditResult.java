@@ -1,18 +1,23 @@
 package io.acko.application.usecase;
 
-/** What became of a wish. */
+/**
+ * The result of a {@link SpecEdit}.
+ */
 public sealed interface EditResult {
 
-  /** It is in the resource; what follows is the operator's to do. */
+  /**
+   * The spec was updated. The operator acts on it asynchronously.
+   */
   record Done(String told) implements EditResult {}
 
-  /** There was nothing to change. */
+  /**
+   * The spec was already in the requested state.
+   */
   record Already(String why) implements EditResult {}
 
   /**
-   * Nothing was changed.
-   *
-   * @param fix what to do instead
+   * The edit was rejected or failed.
+   * @param fix what the user can do about it
    */
   record Refused(String why, String fix) implements EditResult {}
 }

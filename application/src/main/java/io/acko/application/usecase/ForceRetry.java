@@ -6,7 +6,8 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 
 /**
- * The use case: asks for one trial now, through the resource itself, so that whoever leads sees it.
+ * Use case: requests an immediate reconcile despite an open circuit breaker. It sets an
+ * annotation, so the request reaches whichever replica is the leader.
  */
 public final class ForceRetry {
   private final ClusterAnnotator annotator;

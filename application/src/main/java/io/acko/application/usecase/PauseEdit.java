@@ -4,17 +4,19 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterSpec;
 
-/** Nothing of the cluster is changed until it is resumed. */
+/**
+ * Pauses reconciliation by setting {@code spec.paused}.
+ */
 public record PauseEdit() implements SpecEdit {
   private static final String PAUSED = "paused";
 
   @Override
   public Intent on(JsonObject stored) {
     return isPaused(stored)
-        ? new Keep("is paused already (spec.paused is true)")
+        ? new Keep("is already paused (spec.paused is true)")
         : new Change(
             stored.map("spec").with(PAUSED, JsonValue.of(true)),
-            "is paused: the operator changes nothing of it; pods and data stay as they are");
+            "is paused: the operator makes no changes to it, and its pods keep running");
   }
 
   static boolean isPaused(JsonObject stored) {

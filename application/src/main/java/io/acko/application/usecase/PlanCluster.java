@@ -30,57 +30,63 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** The use case: tells what a spec would do to a cluster, and does nothing. */
+/**
+ * Use case: previews the effect of a spec on a cluster, without changing anything.
+ */
 public final class PlanCluster {
-  /** The time all servers together have for an answer. */
-  private static final Duration PROBE_TIME = Duration.ofSeconds(2);
+  /**
+   * The timeout for all Aerospike nodes together.
+   */
+  private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
 
-  private final Reconciler reconciliation;
+  private final Reconciler reconciler;
   private final TemplateResolvingObserver clusters;
-  private final AerospikeInfoReader probe;
-  private final AerospikeCommander control;
+  private final AerospikeInfoReader infoReader;
+  private final AerospikeCommander commander;
   private final TimeSource time;
 
   /**
-   * @param templates that clusters may refer to
-   * @param control of which nothing but settings is asked
+   * Creates the use case.
+   * @param commander used only to read the runtime configuration
    */
   public PlanCluster(
-      Reconciler reconciliation,
+      Reconciler reconciler,
       ClusterObserver observer,
       TemplateRepository templates,
-      AerospikeInfoReader probe,
-      AerospikeCommander control,
+      AerospikeInfoReader infoReader,
+      AerospikeCommander commander,
       TimeSource time) {
-    this.reconciliation = reconciliation;
+    this.reconciler = reconciler;
     this.clusters = new TemplateResolvingObserver(observer, templates, time);
-    this.probe = probe;
-    this.control = control;
+    this.infoReader = infoReader;
+    this.commander = commander;
     this.time = time;
   }
 
-  /** What would follow if this spec were stored in the place of the one that is. */
-  public PreviewResult plan(ClusterKey key, ClusterSpec wanted) {
+  /**
+   * Returns what would happen if this spec replaced the stored one.
+   */
+  public PreviewResult plan(ClusterKey key, ClusterSpec desiredSpec) {
     return switch (clusters.observe(key)) {
       case ReadResult.Unknown(String why) -> new PreviewResult.Unavailable(why);
       case ReadResult.NotFound<ObservedCluster> _ ->
-          new PreviewResult.Available(creation(key, wanted));
-      case ReadResult.Found(ObservedCluster seen) ->
-          new PreviewResult.Available(change(seen, wanted));
+          new PreviewResult.Available(creation(key, desiredSpec));
+      case ReadResult.Found(ObservedCluster observed) ->
+          new PreviewResult.Available(change(observed, desiredSpec));
     };
   }
 
-  private ChangePreview creation(ClusterKey key, ClusterSpec wanted) {
+  private ChangePreview creation(ClusterKey key, ClusterSpec desiredSpec) {
     Instant now = time.now();
     ClusterResource created =
-        clusters.completed(RenderedManifests.fresh(key, RenderedManifests.NOT_CREATED_YET, wanted));
+        clusters.completed(RenderedManifests.fresh(key, RenderedManifests.NOT_CREATED_YET, desiredSpec));
     ObservedCluster nothing = RenderedManifests.bare(created);
-    RenderedManifests after = RenderedManifests.of(reconciliation, created, now);
+    RenderedManifests after = RenderedManifests.of(reconciler, created, now);
     return new ChangePreview(
         key,
         Optional.empty(),
         created.spec(),
-        reconciliation.decide(nothing, now),
+        reconciler.decide(nothing, now),
         Optional.empty(),
         after.rejection(),
         List.of(),
@@ -89,72 +95,76 @@ public final class PlanCluster {
         List.of());
   }
 
-  private ChangePreview change(ObservedCluster view, ClusterSpec given) {
+  private ChangePreview change(ObservedCluster cluster, ClusterSpec given) {
     Instant now = time.now();
-    ClusterResource stored = view.resource();
+    ClusterResource stored = cluster.resource();
     ClusterResource desired = clusters.completed(with(stored, given));
-    ClusterSpec wanted = desired.spec();
-    ObservedCluster asked = asked(view.withResource(desired), now);
-    ObservedCluster seen = asked.withResource(stored);
-    ReconcileDecision next = reconciliation.decide(asked, now);
-    RenderedManifests after = RenderedManifests.of(reconciliation, desired, now);
-    List<ConfigChangeImpact> configuration = ConfigChangeImpact.of(stored, wanted, seen.pods());
+    ClusterSpec desiredSpec = desired.spec();
+    ObservedCluster withNodeInfo = withNodeInfo(cluster.withResource(desired), now);
+    ObservedCluster observed = withNodeInfo.withResource(stored);
+    ReconcileDecision next = reconciler.decide(withNodeInfo, now);
+    RenderedManifests after = RenderedManifests.of(reconciler, desired, now);
+    List<ConfigChangeImpact> configuration = ConfigChangeImpact.of(stored, desiredSpec, observed.pods());
     List<PodImpact> pods =
         new PodImpactAnalyzer(
-                seen,
-                wanted,
-                RenderedManifests.of(reconciliation, stored, now),
+                observed,
+                desiredSpec,
+                RenderedManifests.of(reconciler, stored, now),
                 after,
                 configuration,
                 next.ledger().operation())
             .all();
     return new ChangePreview(
         stored.key(),
-        Optional.of(seen),
-        wanted,
+        Optional.of(observed),
+        desiredSpec,
         next,
-        then(asked, next, now),
+        then(withNodeInfo, next, now),
         after.rejection(),
         configuration,
         pods,
-        new ChangeRiskAnalyzer(stored.spec(), wanted, stored.names()).of(pods, configuration));
+        new ChangeRiskAnalyzer(stored.spec(), desiredSpec, stored.names()).of(pods, configuration));
   }
 
   private Optional<ReconcileDecision> then(
-      ObservedCluster view, ReconcileDecision next, Instant now) {
+      ObservedCluster cluster, ReconcileDecision next, Instant now) {
     return next.plan().steps().isEmpty()
         ? Optional.empty()
-        : ProjectedClusterState.after(view, next.plan())
-            .map(taken -> settled(taken, next, now))
-            .map(taken -> reconciliation.decide(consulted(taken), now));
+        : ProjectedClusterState.after(cluster, next.plan())
+            .map(projected -> withStatusAfter(projected, next, now))
+            .map(projected -> reconciler.decide(withRuntimeConfig(projected), now));
   }
 
-  /** The view once the status tells that every step came through. */
-  private ObservedCluster settled(ObservedCluster taken, ReconcileDecision next, Instant now) {
-    StepOutcome done = new StepOutcome.Done(taken.resource().version());
+  /**
+   * Returns the state with the status that follows if every step succeeds.
+   */
+  private ObservedCluster withStatusAfter(ObservedCluster projected, ReconcileDecision next, Instant now) {
+    StepOutcome done = new StepOutcome.Done(projected.resource().version());
     List<StepOutcome> outcomes = Collections.nCopies(next.plan().steps().size(), done);
-    return reconciliation
+    return reconciler
         .settle(next, outcomes, now)
         .status()
-        .map(status -> taken.withResource(taken.resource().withStatus(status)))
-        .orElse(taken);
+        .map(status -> projected.withResource(projected.resource().withStatus(status)))
+        .orElse(projected);
   }
 
-  private ObservedCluster asked(ObservedCluster view, Instant now) {
-    List<AerospikeEndpoint> nodes = reconciliation.inquiry(view, now);
-    return nodes.isEmpty() ? view : consulted(view.withNodes(probe.ask(nodes, PROBE_TIME)));
+  private ObservedCluster withNodeInfo(ObservedCluster cluster, Instant now) {
+    List<AerospikeEndpoint> nodes = reconciler.inquiry(cluster, now);
+    return nodes.isEmpty() ? cluster : withRuntimeConfig(cluster.withNodes(infoReader.ask(nodes, NODE_TIMEOUT)));
   }
 
-  private ObservedCluster consulted(ObservedCluster view) {
-    return reconciliation
-        .settingsInquiry(view)
-        .map(inquiry -> view.withSettings(RuntimeConfigReader.read(control, inquiry, PROBE_TIME)))
-        .orElse(view);
+  private ObservedCluster withRuntimeConfig(ObservedCluster cluster) {
+    return reconciler
+        .settingsInquiry(cluster)
+        .map(inquiry -> cluster.withSettings(RuntimeConfigReader.read(commander, inquiry, NODE_TIMEOUT)))
+        .orElse(cluster);
   }
 
-  /** The resource as the API server would store it: another spec is another generation. */
-  private static ClusterResource with(ClusterResource stored, ClusterSpec wanted) {
-    boolean same = stored.written().equals(wanted.document());
+  /**
+   * Returns the resource as the API server would store it: a new spec increments the generation.
+   */
+  private static ClusterResource with(ClusterResource stored, ClusterSpec desiredSpec) {
+    boolean same = stored.written().equals(desiredSpec.document());
     return new ClusterResource(
         stored.key(),
         stored.uid(),
@@ -163,7 +173,7 @@ public final class PlanCluster {
         stored.deleting(),
         stored.finalizers(),
         stored.annotations(),
-        wanted,
+        desiredSpec,
         stored.status());
   }
 }

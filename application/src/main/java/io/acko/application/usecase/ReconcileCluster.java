@@ -30,127 +30,135 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The use case: takes one cluster one pass further, through the ports. */
+/**
+ * Use case: reconciles one cluster by performing the requests of a {@link ReconcileRun}.
+ */
 public final class ReconcileCluster {
-  private static final StepOutcome DEPOSED =
-      new StepOutcome.Conflict("this process does not lead any more");
+  private static final StepOutcome NOT_LEADER =
+      new StepOutcome.Conflict("this replica is no longer the leader");
 
-  private final Reconciler reconciliation;
+  private final Reconciler reconciler;
   private final ClusterObserver observer;
-  private final LiveVersionReader latest;
-  private final AerospikeInfoReader probe;
-  private final AerospikeCommander control;
+  private final LiveVersionReader versionReader;
+  private final AerospikeInfoReader infoReader;
+  private final AerospikeCommander commander;
   private final ResourceWriter writer;
   private final StatusWriter statusWriter;
-  private final EventRecorder notices;
-  private final LeaderStatus leadership;
+  private final EventRecorder recorder;
+  private final LeaderStatus leader;
   private final TimeSource time;
 
   public ReconcileCluster(
-      Reconciler reconciliation,
+      Reconciler reconciler,
       ClusterObserver observer,
-      LiveVersionReader latest,
-      AerospikeInfoReader probe,
-      AerospikeCommander control,
+      LiveVersionReader versionReader,
+      AerospikeInfoReader infoReader,
+      AerospikeCommander commander,
       ResourceWriter writer,
       StatusWriter statusWriter,
-      EventRecorder notices,
-      LeaderStatus leadership,
+      EventRecorder recorder,
+      LeaderStatus leader,
       TimeSource time) {
-    this.reconciliation = reconciliation;
+    this.reconciler = reconciler;
     this.observer = observer;
-    this.latest = latest;
-    this.probe = probe;
-    this.control = control;
+    this.versionReader = versionReader;
+    this.infoReader = infoReader;
+    this.commander = commander;
     this.writer = writer;
     this.statusWriter = statusWriter;
-    this.notices = notices;
-    this.leadership = leadership;
+    this.recorder = recorder;
+    this.leader = leader;
     this.time = time;
   }
 
-  /** Begins a pass; a driver that wants the world to move between calls runs it by itself. */
+  /**
+   * Starts a reconcile that the caller drives request by request, as the simulator does.
+   */
   public ReconcileRun begin(ClusterKey key, ReconcileMemory memory) {
-    return new ReconcileRun(key, reconciliation, memory, time.now());
+    return new ReconcileRun(key, reconciler, memory, time.now());
   }
 
   /**
-   * Runs a whole pass.
-   *
-   * <p>A mistake of the operator's own must not end the cluster's passes for ever: it is told in
-   * the report and the cluster is looked at again later.
+   * Runs a complete reconcile. An unexpected exception is reported and the cluster is requeued, so
+   * a bug cannot stop its reconciliation permanently.
    */
   public ReconcileRunResult run(ClusterKey key, ReconcileMemory memory) {
-    ReconcileRun pass = begin(key, memory);
+    ReconcileRun run = begin(key, memory);
     try {
-      return drive(key, pass);
-    } catch (RuntimeException | StackOverflowError | LinkageError mistake) {
-      return pass.abort(String.valueOf(mistake), time.now());
+      return drive(key, run);
+    } catch (RuntimeException | StackOverflowError | LinkageError error) {
+      return run.abort(String.valueOf(error), time.now());
     }
   }
 
-  private ReconcileRunResult drive(ClusterKey key, ReconcileRun pass) {
+  private ReconcileRunResult drive(ClusterKey key, ReconcileRun run) {
     while (true) {
-      PortRequest call = pass.next();
-      if (call instanceof PortRequest.Finish finish) {
-        return new ReconcileRunResult(finish, pass.memory());
+      PortRequest request = run.next();
+      if (request instanceof PortRequest.Finish finish) {
+        return new ReconcileRunResult(finish, run.memory());
       }
-      pass.feed(perform(key, call), time.now());
+      run.feed(perform(key, request), time.now());
     }
   }
 
-  /** Performs one call through the ports. */
-  public PortResponse perform(ClusterKey key, PortRequest call) {
-    return switch (call) {
+  /**
+   * Performs one request through the ports.
+   */
+  public PortResponse perform(ClusterKey key, PortRequest request) {
+    return switch (request) {
       case PortRequest.Observe _ -> new PortResponse.Sighted(observer.observe(key));
-      case PortRequest.Probe(var nodes, var within) ->
-          new PortResponse.Probed(probe.ask(nodes, within));
-      case PortRequest.Consult(var inquiry, var within) ->
-          new PortResponse.Consulted(RuntimeConfigReader.read(control, inquiry, within));
+      case PortRequest.Probe(var nodes, var timeout) ->
+          new PortResponse.Probed(infoReader.ask(nodes, timeout));
+      case PortRequest.Consult(var query, var timeout) ->
+          new PortResponse.Consulted(RuntimeConfigReader.read(commander, query, timeout));
 
       case PortRequest.Rehearse(var owner, var steps) ->
-          new PortResponse.Rehearsed(refusals(owner, steps));
-      case PortRequest.Recheck(var seen) -> new PortResponse.Rechecked(latest.of(key, seen));
+          new PortResponse.Rehearsed(rejections(owner, steps));
+      case PortRequest.Recheck(var seen) -> new PortResponse.Rechecked(versionReader.of(key, seen));
       case PortRequest.Write(var owner, var step) -> fenced(() -> writer.write(owner, step));
-      case PortRequest.Instruct(var step, var within) -> fenced(() -> instruct(step, within));
+      case PortRequest.Instruct(var step, var timeout) -> fenced(() -> sendCommands(step, timeout));
       case PortRequest.Publish(var resource, var version, var status) ->
           fenced(() -> statusWriter.publish(resource, version, status));
-      case PortRequest.Tell(var about, var notice) -> {
-        if (leadership.holds()) {
-          notices.tell(about, notice);
+      case PortRequest.Tell(var about, var event) -> {
+        if (leader.holds()) {
+          recorder.tell(about, event);
         }
         yield new PortResponse.Told();
       }
-      case PortRequest.Finish _ -> throw new IllegalStateException("a finished pass asks nothing");
+      case PortRequest.Finish _ -> throw new IllegalStateException("Finish is not a port call");
     };
   }
 
-  private List<PortResponse.Refusal> refusals(ClusterResource owner, List<Step.Apply> steps) {
-    List<PortResponse.Refusal> refusals = new ArrayList<>();
+  private List<PortResponse.Refusal> rejections(ClusterResource owner, List<Step.Apply> steps) {
+    List<PortResponse.Refusal> rejections = new ArrayList<>();
     Instant end = time.now().plus(ReconcileTimeouts.DRY_RUN);
     for (Step.Apply step : steps) {
       if (time.now().isAfter(end)) {
-        return refusals;
+        return rejections;
       }
       writer
           .rehearse(owner, step)
-          .ifPresent(failure -> refusals.add(new PortResponse.Refusal(step.target(), failure)));
+          .ifPresent(failure -> rejections.add(new PortResponse.Refusal(step.target(), failure)));
     }
-    return refusals;
+    return rejections;
   }
 
-  /** A process that may have lost its lease writes nothing, whatever it was about to do. */
+  /**
+   * Skips the write if this replica may have lost the Lease.
+   */
   private PortResponse fenced(Supplier<StepOutcome> write) {
-    return new PortResponse.Ran(leadership.holds() ? write.get() : DEPOSED);
+    return new PortResponse.Ran(leader.holds() ? write.get() : NOT_LEADER);
   }
 
-  /** Gives the orders one after the other, as long as all servers answer and the lease holds. */
-  private StepOutcome instruct(Step.SendInfoCommands step, Duration within) {
+  /**
+   * Sends the commands in order. Stops if a node fails or the Lease is lost.
+   */
+  private StepOutcome sendCommands(Step.SendInfoCommands step, Duration timeout) {
     for (AdminCommand order : step.orders()) {
-      if (!leadership.holds()) {
-        return DEPOSED;
+      if (!leader.holds()) {
+        return NOT_LEADER;
       }
-      for (var response : control.order(step.nodes(), order, within).entrySet()) {
+      for (var response : commander.order(step.nodes(), order, timeout).entrySet()) {
         Optional<String> problem = problem(order, response.getKey(), response.getValue());
         if (problem.isPresent()) {
           return new StepOutcome.Deferred(problem.get(), ReconcileTimeouts.COMMAND_RETRY);
@@ -167,10 +175,10 @@ public final class ReconcileCluster {
       case InfoCommandOutcome.Done _ -> Optional.empty();
       case InfoCommandOutcome.Refused(var _, String text) ->
           order instanceof AdminCommand.SetConfig(var change)
-              ? Optional.of(pod + " refused " + change.text() + ": " + text)
+              ? Optional.of(pod + " rejected " + change.text() + ": " + text)
               : Optional.empty();
       case InfoCommandOutcome.Unknown(String why) ->
-          Optional.of(pod + " was told " + order.command().text() + " and did not answer: " + why);
+          Optional.of(pod + " did not respond to " + order.command().text() + ": " + why);
     };
   }
 }

@@ -11,10 +11,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Pods are made again, one after the other, through {@code spec.operations}.
- *
- * @param id names this run; an operation runs once for each id, so it must be new
- * @param pods whose turn it is; empty for all
+ * Requests a rolling restart through {@code spec.operations}.
+ * @param id the operation ID; must be new, because each ID runs only once
+ * @param pods the pods to restart; empty for all
  */
 public record RestartEdit(String id, List<String> pods) implements SpecEdit {
   private static final String OPERATIONS = "operations";
@@ -30,14 +29,14 @@ public record RestartEdit(String id, List<String> pods) implements SpecEdit {
     if (last.filter(operation -> !hasEnded(operation, stored)).isPresent()) {
       return running(last.get(), stored);
     }
-    Set<String> strangers = new TreeSet<>(pods);
-    strangers.removeAll(stored.map("status").map("pods").entries().keySet());
-    if (!strangers.isEmpty()) {
+    Set<String> unknownPods = new TreeSet<>(pods);
+    unknownPods.removeAll(stored.map("status").map("pods").entries().keySet());
+    if (!unknownPods.isEmpty()) {
       return new Refuse(
-          "has no pod " + String.join(", ", strangers) + " in its status",
-          "name one of " + names(stored) + ", or none for all");
+          "has no pod " + String.join(", ", unknownPods) + " in its status",
+          "specify one of " + names(stored) + ", or omit the names to restart all pods");
     }
-    return new Change(stored.map("spec").with(OPERATIONS, JsonArray.of(operation())), told(stored));
+    return new Change(stored.map("spec").with(OPERATIONS, JsonArray.of(operation())), message(stored));
   }
 
   private JsonObject operation() {
@@ -56,38 +55,38 @@ public record RestartEdit(String id, List<String> pods) implements SpecEdit {
 
   private static Intent running(OnDemandOperation operation, JsonObject stored) {
     JsonObject progress = stored.map("status").map("operationStatus");
-    boolean begun = progress.text("id").equals(Optional.of(operation.id()));
+    boolean started = progress.text("id").equals(Optional.of(operation.id()));
     return new Refuse(
-        "another operation is not done: "
+        "has an operation in progress: "
             + operation.kind().text()
             + " "
             + operation.id()
-            + (begun
-                ? ", done on "
+            + (started
+                ? ", "
                     + progress.list("completedPods").items().size()
-                    + " pods, "
+                    + " pods completed, "
                     + progress.map("pods").entries().size()
-                    + " to go"
-                : ", not begun"),
+                    + " pending"
+                : ", not started"),
         PauseEdit.isPaused(stored)
-            ? "the cluster is paused: resume it, and wait until the operation is done"
-            : "wait until the status shows it done, or give it up by removing spec.operations");
+            ? "the cluster is paused: resume it and wait for the operation to complete"
+            : "wait for it to complete, or cancel it by removing spec.operations");
   }
 
-  private String told(JsonObject stored) {
+  private String message(JsonObject stored) {
     String which = pods.isEmpty() ? "all pods" : String.join(", ", pods);
     return "will restart "
         + which
-        + ", one at a time, each once it is safe (operation "
+        + ", one at a time, when the safety checks pass (operation "
         + id
-        + "); acko status shows how far it is"
+        + "); follow the progress with acko status"
         + (PauseEdit.isPaused(stored)
-            ? "; but the cluster is paused: nothing happens until it is resumed"
+            ? "; the cluster is paused, so nothing happens until it is resumed"
             : "");
   }
 
   private static String names(JsonObject stored) {
     Set<String> names = stored.map("status").map("pods").entries().keySet();
-    return names.isEmpty() ? "the pods that the status lists (none yet)" : String.join(", ", names);
+    return names.isEmpty() ? "the pods in the status (none yet)" : String.join(", ", names);
   }
 }

@@ -2,29 +2,35 @@ package io.acko.application.usecase;
 
 import io.acko.domain.json.JsonObject;
 
-/** What is wanted of a cluster; a pure function of the resource as it is stored. */
+/**
+ * A change to a cluster's spec that a user requests, as a pure function of the stored resource.
+ */
 public sealed interface SpecEdit permits PauseEdit, ResumeEdit, RestartEdit {
 
-  /** What to change of the whole object, or why nothing. */
+  /**
+   * Computes the edit for the complete stored resource.
+   */
   Intent on(JsonObject stored);
 
-  /** What a wish comes to on one state of a resource. */
+  /**
+   * What to do with the stored resource.
+   */
   sealed interface Intent {}
 
   /**
-   * The spec becomes another.
-   *
-   * @param told what happens now, for a person
+   * Replace the spec.
+   * @param told a message for the user that describes what happens next
    */
   record Change(JsonObject spec, String told) implements Intent {}
 
-  /** It is so already. */
+  /**
+   * The spec is already in the requested state.
+   */
   record Keep(String why) implements Intent {}
 
   /**
-   * It must not be done now.
-   *
-   * @param fix what to do instead
+   * The edit is not possible now.
+   * @param fix what the user can do instead
    */
   record Refuse(String why, String fix) implements Intent {}
 }

@@ -1,9 +1,8 @@
 /**
- * What a person asks of a cluster through its resource: to pause, to go on, to restart pods.
+ * The use cases that adapters call: reconcile, admit, plan, edit and force a retry.
  *
- * <p>Why through the resource and not to the operator: whoever leads sees it, it is seen by
- * everybody else too, and it survives a restart of the operator. The danger is a change on top of
- * something that was not looked at, so every change holds only for the version that was seen.
+ * <p>User requests such as pause and restart are written to the AerospikeCluster resource, so they
+ * reach the current leader and survive an operator restart.
  */
 @NullMarked
 package io.acko.application.usecase;

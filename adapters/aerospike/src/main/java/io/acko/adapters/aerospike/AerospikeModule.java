@@ -8,18 +8,20 @@ import io.acko.adapters.aerospike.info.InfoProtocolReader;
 import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 
-/** Lets the application ask and command database servers. */
+/**
+ * Binds the ports that query and command Aerospike nodes.
+ */
 public final class AerospikeModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static AerospikeInfoReader nodeProbe() {
+  static AerospikeInfoReader infoReader() {
     return new InfoProtocolReader();
   }
 
   @Provides
   @Singleton
-  static AerospikeCommander nodeControl() {
+  static AerospikeCommander commander() {
     return new InfoProtocolCommander();
   }
 }

@@ -53,15 +53,15 @@ import io.acko.application.port.runtime.TimeSource;
 import java.time.Duration;
 
 /**
- * Binds the ports to a Kubernetes API server. It needs {@link KubernetesSettings} and a {@link
- * TimeSource}; whoever installs it starts the {@link ClusterWatch} and begins the {@link
- * LeaderElection}, and closes both, the campaign after the last write, the {@link
- * KubernetesSession} last.
+ * Binds the Kubernetes ports. Requires {@link KubernetesSettings} and a {@link TimeSource}.
+ *
+ * <p>The caller starts the {@link ClusterWatch} and the {@link LeaderElection}. On shutdown, it
+ * closes the election after the last write, and the {@link KubernetesSession} last.
  */
 public final class KubernetesModule extends AbstractModule {
   /**
-   * The name of the {@link ClusterObserver} and the {@link TemplateRepository} that look once and
-   * keep no cache.
+   * The binding name of the {@link ClusterObserver} and {@link TemplateRepository} that use no
+   * informers.
    */
   public static final String UNCACHED = "uncached";
 
@@ -80,16 +80,16 @@ public final class KubernetesModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static KubernetesSession session(KubernetesSettings settings, RequestMetrics tally) {
+  static KubernetesSession session(KubernetesSettings settings, RequestMetrics metrics) {
     return new KubernetesSession(
         KubernetesClients.create(
-            settings.kubeconfig(), settings.version(), settings.requestTimeout(), tally),
-        KubernetesClients.create(settings.kubeconfig(), settings.version(), LEASE_REQUEST, tally));
+            settings.kubeconfig(), settings.version(), settings.requestTimeout(), metrics),
+        KubernetesClients.create(settings.kubeconfig(), settings.version(), LEASE_REQUEST, metrics));
   }
 
   @Provides
   @Singleton
-  static RequestMetrics requestTally() {
+  static RequestMetrics requestMetrics() {
     return new RequestMetrics();
   }
 
@@ -132,14 +132,14 @@ public final class KubernetesModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static CompositeWatch wholeWatch(
+  static CompositeWatch compositeWatch(
       InformerClusterWatch clusters, InformerTemplateRepository templates) {
     return new CompositeWatch(clusters, templates);
   }
 
   @Provides
   @Singleton
-  static WebhookCertificateStore webhookRegistry(
+  static WebhookCertificateStore certificateStore(
       RestClient api, KubernetesFailureMapper mapper, KubernetesSettings settings) {
     return new KubernetesWebhookCertificateStore(
         api, mapper, settings.webhook(), settings.fieldManager());
@@ -181,7 +181,7 @@ public final class KubernetesModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static SingleRequest oneShot(RestClient api, KubernetesFailureMapper mapper) {
+  static SingleRequest singleRequest(RestClient api, KubernetesFailureMapper mapper) {
     return new SingleRequest(api, mapper);
   }
 
@@ -201,19 +201,19 @@ public final class KubernetesModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static ClusterReader records(SingleRequest reader) {
+  static ClusterReader clusterReader(SingleRequest reader) {
     return new KubernetesClusterReader(reader);
   }
 
   @Provides
   @Singleton
-  static UnwatchedResourceReader surveyor(RestClient api, SingleRequest reader) {
+  static UnwatchedResourceReader unwatchedReader(RestClient api, SingleRequest reader) {
     return new KubernetesUnwatchedResourceReader(api, reader);
   }
 
   @Provides
   @Singleton
-  static LiveVersionReader latest(RestClient api, KubernetesFailureMapper mapper) {
+  static LiveVersionReader liveVersionReader(RestClient api, KubernetesFailureMapper mapper) {
     return new KubernetesLiveVersionReader(api, mapper);
   }
 
@@ -225,7 +225,7 @@ public final class KubernetesModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static EventRecorder noticeBoard(
+  static EventRecorder eventRecorder(
       RestClient api,
       KubernetesFailureMapper mapper,
       TimeSource time,

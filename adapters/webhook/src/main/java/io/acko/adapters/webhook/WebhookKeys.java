@@ -2,9 +2,13 @@ package io.acko.adapters.webhook;
 
 import java.util.Optional;
 
-/** Looks after the webhook's keys once, for a command that installs it. */
+/**
+ * Creates or rotates the webhook's certificates once, for the install command.
+ */
 public interface WebhookKeys {
 
-  /** Does what is due; gives what is wrong. */
+  /**
+   * Performs any step that is due, and returns the error if there is one.
+   */
   Optional<String> look();
 }

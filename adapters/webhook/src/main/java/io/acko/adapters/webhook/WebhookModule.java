@@ -25,14 +25,14 @@ import io.acko.application.usecase.AdmitResource;
 import java.util.Optional;
 
 /**
- * Binds the webhook; needs the ports it keeps its certificates through and the use case it asks.
+ * Binds the admission webhook server and its certificate management.
  */
 public final class WebhookModule extends AbstractModule {
   private final WebhookSettings settings;
 
   public WebhookModule(WebhookSettings settings) {
     this.settings = settings;
-    // Before any server of this process, this one or another, is made.
+    // Must run before any HTTP server in this process is created.
     ServerLimits.apply();
   }
 
@@ -47,46 +47,46 @@ public final class WebhookModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static ReloadableKeyStore servingKeys() {
+  static ReloadableKeyStore keyStore() {
     return new ReloadableKeyStore();
   }
 
   @Provides
   @Singleton
-  CertificateSource source(WebhookCertificateStore registry, LeaderStatus leadership) {
+  CertificateSource source(WebhookCertificateStore store, LeaderStatus leadership) {
     return switch (settings.certificates()) {
       case WebhookSettings.Off _ ->
-          (_, _) -> CertificateLoadResult.nothing("the webhook is switched off");
+          (_, _) -> CertificateLoadResult.nothing("the webhook is disabled");
       case WebhookSettings.SelfManaged _ ->
           new SelfManagedCertificates(
-              registry,
+              store,
               leadership,
               new CertificateRotation(
                   new CertificateIssuer(CertificateTimes.USUAL.lifetime()),
                   CertificateTimes.USUAL,
                   settings.names()));
       case WebhookSettings.External(var directory) ->
-          new MountedCertificates(directory, registry, leadership);
+          new MountedCertificates(directory, store, leadership);
     };
   }
 
   @Provides
   @Singleton
-  static CertificateReloader keeper(
+  static CertificateReloader reloader(
       CertificateSource source,
       ReloadableKeyStore keys,
-      CertificateMetrics journal,
+      CertificateMetrics metrics,
       TimeSource time) {
-    return new CertificateReloader(source, keys, journal, time, WebhookSettings.INTERVAL);
+    return new CertificateReloader(source, keys, metrics, time, WebhookSettings.INTERVAL);
   }
 
   @Provides
   @Singleton
-  static WebhookKeys keys(CertificateReloader keeper) {
+  static WebhookKeys keys(CertificateReloader reloader) {
     return new WebhookKeys() {
       @Override
       public Optional<String> look() {
-        return keeper.look();
+        return reloader.look();
       }
     };
   }
@@ -94,11 +94,11 @@ public final class WebhookModule extends AbstractModule {
   @Provides
   @Singleton
   WebhookServer server(
-      ReloadableKeyStore keys, CertificateReloader keeper, AdmitResource admission) {
+      ReloadableKeyStore keys, CertificateReloader reloader, AdmitResource admission) {
     return switch (settings.certificates()) {
       case WebhookSettings.Off _ -> new DisabledWebhook();
       case WebhookSettings.SelfManaged _, WebhookSettings.External _ ->
-          new AdmissionServer(settings.port(), keys, keeper, new AdmissionHandler(admission));
+          new AdmissionServer(settings.port(), keys, reloader, new AdmissionHandler(admission));
     };
   }
 }

@@ -7,30 +7,40 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What the operator's owner chooses about the webhook.
- *
- * @param certificates where they come from
- * @param port to listen on; 0 lets the system choose
- * @param service the Service that leads here
- * @param namespace that of the Service
- * @param url how the API server reaches this server where no Service leads to it
+ * The settings of the admission webhook.
+ * @param certificates the source of the TLS certificates
+ * @param port the listening port; 0 for any free port
+ * @param service the name of the webhook's Service
+ * @param namespace the namespace of the Service
+ * @param url the webhook's URL, if the API server does not reach it through a Service
  */
 public record WebhookSettings(
     Certificates certificates, int port, String service, String namespace, Optional<URI> url) {
 
-  /** Between two looks at the keys. */
+  /**
+   * The interval between certificate reloads.
+   */
   static final Duration INTERVAL = Duration.ofSeconds(10);
 
-  /** Where certificates come from. */
+  /**
+   * The source of the TLS certificates.
+   */
   public sealed interface Certificates {}
 
-  /** There is no webhook. */
+  /**
+   * The webhook is disabled.
+   */
   public record Off() implements Certificates {}
 
-  /** The operator makes and renews them. */
+  /**
+   * The operator issues and rotates the certificates.
+   */
   public record SelfManaged() implements Certificates {}
 
-  /** Somebody else does, and mounts them here: {@code tls.crt}, {@code tls.key}, {@code ca.crt}. */
+  /**
+   * An external issuer provides {@code tls.crt}, {@code tls.key} and {@code ca.crt} in a
+   * directory.
+   */
   public record External(Path directory) implements Certificates {}
 
   SubjectAltNames names() {

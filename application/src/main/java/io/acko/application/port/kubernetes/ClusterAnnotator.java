@@ -4,7 +4,9 @@ import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 
-/** Puts a user's wish on a cluster resource. */
+/**
+ * Sets the force-reconcile annotation on behalf of a user.
+ */
 public interface ClusterAnnotator {
 
   /** Annotates the resource as {@code kubectl annotate} would. */

@@ -5,14 +5,14 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.spec.ClusterKey;
 
-/** Changes a cluster resource as its user does. */
+/**
+ * Edits the spec of an AerospikeCluster on behalf of a user.
+ */
 public interface ClusterEditor {
 
   /**
-   * Replaces the spec, provided that the resource still has the given UID and version.
-   *
-   * @return {@link StepOutcome.Conflict} if it has changed since, so that whoever asks can look
-   *     again; never throws
+   * Replaces the spec if the resource still has the given UID and version. Never throws.
+   * @return {@link StepOutcome.Conflict} if the resource has changed
    */
   StepOutcome edit(ClusterKey key, WritePrecondition seen, JsonObject spec);
 }

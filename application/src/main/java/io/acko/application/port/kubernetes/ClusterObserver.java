@@ -4,7 +4,9 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
 
-/** Sees a cluster's resource and objects, without asking its servers; answers from caches only. */
+/**
+ * Reads an AerospikeCluster and its Kubernetes objects. Does not query the Aerospike nodes.
+ */
 public interface ClusterObserver {
 
   /**

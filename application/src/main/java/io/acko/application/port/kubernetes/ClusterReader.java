@@ -9,22 +9,24 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads what is stored about one cluster, from the API server itself and from no cache. */
+/**
+ * Reads an AerospikeCluster and its Events from the API server, without a cache.
+ */
 public interface ClusterReader {
 
   /**
-   * The whole object of a cluster, or nothing if there is none of that name; unknown with the
-   * reason while the API server cannot tell. Never throws.
+   * Returns the complete resource, or an unknown result if the request fails. Never throws.
    */
   ReadResult<JsonObject> stored(ClusterKey key);
 
-  /** What was told about a cluster as events, the oldest first. Never throws. */
+  /**
+   * Returns the cluster's Events, oldest first. Never throws.
+   */
   Reading<List<Event>> events(ClusterKey key);
 
   /**
-   * An event.
-   *
-   * @param at when it was last told; absent if it does not say
+   * A Kubernetes Event.
+   * @param at when it last occurred, if known
    */
   record Event(
       ClusterEvent.Severity severity, String reason, String message, Optional<Instant> at) {}

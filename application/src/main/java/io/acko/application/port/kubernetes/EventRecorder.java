@@ -3,9 +3,13 @@ package io.acko.application.port.kubernetes;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.ClusterEvent;
 
-/** Tells users what happened to a cluster, as events. */
+/**
+ * Records Kubernetes Events for a cluster.
+ */
 public interface EventRecorder {
 
-  /** Tells a notice; telling one with the same {@code once} again changes nothing. Never throws. */
-  void tell(ClusterResource about, ClusterEvent notice);
+  /**
+   * Records an event, unless one with the same deduplication key exists. Never throws.
+   */
+  void tell(ClusterResource about, ClusterEvent event);
 }

@@ -4,23 +4,31 @@ import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.ObservedResourceVersions;
 import io.acko.domain.spec.ClusterKey;
 
-/** Asks the API server itself, past every cache, for what a disruption rests on. */
+/**
+ * Reads resource versions without a cache, to verify the observed state before a disruption.
+ */
 public interface LiveVersionReader {
 
   /**
-   * In which versions a cluster, its StatefulSets and its pods are stored at this moment; none if
-   * there is no such cluster. Never throws.
-   *
-   * @param seen what a view shows; such a StatefulSet is found even if its label was changed
+   * Returns the current versions of a cluster, its StatefulSets and its pods, or no versions if
+   * the cluster does not exist. Never throws.
+   * @param seen the cached versions; a StatefulSet listed here is found even if its labels have
+   * changed
    */
   Latest of(ClusterKey key, ObservedResourceVersions seen);
 
-  /** What came of it. */
+  /**
+   * The result of the read.
+   */
   sealed interface Latest {}
 
-  /** They were read. */
+  /**
+   * The versions were read.
+   */
   record Stored(ObservedResourceVersions versions) implements Latest {}
 
-  /** They were not. */
+  /**
+   * The request failed.
+   */
   record Unread(Failure why) implements Latest {}
 }

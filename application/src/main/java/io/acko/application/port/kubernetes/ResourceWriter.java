@@ -6,23 +6,22 @@ import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
 import java.util.Optional;
 
-/** Runs one step against the API server. */
+/**
+ * Executes plan steps against the API server.
+ */
 public interface ResourceWriter {
 
   /**
-   * Runs a step once, without retries of its own.
-   *
-   * @param owner the cluster resource that the step belongs to
-   * @return never a throwable: a lost race is {@link StepOutcome.Conflict}, a pod that a budget
-   *     protects is {@link StepOutcome.Deferred}, everything else that went wrong is a {@link
-   *     StepOutcome.Failed} with its failure
+   * Executes a step once, without retries. Never throws.
+   * @param owner the cluster that the step belongs to
+   * @return {@link StepOutcome.Conflict} if a precondition fails, {@link StepOutcome.Deferred} if
+   * a PDB blocks an eviction, and {@link StepOutcome.Failed} for any other error
    */
   StepOutcome write(ClusterResource owner, Step.OnObject step);
 
   /**
-   * Asks without any effect (a dry run) whether an apply would be refused.
-   *
-   * @return the refusal; nothing if it would be accepted, and nothing if that cannot be told
+   * Checks an apply with a server-side dry run.
+   * @return the rejection, or empty if the apply would be accepted or the result is unknown
    */
   Optional<Failure> rehearse(ClusterResource owner, Step.Apply step);
 }

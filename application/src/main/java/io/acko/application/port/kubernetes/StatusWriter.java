@@ -9,11 +9,9 @@ import io.acko.domain.status.ClusterStatus;
 public interface StatusWriter {
 
   /**
-   * Replaces what the operator owns of the status, if the resource still has the version that was
-   * seen.
-   *
-   * @param version the version of the resource after the pass's own steps
-   * @return {@link StepOutcome.Unchanged} where that very status stood there already
+   * Replaces the status if the resource still has the given version.
+   * @param version the resource version after this reconcile's own writes
+   * @return {@link StepOutcome.Unchanged} if the stored status was already equal
    */
   StepOutcome publish(ClusterResource resource, ResourceVersion version, ClusterStatus status);
 }

@@ -3,12 +3,13 @@ package io.acko.application.port.kubernetes;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 
-/** Knows the templates, from a cache. */
+/**
+ * Looks up AerospikeClusterTemplates by name.
+ */
 public interface TemplateRepository {
 
   /**
-   * The whole object of a template, or nothing if there is none of that name; unknown while the
-   * cache cannot tell. Never throws.
+   * Returns the complete template, or an unknown result if it cannot be read yet. Never throws.
    */
   ReadResult<JsonObject> template(String name);
 }

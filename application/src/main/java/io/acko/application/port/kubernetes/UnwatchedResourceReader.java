@@ -4,9 +4,13 @@ import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.spec.ClusterKey;
 
-/** Looks up what no watch follows, for one pass that needs it. */
+/**
+ * Reads resources that have no informer: Nodes, PVs and Prometheus Operator objects.
+ */
 public interface UnwatchedResourceReader {
 
-  /** What there is of it now. Never throws: what cannot be told is unclear or unknown. */
-  UnwatchedResources survey(ClusterKey cluster, UnwatchedResourceQuery inquiry);
+  /**
+   * Reads the requested resources. Never throws: a failed read is reported as unknown.
+   */
+  UnwatchedResources survey(ClusterKey cluster, UnwatchedResourceQuery query);
 }

@@ -10,40 +10,45 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What all replicas share about the webhook: its keys, and whom the API server trusts when it calls
- * it. Never throws.
+ * Stores the webhook's certificates and CA bundles, which all operator replicas share. No method
+ * throws.
  */
 public interface WebhookCertificateStore {
 
-  /** The keys; nothing if none are kept; unknown if that cannot be told. */
+  /**
+   * Returns the stored keys and certificates.
+   */
   ReadResult<Keys> keys();
 
-  /** Keeps keys, unless others have been kept since these were read. */
+  /**
+   * Saves the keys, unless the stored ones have changed since they were read.
+   */
   StepOutcome keep(Keys keys);
 
-  /** The configurations that are installed; none of them is an answer too. */
+  /**
+   * Returns the installed webhook configurations, which may be none.
+   */
   Reading<List<Registration>> registrations();
 
   /**
-   * Lets the API server trust these authorities and no others, unless the configuration has changed
-   * since it was read.
-   *
-   * @param bundle certificates in PEM, one after the other
+   * Replaces the CA bundle of a configuration, unless it has changed since it was read.
+   * @param bundle concatenated PEM certificates
    */
   StepOutcome trust(Registration registration, String bundle);
 
   /**
-   * Keys and certificates by name.
-   *
-   * @param entries in PEM; some are secret
-   * @param seen what they were read from; absent for the first ones
+   * The contents of the certificate Secret.
+   * @param entries PEM data by name, including private keys
+   * @param seen the UID and version that were read; empty if the Secret does not exist yet
    */
   record Keys(SortedMap<String, String> entries, Optional<WritePrecondition> seen) {
     public Keys {
       entries = ImmutableSortedMap.copyOf(entries);
     }
 
-    /** Names only, since texts end in logs. */
+    /**
+     * Omits the values, so that private keys are never logged.
+     */
     @Override
     public String toString() {
       return "Keys" + entries.keySet();
@@ -51,10 +56,9 @@ public interface WebhookCertificateStore {
   }
 
   /**
-   * A webhook configuration that names this webhook.
-   *
-   * @param injected whether somebody else looks after its bundle, such as cert-manager
-   * @param bundles what each of its webhooks trusts, in PEM; empty for nothing
+   * A mutating or validating webhook configuration for this webhook.
+   * @param injected whether another controller, such as cert-manager, manages its CA bundle
+   * @param bundles the PEM CA bundle of each of its webhooks; an empty string if unset
    */
   record Registration(String name, WritePrecondition seen, boolean injected, List<String> bundles) {
     public Registration {

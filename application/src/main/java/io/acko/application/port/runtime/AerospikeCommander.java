@@ -11,28 +11,26 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * Tells running database servers to do something, and reads what they are set to.
+ * Sends admin commands to Aerospike nodes and reads their runtime configuration.
  *
- * <p>Every call goes to all given nodes at once, once and without retries, ends within the given
- * time and tells of each pod by itself. An {@link InfoCommandOutcome.Unknown} may have been carried
- * out: whoever needs to know reads back. Nothing here asks whether an order is safe.
+ * <p>Each call goes to all given nodes in parallel, without retries, and ends within the timeout.
+ * A command with an {@link InfoCommandOutcome.Unknown} outcome may have been executed. The caller
+ * must check that a command is safe.
  */
 public interface AerospikeCommander {
 
   /**
-   * Gives an order.
-   *
-   * @return one outcome per pod; never throws
+   * Executes a command. Never throws.
+   * @return one outcome per pod
    */
   SortedMap<String, InfoCommandOutcome> order(
-      List<AerospikeEndpoint> nodes, AdminCommand order, Duration within);
+      List<AerospikeEndpoint> nodes, AdminCommand command, Duration timeout);
 
   /**
-   * Reads settings as the servers run with them ({@code get-config}).
-   *
-   * @return one reading per pod; unknown where a server refuses, as for a namespace it does not
-   *     have
+   * Reads the runtime configuration with {@code get-config}.
+   * @return one reading per pod; unknown if the node returns an error, such as for a missing
+   * namespace
    */
   SortedMap<String, Reading<InfoFields>> settings(
-      List<AerospikeEndpoint> nodes, ConfigContext context, Duration within);
+      List<AerospikeEndpoint> nodes, ConfigContext context, Duration timeout);
 }

@@ -7,16 +7,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 
-/** Asks the database servers of a cluster how they are. */
+/**
+ * Reads the state of Aerospike nodes with info commands.
+ */
 public interface AerospikeInfoReader {
 
   /**
-   * Asks all nodes at once and answers within the given time, however many do not answer.
-   *
-   * @param nodes those that should form one cluster, at most the eight of the Community Edition;
-   *     whether it is stable is asked for a cluster of so many
-   * @param within the deadline for all together
-   * @return one reading per pod asked; never throws
+   * Queries all nodes in parallel. Never throws.
+   * @param nodes the nodes that should form one cluster; their number is the size for {@code
+   * cluster-stable}
+   * @param timeout the timeout for all nodes together
+   * @return one reading per pod
    */
-  SortedMap<String, Reading<AerospikeNodeInfo>> ask(List<AerospikeEndpoint> nodes, Duration within);
+  SortedMap<String, Reading<AerospikeNodeInfo>> ask(List<AerospikeEndpoint> nodes, Duration timeout);
 }

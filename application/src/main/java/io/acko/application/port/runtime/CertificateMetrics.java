@@ -3,16 +3,19 @@ package io.acko.application.port.runtime;
 import java.time.Instant;
 import java.util.SortedMap;
 
-/** Keeps account of certificates, for metrics. */
+/**
+ * Publishes the validity of the webhook's certificates as metrics.
+ */
 public interface CertificateMetrics {
 
-  /** From when until when a certificate holds. */
+  /**
+   * The validity period of a certificate.
+   */
   record Validity(Instant begin, Instant end) {}
 
   /**
-   * These are in use. Never throws.
-   *
-   * @param terms how long each holds, by what it is for
+   * Reports the certificates in use. Never throws.
+   * @param validities the validity of each certificate, by its role
    */
-  void used(SortedMap<String, Validity> terms);
+  void used(SortedMap<String, Validity> validities);
 }

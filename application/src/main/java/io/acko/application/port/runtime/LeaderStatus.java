@@ -1,11 +1,13 @@
 package io.acko.application.port.runtime;
 
-/** Whether this process may write. */
+/**
+ * Reports whether this operator replica is the leader and may write.
+ */
 public interface LeaderStatus {
 
   /**
-   * Whether the lease was renewed recently enough, by a monotonic clock, that nobody else can hold
-   * it. Asked before every write: a process that was paused must not act on what it thought then.
+   * Returns whether the Lease was renewed so recently, by a monotonic clock, that no other replica
+   * can hold it. Call this before every write, because the process may have been suspended.
    */
   boolean holds();
 }

@@ -3,13 +3,15 @@ package io.acko.application.port.runtime;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Instant;
 
-/** Runs passes and wakes the queue. */
+/**
+ * Runs reconciles and timers for the work queue.
+ */
 public interface ReconcileExecutor {
 
   /**
-   * Runs a pass of one cluster apart from the caller; passes of different clusters side by side.
+   * Runs a reconcile asynchronously. Reconciles of different clusters run in parallel.
    */
-  void start(ClusterKey key, Runnable pass);
+  void start(ClusterKey key, Runnable reconcile);
 
   /** Calls {@code wake} at or soon after {@code at}; a later call replaces an earlier one. */
   void wakeAt(Instant at, Runnable wake);

@@ -10,22 +10,29 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps account of passes, for logs and metrics. */
+/**
+ * Receives the result of each reconcile, for logs, metrics and traces.
+ */
 public interface ReconcileListener {
 
-  /** A pass ended. Never throws. */
+  /**
+   * Called after each reconcile. Must not throw.
+   */
   void passed(ReconcileReport report);
 
-  /** A cluster is gone; nothing about it is to be kept. */
+  /**
+   * Called when a cluster was deleted or has left the shard, to release its state.
+   */
   void forgotten(ClusterKey key);
 
   /**
-   * What one pass did.
-   *
-   * @param decision absent when nothing could be decided
-   * @param steps the steps that were run with what became of each
-   * @param settlement absent when nothing was decided
-   * @param calls what was asked of the world, in its order
+   * What one reconcile did.
+   * @param decision empty if the reconcile ended before planning
+   * @param steps the executed steps with their outcomes
+   * @param settlement empty if the reconcile ended before its outcomes were evaluated
+   * @param published the outcome of the status write, if there was one
+   * @param remark why the reconcile ended early, or an empty string
+   * @param calls the port calls, in order
    */
   record ReconcileReport(
       ClusterKey key,
@@ -44,27 +51,47 @@ public interface ReconcileListener {
     /** A step and its outcome. */
     public record StepRun(Step step, StepOutcome outcome) {}
 
-    /** How long the world took for an answer. */
+    /**
+     * The start and end time of one port call.
+     */
     public record CallTime(Question question, Instant asked, Instant answered) {}
 
-    /** What a call was about. */
+    /**
+     * The type of a port call.
+     */
     public enum Question {
-      /** What the caches have of the cluster. */
+      /**
+       * Reads the informer caches.
+       */
       OBSERVE,
-      /** How the servers are. */
+      /**
+       * Reads the state of the Aerospike nodes.
+       */
       PROBE,
-      /** Which settings the servers have. */
+      /**
+       * Reads the runtime configuration of the Aerospike nodes.
+       */
       CONSULT,
 
-      /** Whether the API server would take the objects. */
+      /**
+       * Runs the server-side dry run.
+       */
       REHEARSE,
-      /** Whether the view is the latest. */
+      /**
+       * Compares cached and live resource versions.
+       */
       RECHECK,
-      /** A step; the first is the first of the report's steps, and so on. */
+      /**
+       * Executes a step. These calls are in the same order as the report's steps.
+       */
       STEP,
-      /** An event. */
+      /**
+       * Records an Event.
+       */
       TELL,
-      /** The status. */
+      /**
+       * Updates the status.
+       */
       PUBLISH
     }
   }

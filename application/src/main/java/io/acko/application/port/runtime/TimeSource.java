@@ -2,7 +2,9 @@ package io.acko.application.port.runtime;
 
 import java.time.Instant;
 
-/** Tells the time. */
+/**
+ * The wall clock.
+ */
 public interface TimeSource {
   Instant now();
 }

@@ -9,28 +9,32 @@ import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 
-/** The one place where something thrown becomes the reason why a server is unknown. */
+/**
+ * Converts an exception to the reason why an Aerospike node's state is unknown.
+ */
 final class AerospikeFailureMapper {
 
-  private static final int LONGEST = 200;
+  private static final int MAX_LENGTH = 200;
 
   private AerospikeFailureMapper() {}
 
-  static String why(Throwable thrown, Duration within) {
+  static String why(Throwable thrown, Duration timeout) {
     return switch (innermost(thrown)) {
       case UnusableAnswerException unusable -> text(unusable);
       case SocketTimeoutException _, CancellationException _ ->
-          "no answer within " + within.toMillis() + " ms";
+          "no response within " + timeout.toMillis() + " ms";
       case ConnectException refused -> "connection refused: " + text(refused);
       case UnknownHostException unknown -> "unknown host " + text(unknown);
       case NoRouteToHostException _ -> "no route to host";
-      case InterruptedException _ -> "interrupted while asking";
-      case AerospikeException answer -> "error answer: " + text(answer);
-      case Throwable other -> "no usable answer: " + text(other);
+      case InterruptedException _ -> "interrupted";
+      case AerospikeException answer -> "error response: " + text(answer);
+      case Throwable other -> "invalid response: " + text(other);
     };
   }
 
-  /** The client and the executor wrap what happened, some of it more than once. */
+  /**
+   * Unwraps the exceptions of the Aerospike client and the executor, which may be nested.
+   */
   private static Throwable innermost(Throwable thrown) {
     Throwable cause = thrown.getCause();
     boolean wrapper = thrown instanceof ExecutionException || thrown instanceof AerospikeException;
@@ -43,6 +47,6 @@ final class AerospikeFailureMapper {
   }
 
   private static String shortened(String text) {
-    return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "…";
+    return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…";
   }
 }

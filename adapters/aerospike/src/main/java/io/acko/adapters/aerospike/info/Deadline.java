@@ -3,20 +3,24 @@ package io.acko.adapters.aerospike.info;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 
-/** A moment of the monotonic clock by which everything has to be over. */
+/**
+ * A deadline on the monotonic clock.
+ */
 final class Deadline {
 
   private final long end;
 
-  private Deadline(Duration whole) {
-    this.end = System.nanoTime() + whole.toNanos();
+  private Deadline(Duration timeout) {
+    this.end = System.nanoTime() + timeout.toNanos();
   }
 
-  static Deadline in(Duration whole) {
-    return new Deadline(whole);
+  static Deadline in(Duration timeout) {
+    return new Deadline(timeout);
   }
 
-  /** What is left in whole milliseconds, at least one. */
+  /**
+   * Returns the remaining milliseconds, or throws if less than one remains.
+   */
   int millisLeft() throws SocketTimeoutException {
     long millis = nanosLeft() / 1_000_000;
     if (millis <= 0) {

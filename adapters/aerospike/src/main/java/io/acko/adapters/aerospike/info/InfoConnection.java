@@ -8,21 +8,25 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 
-/** A connection to one server for some requests, all within one deadline. */
+/**
+ * A connection to one Aerospike node. All its requests share one deadline.
+ */
 final class InfoConnection implements Closeable {
   private final Connection connection;
-  private final InputStream patient;
+  private final InputStream input;
 
   private InfoConnection(Connection connection, Deadline deadline) {
     this.connection = connection;
-    this.patient = new Patient(connection, deadline);
+    this.input = new DeadlineInputStream(connection, deadline);
   }
 
   static InfoConnection open(InetSocketAddress address, Deadline deadline) throws IOException {
     return new InfoConnection(new Connection(address, deadline.millisLeft()), deadline);
   }
 
-  /** Sends one request, once, and reads its answers. */
+  /**
+   * Sends a request, without retries, and reads the responses.
+   */
   InfoResponses ask(InfoRequest request) throws IOException {
     String body = request.body();
     if (body.isEmpty()) {
@@ -30,7 +34,7 @@ final class InfoConnection implements Closeable {
     }
     byte[] frame = InfoFrame.of(body);
     connection.write(frame, frame.length);
-    return request.read(InfoFrame.read(patient));
+    return request.read(InfoFrame.read(input));
   }
 
   @Override
@@ -38,12 +42,14 @@ final class InfoConnection implements Closeable {
     connection.close();
   }
 
-  /** Waits for every single piece no longer than is left, so that dripping gains nothing. */
-  private static final class Patient extends InputStream {
+  /**
+   * Limits each read to the remaining time, so that a slow sender cannot extend the deadline.
+   */
+  private static final class DeadlineInputStream extends InputStream {
     private final Connection connection;
     private final Deadline deadline;
 
-    Patient(Connection connection, Deadline deadline) {
+    DeadlineInputStream(Connection connection, Deadline deadline) {
       this.connection = connection;
       this.deadline = deadline;
     }

@@ -8,23 +8,26 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /**
- * The frame around a request and its response: one byte of version, one of type, six of length.
+ * Encodes and decodes info protocol frames: one version byte, one type byte and six length bytes.
  *
- * <p>It is read here and not by the client library's own class for it, which looks at neither
- * version nor type and allocates whatever length the other side announces: the first bytes of an
- * HTTP answer are read as 792 megabytes.
+ * <p>The client library's decoder ignores the version and type and allocates any announced length.
+ * It reads the start of an HTTP response as a length of 792 MB.
  */
 final class InfoFrame {
   private static final long HEADER = 2L << 56 | 1L << 48;
   private static final long KIND = 0xffff_0000_0000_0000L;
   private static final int HEADER_BYTES = 8;
 
-  /** Far above the some hundred kilobytes of the longest answer asked for here. */
+  /**
+   * The maximum body size in bytes. Real responses have at most a few hundred kilobytes.
+   */
   static final int LONGEST = 4 * 1024 * 1024;
 
   private InfoFrame() {}
 
-  /** The bytes of a request or a response. */
+  /**
+   * Encodes a request or response.
+   */
   static byte[] of(String body) {
     byte[] bytes = body.getBytes(UTF_8);
     return ByteBuffer.allocate(HEADER_BYTES + bytes.length)
@@ -33,24 +36,26 @@ final class InfoFrame {
         .array();
   }
 
-  /** The body of the next frame, in whatever pieces it comes. */
+  /**
+   * Reads the body of the next frame.
+   */
   static String read(InputStream in) throws IOException {
     long header = ByteBuffer.wrap(exactly(HEADER_BYTES, in)).getLong();
     long length = header & ~KIND;
     if ((header & KIND) != HEADER) {
-      throw new UnusableAnswerException("the answer is not of the info protocol");
+      throw new UnusableAnswerException("the response is not an info protocol frame");
     }
     if (length > LONGEST) {
-      throw new UnusableAnswerException("the answer claims to have " + length + " bytes");
+      throw new UnusableAnswerException("the response is too large: " + length + " bytes");
     }
-    // What is no UTF-8, as a set's name may be, becomes a name that nothing else has.
+    // Invalid UTF-8, which a set name may contain, is decoded to replacement characters.
     return new String(exactly((int) length, in), UTF_8);
   }
 
   private static byte[] exactly(int length, InputStream in) throws IOException {
     byte[] bytes = in.readNBytes(length);
     if (bytes.length < length) {
-      throw new EOFException("the answer ends after " + bytes.length + " of " + length + " bytes");
+      throw new EOFException("the response ends after " + bytes.length + " of " + length + " bytes");
     }
     return bytes;
   }

@@ -16,27 +16,29 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Sends commands through the info protocol, each in a request of its own. */
+/**
+ * Sends commands over the info protocol, one request per command.
+ */
 public final class InfoProtocolCommander implements AerospikeCommander {
 
   @Override
   public SortedMap<String, InfoCommandOutcome> order(
-      List<AerospikeEndpoint> nodes, AdminCommand order, Duration within) {
+      List<AerospikeEndpoint> nodes, AdminCommand order, Duration timeout) {
     InfoCommand<OkResponse> command = order.command();
     SortedMap<String, InfoCommandOutcome> outcomes = new TreeMap<>();
     ParallelInfoExecutor.ask(
-            nodes, within, server -> server.ask(InfoRequest.of(command)).to(command))
+            nodes, timeout, server -> server.ask(InfoRequest.of(command)).to(command))
         .forEach((pod, answer) -> outcomes.put(pod, InfoCommandOutcome.of(answer)));
     return outcomes;
   }
 
   @Override
   public SortedMap<String, Reading<InfoFields>> settings(
-      List<AerospikeEndpoint> nodes, ConfigContext context, Duration within) {
+      List<AerospikeEndpoint> nodes, ConfigContext context, Duration timeout) {
     InfoCommand<InfoFields> command = ConfigInfoCommands.getConfig(context);
     SortedMap<String, Reading<InfoFields>> settings = new TreeMap<>();
     ParallelInfoExecutor.ask(
-            nodes, within, server -> server.ask(InfoRequest.of(command)).reading(command))
+            nodes, timeout, server -> server.ask(InfoRequest.of(command)).reading(command))
         .forEach((pod, reading) -> settings.put(pod, reading.then(read -> read)));
     return settings;
   }

@@ -10,19 +10,21 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 
-/** Asks servers through the info protocol. */
+/**
+ * Reads the state of Aerospike nodes over the info protocol.
+ */
 public final class InfoProtocolReader implements AerospikeInfoReader {
 
   @Override
   public SortedMap<String, Reading<AerospikeNodeInfo>> ask(
-      List<AerospikeEndpoint> nodes, Duration within) {
-    NodeInfoQuery inquiry = new NodeInfoQuery(nodes.size());
+      List<AerospikeEndpoint> nodes, Duration timeout) {
+    NodeInfoQuery query = new NodeInfoQuery(nodes.size());
     return ParallelInfoExecutor.ask(
         nodes,
-        within,
+        timeout,
         server -> {
-          InfoResponses first = server.ask(inquiry.first());
-          return inquiry.read(first, server.ask(inquiry.second(first)));
+          InfoResponses first = server.ask(query.first());
+          return query.read(first, server.ask(query.second(first)));
         });
   }
 }

@@ -17,36 +17,39 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks all servers side by side, each on a thread and a connection of its own, and waits no longer
- * than the deadline for all of them together.
+ * Queries Aerospike nodes in parallel under one deadline, with a thread and a connection for each.
  */
 final class ParallelInfoExecutor {
 
-  /** What is asked of one server. */
-  interface Question<T> {
+  /**
+   * The requests to send to one node.
+   */
+  interface NodeQuery<T> {
     T ask(InfoConnection server) throws Exception;
   }
 
   private ParallelInfoExecutor() {}
 
-  /** One reading per pod, whatever happens. */
+  /**
+   * Returns one reading per pod. Never throws.
+   */
   static <T> SortedMap<String, Reading<T>> ask(
-      List<AerospikeEndpoint> nodes, Duration within, Question<T> question) {
-    Deadline deadline = Deadline.in(within);
+      List<AerospikeEndpoint> nodes, Duration timeout, NodeQuery<T> query) {
+    Deadline deadline = Deadline.in(timeout);
     SortedMap<String, Reading<T>> readings = new TreeMap<>();
-    // Not closed but shut down: close would wait for a thread that is stuck.
+    // Not try-with-resources, because close() would wait for a stuck thread.
     ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     try {
-      List<Callable<T>> questions = new ArrayList<>();
-      nodes.forEach(node -> questions.add(() -> ask(node, deadline, question)));
-      List<Future<T>> answers =
-          executor.invokeAll(questions, deadline.nanosLeft(), TimeUnit.NANOSECONDS);
+      List<Callable<T>> tasks = new ArrayList<>();
+      nodes.forEach(node -> tasks.add(() -> ask(node, deadline, query)));
+      List<Future<T>> responses =
+          executor.invokeAll(tasks, deadline.nanosLeft(), TimeUnit.NANOSECONDS);
       for (int i = 0; i < nodes.size(); i++) {
-        readings.put(nodes.get(i).pod(), reading(answers.get(i), within));
+        readings.put(nodes.get(i).pod(), reading(responses.get(i), timeout));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      String why = AerospikeFailureMapper.why(e, within);
+      String why = AerospikeFailureMapper.why(e, timeout);
       nodes.forEach(node -> readings.put(node.pod(), new Reading.Unknown<>(why)));
     } finally {
       executor.shutdownNow();
@@ -54,20 +57,20 @@ final class ParallelInfoExecutor {
     return readings;
   }
 
-  private static <T> T ask(AerospikeEndpoint node, Deadline deadline, Question<T> question)
+  private static <T> T ask(AerospikeEndpoint node, Deadline deadline, NodeQuery<T> query)
       throws Exception {
     InetSocketAddress address = new InetSocketAddress(node.host(), node.port());
     try (InfoConnection server = InfoConnection.open(address, deadline)) {
-      return question.ask(server);
+      return query.ask(server);
     }
   }
 
-  private static <T> Reading<T> reading(Future<T> answer, Duration within)
+  private static <T> Reading<T> reading(Future<T> response, Duration timeout)
       throws InterruptedException {
     try {
-      return new Reading.Known<>(answer.get());
+      return new Reading.Known<>(response.get());
     } catch (ExecutionException | CancellationException e) {
-      return new Reading.Unknown<>(AerospikeFailureMapper.why(e, within));
+      return new Reading.Unknown<>(AerospikeFailureMapper.why(e, timeout));
     }
   }
 }

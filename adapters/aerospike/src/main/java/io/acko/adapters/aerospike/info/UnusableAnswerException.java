@@ -3,7 +3,9 @@ package io.acko.adapters.aerospike.info;
 import java.io.IOException;
 import java.io.Serial;
 
-/** A server answered, but not with something one can act on. */
+/**
+ * Thrown when a response is not a valid info protocol frame.
+ */
 final class UnusableAnswerException extends IOException {
 
   @Serial private static final long serialVersionUID = 1L;

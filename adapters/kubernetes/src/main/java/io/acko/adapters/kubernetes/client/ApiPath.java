@@ -7,14 +7,18 @@ import io.acko.domain.spec.ObjectRef;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** Where an object is found below the API server's address. */
+/**
+ * The URL path of a Kubernetes resource or collection.
+ */
 public record ApiPath(String text) {
 
   public static ApiPath of(ClusterKey key) {
     return of(key, new ObjectNames(key).self());
   }
 
-  /** An object in the namespace of a cluster. */
+  /**
+   * Returns the path of an object in the cluster's namespace.
+   */
   public static ApiPath of(ClusterKey key, ObjectRef ref) {
     return collection(key.namespace(), ref.kind().apiVersion(), ref.kind().plural())
         .below(ref.name());
@@ -28,12 +32,16 @@ public record ApiPath(String text) {
     return new ApiPath(root(apiVersion) + "/namespaces/" + encoded(namespace) + "/" + plural);
   }
 
-  /** An object that belongs to no namespace. */
+  /**
+   * Returns the path of a cluster-scoped object.
+   */
   public static ApiPath ofNoNamespace(String apiVersion, String plural, String name) {
     return new ApiPath(root(apiVersion) + "/" + plural).below(name);
   }
 
-  /** The oldest group has a root of its own. */
+  /**
+   * The core API group has its own prefix.
+   */
   private static String root(String apiVersion) {
     return (apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion;
   }

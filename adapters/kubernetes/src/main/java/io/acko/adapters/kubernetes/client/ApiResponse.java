@@ -6,17 +6,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** What came of one request. */
+/**
+ * The result of one request to the API server.
+ */
 public sealed interface ApiResponse {
 
-  /** It was done; the body is the object, or a Status. */
+  /**
+   * A 2xx response. The body is the object or a Status.
+   */
   record Accepted(JsonObject body) implements ApiResponse {
     public Optional<ResourceVersion> version() {
       return body.text("metadata", "resourceVersion").map(ResourceVersion::new);
     }
   }
 
-  /** The API server, or what stands before it, said no. */
+  /**
+   * An error response from the API server or a proxy.
+   */
   record Rejected(int code, Optional<Duration> waiting, JsonObject status) implements ApiResponse {
 
     public String reason() {
@@ -35,12 +41,16 @@ public sealed interface ApiResponse {
       return causes().stream().anyMatch(cause -> cause.text("reason").equals(Optional.of(reason)));
     }
 
-    /** Whether the API server itself speaks, and not something before it. */
+    /**
+     * Returns whether the body is a Kubernetes Status, rather than a proxy's error page.
+     */
     public boolean isStatus() {
       return status.text("kind").equals(Optional.of("Status"));
     }
 
-    /** How long to wait, from the header or the body. */
+    /**
+     * Returns the Retry-After delay from the header or the body.
+     */
     Optional<Duration> retryAfter() {
       return waiting.or(
           () ->
@@ -52,6 +62,8 @@ public sealed interface ApiResponse {
     }
   }
 
-  /** No answer came, so whether it was done is unknown. */
+  /**
+   * No response arrived. The request may have been applied.
+   */
   record Unanswered(Throwable cause) implements ApiResponse {}
 }

@@ -8,16 +8,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /**
- * Keeps a fleet that wakes at once from flooding the API server.
+ * Limits the number of concurrent requests to the API server.
  *
- * <p>Who came first goes first, and a pass asks one thing at a time: so a slow cluster holds one
- * place, and a busy one goes to the back after each request.
- *
- * <p>A write rests on a view and a lease that were looked at before. So the wait is part of the
- * request's time, and nothing is sent for a leader that ceased to be one meanwhile.
+ * <p>Permits are granted in FIFO order and a reconcile sends one request at a time, so no cluster
+ * can starve the others. The wait counts toward the request timeout. A request is dropped if the
+ * Lease expires while it waits.
  */
 public final class ConcurrencyLimiter {
-  private final Semaphore places;
+  private final Semaphore permits;
   private final LeaderStatus leadership;
   private final boolean leaderOnly;
 
@@ -25,43 +23,49 @@ public final class ConcurrencyLimiter {
     this(new Semaphore(inFlight, true), leadership, false);
   }
 
-  private ConcurrencyLimiter(Semaphore places, LeaderStatus leadership, boolean leaderOnly) {
-    this.places = places;
+  private ConcurrencyLimiter(Semaphore permits, LeaderStatus leadership, boolean leaderOnly) {
+    this.permits = permits;
     this.leaderOnly = leaderOnly;
     this.leadership = leadership;
   }
 
-  /** For the lease, which may wait behind nothing. */
+  /**
+   * Returns an unlimited instance, for Lease requests, which must never wait.
+   */
   static ConcurrencyLimiter none() {
     return new ConcurrencyLimiter(Integer.MAX_VALUE, () -> true);
   }
 
-  /** The same places for what only a leader may send, whenever its lease ended. */
+  /**
+   * Returns a limiter with the same permits that sends only while this replica is the leader.
+   */
   public ConcurrencyLimiter forLeader() {
-    return new ConcurrencyLimiter(places, leadership, true);
+    return new ConcurrencyLimiter(permits, leadership, true);
   }
 
-  /** Sends a request when its turn has come, with what is left of its time. */
+  /**
+   * Waits for a permit, then sends the request with the remaining timeout.
+   */
   ApiResponse inTurn(Duration timeout, Function<Duration, ApiResponse> request) {
-    boolean led = leaderOnly || leadership.holds();
+    boolean requiresLease = leaderOnly || leadership.holds();
     long begin = System.nanoTime();
     try {
-      // The other half is the API server's: what is sent too late to be answered is only load.
-      if (!places.tryAcquire(timeout.dividedBy(2).toNanos(), TimeUnit.NANOSECONDS)) {
-        return unsent("as many others were under way as --requests-in-flight allows");
+      // Leave half of the timeout for the response. A request sent any later would only add load.
+      if (!permits.tryAcquire(timeout.dividedBy(2).toNanos(), TimeUnit.NANOSECONDS)) {
+        return unsent("the --requests-in-flight limit was reached");
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       return new ApiResponse.Unanswered(stopped);
     }
     try {
-      if (led && !leadership.holds()) {
-        return unsent("the lease has run out");
+      if (requiresLease && !leadership.holds()) {
+        return unsent("the Lease has expired");
       }
       Duration left = timeout.minusMillis(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
-      return left.isPositive() ? request.apply(left) : unsent("its time ran out while it waited");
+      return left.isPositive() ? request.apply(left) : unsent("it timed out in the queue");
     } finally {
-      places.release();
+      permits.release();
     }
   }
 

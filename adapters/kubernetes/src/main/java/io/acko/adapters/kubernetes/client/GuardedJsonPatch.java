@@ -7,18 +7,24 @@ import io.acko.domain.plan.WritePrecondition;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A JSON patch that first tests that the object is the one that was seen. */
+/**
+ * Builds a JSON Patch that starts with {@code test} operations as preconditions.
+ */
 public final class GuardedJsonPatch {
   private final List<JsonValue> operations = new ArrayList<>();
 
   private GuardedJsonPatch() {}
 
-  /** Changes this object, whatever happened to it meanwhile. */
+  /**
+   * Starts a patch that requires the same UID.
+   */
   public static GuardedJsonPatch ofObject(WritePrecondition seen) {
     return new GuardedJsonPatch().test("/metadata/uid", JsonValue.of(seen.uid().text()));
   }
 
-  /** Changes this object only in the version that was seen. */
+  /**
+   * Starts a patch that requires the same UID and resource version.
+   */
   public static GuardedJsonPatch ofVersion(WritePrecondition seen) {
     return ofObject(seen).test("/metadata/resourceVersion", JsonValue.of(seen.version().text()));
   }
@@ -27,7 +33,9 @@ public final class GuardedJsonPatch {
     return operation("test", path, value);
   }
 
-  /** Sets a field, whether it is there or not. */
+  /**
+   * Adds or replaces a field.
+   */
   public GuardedJsonPatch add(String path, JsonValue value) {
     return operation("add", path, value);
   }
@@ -41,7 +49,9 @@ public final class GuardedJsonPatch {
     return new JsonArray(operations);
   }
 
-  /** A key as one part of a path. */
+  /**
+   * Escapes a key for use in a JSON Pointer.
+   */
   public static String escaped(String key) {
     return key.replace("~", "~0").replace("/", "~1");
   }

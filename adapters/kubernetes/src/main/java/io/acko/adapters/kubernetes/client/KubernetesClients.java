@@ -10,18 +10,22 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Makes clients that answer or fail in time and never try again by themselves. */
+/**
+ * Creates Kubernetes clients with timeouts and without automatic retries.
+ */
 public final class KubernetesClients {
-  private static final String NOWHERE = "kubernetes.default.svc";
+  private static final String FALLBACK_HOST = "kubernetes.default.svc";
 
   private KubernetesClients() {}
 
-  /** With every request counted. */
+  /**
+   * Creates a client that counts its requests.
+   */
   public static KubernetesClient create(
-      Optional<Path> kubeconfig, String version, Duration timeout, RequestMetrics tally) {
+      Optional<Path> kubeconfig, String version, Duration timeout, RequestMetrics metrics) {
     int millis = Math.toIntExact(timeout.toMillis());
-    // Without a file: KUBECONFIG or ~/.kube/config where there is one, else the pod's account.
-    Config found = kubeconfig.map(KubernetesClients::read).orElseGet(() -> inhabited(lookedFor()));
+    // The default is KUBECONFIG or ~/.kube/config, then the pod's service account.
+    Config found = kubeconfig.map(KubernetesClients::read).orElseGet(() -> requireConfigured(autoConfigured()));
     Config config =
         new ConfigBuilder(found)
             .withUserAgent("acko/" + version)
@@ -32,18 +36,20 @@ public final class KubernetesClients {
     return new KubernetesClientBuilder()
         .withConfig(config)
         .withHttpClientBuilderConsumer(
-            http -> http.addOrReplaceInterceptor("acko-tally", tally.interceptor()))
+            http -> http.addOrReplaceInterceptor("acko-tally", metrics.interceptor()))
         .build();
   }
 
-  /** Whether anything says which API server is meant. */
+  /**
+   * Returns whether a kubeconfig or an in-cluster configuration is available.
+   */
   static boolean leadsSomewhere(Optional<Path> kubeconfig) {
-    return kubeconfig.isPresent() || !isGuessed(lookedFor());
+    return kubeconfig.isPresent() || !isFallback(autoConfigured());
   }
 
-  private static Config lookedFor() {
+  private static Config autoConfigured() {
     return load(
-        () -> Config.autoConfigure(null), "the file of KUBECONFIG, or else ~/.kube/config,");
+        () -> Config.autoConfigure(null), "the file in KUBECONFIG or ~/.kube/config");
   }
 
   /** Drops the parser's exception, because it quotes the line, which may contain a token. */
@@ -51,12 +57,12 @@ public final class KubernetesClients {
     try {
       return parser.get();
     } catch (RuntimeException _) {
-      throw new IllegalStateException(source + " is not a kubeconfig that can be read");
+      throw new IllegalStateException(source + " is not a valid kubeconfig");
     }
   }
 
-  private static boolean isGuessed(Config found) {
-    return URI.create(found.getMasterUrl()).getHost().equals(NOWHERE)
+  private static boolean isFallback(Config found) {
+    return URI.create(found.getMasterUrl()).getHost().equals(FALLBACK_HOST)
         && System.getenv("KUBERNETES_SERVICE_HOST") == null;
   }
 
@@ -64,12 +70,13 @@ public final class KubernetesClients {
     return load(() -> Config.fromKubeconfig(file.toFile()), file.toString());
   }
 
-  /** Where nothing says which API server is meant, the client's library guesses a pod's address. */
-  private static Config inhabited(Config found) {
-    if (isGuessed(found)) {
+  /**
+   * Without any configuration, the client library falls back to the in-cluster address.
+   */
+  private static Config requireConfigured(Config found) {
+    if (isFallback(found)) {
       throw new IllegalStateException(
-          "no API server: this is not a pod, and neither KUBECONFIG nor ~/.kube/config leads to "
-              + "one; name a file with --kubeconfig");
+          "no API server is configured: not running in a pod, and no KUBECONFIG or " + "~/.kube/config was found; specify a file with --kubeconfig");
     }
     return found;
   }

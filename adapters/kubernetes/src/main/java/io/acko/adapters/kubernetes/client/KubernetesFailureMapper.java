@@ -15,21 +15,23 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The one place where what the API server answered, or that it did not, becomes an outcome.
+ * Maps API server responses and exceptions to step outcomes.
  *
- * <p>Permanent is only what follows from the body that was sent. What depends on anything else (a
- * webhook, a policy, a quota, a permission) may heal without a change of that body.
+ * <p>A failure is permanent only if the request body alone causes it. Errors from webhooks,
+ * admission policies, quotas and RBAC can clear without a spec change.
  */
 public final class KubernetesFailureMapper {
-  private static final int MESSAGE = 1024;
-  private static final int CAUSES = 5;
+  private static final int MAX_MESSAGE_LENGTH = 1024;
+  private static final int MAX_CAUSES = 5;
 
   private static final Pattern DENIED =
       Pattern.compile(
           "admission webhook \".*\" denied the request|ValidatingAdmissionPolicy '.*denied request",
           Pattern.DOTALL);
 
-  /** How the API server says, in the guise of a 400 or a 500, that the body is no such object. */
+  /**
+   * Messages of 400 and 500 responses that indicate a malformed body.
+   */
   private static final Pattern MALFORMED =
       Pattern.compile(
           "strict decoding error|failed to create typed patch object|error decoding|unable to decode"
@@ -37,12 +39,14 @@ public final class KubernetesFailureMapper {
               + "|etcdserver: request is too large|trying to send message larger than max");
 
   /**
-   * A larger claim than its storage class can make is a wish of the body that stays unfulfilled.
+   * A 403 with this text is permanent: the storage class does not support volume expansion.
    */
   private static final String NOT_RESIZABLE = "pvc can be resized";
 
-  /** How soon a budget that allows no eviction is asked again. */
-  private static final Duration BUDGET_PAUSE = Duration.ofSeconds(30);
+  /**
+   * The retry delay after a PDB has blocked an eviction.
+   */
+  private static final Duration EVICTION_RETRY = Duration.ofSeconds(30);
 
   /** Sends a write request and maps its response to an outcome. Never throws. */
   public StepOutcome write(Supplier<ApiResponse> request) {
@@ -50,36 +54,38 @@ public final class KubernetesFailureMapper {
       return switch (request.get()) {
         case ApiResponse.Accepted done ->
             new StepOutcome.Done(done.version().orElse(ResourceVersion.ZERO));
-        case Rejected no -> outcome(no);
-        case ApiResponse.Unanswered none -> outcome(none);
+        case Rejected response -> outcome(response);
+        case ApiResponse.Unanswered unanswered -> outcome(unanswered);
       };
     } catch (RuntimeException e) {
       return outcome(new ApiResponse.Unanswered(e));
     }
   }
 
-  public StepOutcome outcome(Rejected no) {
-    if (DENIED.matcher(no.message()).find()) {
-      return refused(FailureReason.WEBHOOK_DENIED, no);
+  public StepOutcome outcome(Rejected response) {
+    if (DENIED.matcher(response.message()).find()) {
+      return rejected(FailureReason.WEBHOOK_DENIED, response);
     }
-    return switch (no.code()) {
-      case 400, 413 -> badRequest(no);
-      case 401 -> refused(FailureReason.UNAUTHORIZED, no);
-      case 403 -> forbidden(no);
-      case 404 -> refused(FailureReason.NOT_FOUND, no);
-      case 408, 504 -> failed(new Failure.NoResponse(FailureReason.TIMEOUT, cut(no.message())));
-      case 409 -> conflict(no);
-      case 422 -> invalid(no);
-      case 429 -> tooMany(no);
-      default -> no.code() >= 500 ? serverError(no) : unexpected(no);
+    return switch (response.code()) {
+      case 400, 413 -> badRequest(response);
+      case 401 -> rejected(FailureReason.UNAUTHORIZED, response);
+      case 403 -> forbidden(response);
+      case 404 -> rejected(FailureReason.NOT_FOUND, response);
+      case 408, 504 -> failed(new Failure.NoResponse(FailureReason.TIMEOUT, truncate(response.message())));
+      case 409 -> conflict(response);
+      case 422 -> invalid(response);
+      case 429 -> tooMany(response);
+      default -> response.code() >= 500 ? serverError(response) : unexpected(response);
     };
   }
 
-  public StepOutcome outcome(ApiResponse.Unanswered none) {
-    return failed(failure(none.cause()));
+  public StepOutcome outcome(ApiResponse.Unanswered unanswered) {
+    return failed(failure(unanswered.cause()));
   }
 
-  /** What a throwable means; it never says that nothing was done. */
+  /**
+   * Classifies an exception. The request may have been applied.
+   */
   public Failure failure(Throwable thrown) {
     Throwable cause = thrown;
     for (int depth = 0; depth < 10; depth++) {
@@ -98,92 +104,94 @@ public final class KubernetesFailureMapper {
     return new Failure.Unexpected(text(thrown));
   }
 
-  /** Another owner or field manager has what was to be written. */
+  /**
+   * Returns the outcome for an object or field that has another owner or field manager.
+   */
   public static StepOutcome conflictingOwner(String message) {
-    return failed(new Failure.Rejected(FailureReason.CONFLICTING_OWNER, cut(message)));
+    return failed(new Failure.Rejected(FailureReason.CONFLICTING_OWNER, truncate(message)));
   }
 
-  private static StepOutcome badRequest(Rejected no) {
-    boolean bodysFault = no.code() == 413 || MALFORMED.matcher(no.message()).find();
-    return bodysFault ? refused(FailureReason.REFUSED_BY_API_SERVER, no) : unexpected(no);
+  private static StepOutcome badRequest(Rejected response) {
+    boolean invalidBody = response.code() == 413 || MALFORMED.matcher(response.message()).find();
+    return invalidBody ? rejected(FailureReason.REFUSED_BY_API_SERVER, response) : unexpected(response);
   }
 
-  private static StepOutcome forbidden(Rejected no) {
-    if (no.hasCause("NamespaceTerminating")) {
-      return new StepOutcome.Conflict(cut(no.message()));
+  private static StepOutcome forbidden(Rejected response) {
+    if (response.hasCause("NamespaceTerminating")) {
+      return new StepOutcome.Conflict(truncate(response.message()));
     }
-    if (no.message().contains(NOT_RESIZABLE)) {
-      return refused(FailureReason.REFUSED_BY_API_SERVER, no);
+    if (response.message().contains(NOT_RESIZABLE)) {
+      return rejected(FailureReason.REFUSED_BY_API_SERVER, response);
     }
     boolean quota =
-        no.message().contains("exceeded quota") || no.message().contains("failed quota");
-    return refused(quota ? FailureReason.QUOTA_EXCEEDED : FailureReason.FORBIDDEN, no);
+        response.message().contains("exceeded quota") || response.message().contains("failed quota");
+    return rejected(quota ? FailureReason.QUOTA_EXCEEDED : FailureReason.FORBIDDEN, response);
   }
 
-  private static StepOutcome conflict(Rejected no) {
-    return no.hasCause("FieldManagerConflict")
-        ? conflictingOwner(no.message())
-        : new StepOutcome.Conflict(cut(no.message()));
+  private static StepOutcome conflict(Rejected response) {
+    return response.hasCause("FieldManagerConflict")
+        ? conflictingOwner(response.message())
+        : new StepOutcome.Conflict(truncate(response.message()));
   }
 
   /**
-   * A 422 is the body's fault, but for two: another UID than the object's comes as a change of an
-   * immutable field, and the failed test of a JSON patch comes without any cause.
+   * A 422 is permanent, except for two failed preconditions: a UID mismatch is reported as a
+   * change of an immutable field, and a failed JSON Patch test has no causes.
    */
-  private static StepOutcome invalid(Rejected no) {
-    if (!no.isStatus()) {
-      return unexpected(no);
+  private static StepOutcome invalid(Rejected response) {
+    if (!response.isStatus()) {
+      return unexpected(response);
     }
     boolean otherUid =
-        no.causes().stream()
+        response.causes().stream()
             .anyMatch(
                 cause ->
                     cause.text("field").equals(Optional.of("metadata.uid"))
                         && cause.text("message").orElse("").contains("immutable"));
-    boolean failedTest = no.causes().isEmpty() && no.status().text("details", "name").isEmpty();
+    boolean failedTest = response.causes().isEmpty() && response.status().text("details", "name").isEmpty();
     return otherUid || failedTest
-        ? new StepOutcome.Conflict(cut(no.message()))
+        ? new StepOutcome.Conflict(truncate(response.message()))
         : failed(
             new Failure.Rejected(
                 FailureReason.REFUSED_BY_API_SERVER,
-                cut(no.causes().isEmpty() ? no.message() : causes(no).strip())));
+                truncate(response.causes().isEmpty() ? response.message() : causes(response).strip())));
   }
 
-  private static StepOutcome tooMany(Rejected no) {
-    return no.hasCause("DisruptionBudget")
-        ? new StepOutcome.Deferred(cut(no.message() + causes(no)), BUDGET_PAUSE)
-        : failed(new Failure.Throttled(cut(no.message()), no.retryAfter()));
+  private static StepOutcome tooMany(Rejected response) {
+    return response.hasCause("DisruptionBudget")
+        ? new StepOutcome.Deferred(truncate(response.message() + causes(response)), EVICTION_RETRY)
+        : failed(new Failure.Throttled(truncate(response.message()), response.retryAfter()));
   }
 
-  private static StepOutcome serverError(Rejected no) {
-    if (no.message().contains("failed calling webhook")) {
-      return refused(FailureReason.WEBHOOK_UNAVAILABLE, no);
+  private static StepOutcome serverError(Rejected response) {
+    if (response.message().contains("failed calling webhook")) {
+      return rejected(FailureReason.WEBHOOK_UNAVAILABLE, response);
     }
-    // A webhook's patch that makes no object of the body is told as an error of the inside.
-    boolean inside = no.message().startsWith("Internal error occurred: ");
-    return refused(
-        !inside && MALFORMED.matcher(no.message()).find()
+    // An invalid patch from a mutating webhook is reported as an internal error.
+    boolean internal = response.message().startsWith("Internal error occurred: ");
+    return rejected(
+        !internal && MALFORMED.matcher(response.message()).find()
             ? FailureReason.REFUSED_BY_API_SERVER
             : FailureReason.API_SERVER_ERROR,
-        no);
+        response);
   }
 
-  private static StepOutcome unexpected(Rejected no) {
-    return failed(new Failure.Unexpected(cut("HTTP " + no.code() + ": " + no.message())));
+  private static StepOutcome unexpected(Rejected response) {
+    return failed(new Failure.Unexpected(truncate("HTTP " + response.code() + ": " + response.message())));
   }
 
-  private static StepOutcome refused(FailureReason reason, Rejected no) {
-    return failed(new Failure.Rejected(reason, cut(no.message())));
+  private static StepOutcome rejected(FailureReason reason, Rejected response) {
+    return failed(new Failure.Rejected(reason, truncate(response.message())));
   }
 
   private static StepOutcome failed(Failure failure) {
     return new StepOutcome.Failed(failure);
   }
 
-  private static String causes(Rejected no) {
-    return no.causes().stream()
+  private static String causes(Rejected response) {
+    return response.causes().stream()
         .distinct()
-        .limit(CAUSES)
+        .limit(MAX_CAUSES)
         .map(
             cause ->
                 cause
@@ -197,10 +205,10 @@ public final class KubernetesFailureMapper {
 
   private static String text(Throwable thrown) {
     String message = thrown.getMessage();
-    return cut(thrown.getClass().getSimpleName() + (message == null ? "" : ": " + message));
+    return truncate(thrown.getClass().getSimpleName() + (message == null ? "" : ": " + message));
   }
 
-  private static String cut(String message) {
-    return message.length() <= MESSAGE ? message : message.substring(0, MESSAGE - 1) + "…";
+  private static String truncate(String message) {
+    return message.length() <= MAX_MESSAGE_LENGTH ? message : message.substring(0, MAX_MESSAGE_LENGTH - 1) + "…";
   }
 }

@@ -2,7 +2,9 @@ package io.acko.adapters.kubernetes.client;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
-/** The connections to the API server, closed when nothing needs them any more. */
+/**
+ * Owns the connections to the API server.
+ */
 public final class KubernetesSession implements AutoCloseable {
   private final KubernetesClient client;
   private final KubernetesClient leaseClient;
@@ -16,12 +18,16 @@ public final class KubernetesSession implements AutoCloseable {
     return client;
   }
 
-  /** A client of its own: a renewal must not wait behind lists and watches. */
+  /**
+   * Returns a separate client, so that Lease renewals do not queue behind lists and watches.
+   */
   public KubernetesClient leaseClient() {
     return leaseClient;
   }
 
-  /** The namespace that the credentials are about where nobody names one, as kubectl has it. */
+  /**
+   * Returns the namespace of the current kubeconfig context, as kubectl does.
+   */
   public String namespace() {
     String configured = client.getConfiguration().getNamespace();
     return configured == null || configured.isBlank() ? "default" : configured;

@@ -8,17 +8,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the operator's owner chooses about Kubernetes.
- *
- * @param kubeconfig absent for {@code KUBECONFIG} and, where there is none, the pod's own account
- * @param namespaces those to be watched; empty for all
- * @param selector which of the clusters there are passes for
- * @param lease who leads, and for how long
- * @param requestTimeout how long the API server has for an answer to anything but a lease
- * @param requestsInFlight how many may be under way at once, besides the lease and watches
- * @param fieldManager the name under which the operator owns fields
- * @param version the operator's version, for the user agent
- * @param webhook where the webhook's objects are
+ * The settings of the Kubernetes adapter.
+ * @param kubeconfig if empty, {@code KUBECONFIG} or the pod's service account is used
+ * @param namespaces the namespaces to watch; empty for all
+ * @param selector selects the clusters to reconcile
+ * @param lease the leader election settings
+ * @param requestTimeout the timeout of all requests except those for the Lease
+ * @param requestsInFlight the maximum number of concurrent requests, excluding the Lease and
+ * watches
+ * @param fieldManager the field manager name for writes
+ * @param version the operator version, for the user agent
+ * @param webhook the names of the webhook's objects
  */
 public record KubernetesSettings(
     Optional<Path> kubeconfig,
@@ -31,24 +31,27 @@ public record KubernetesSettings(
     String version,
     WebhookObjects webhook) {
 
-  /** The field manager's usual name. */
+  /**
+   * The default field manager name.
+   */
   public static final String FIELD_MANAGER = "acko";
 
-  private static final int USUALLY_IN_FLIGHT = 64;
+  private static final int DEFAULT_IN_FLIGHT = 64;
 
   public KubernetesSettings {
     namespaces = Set.copyOf(namespaces);
   }
 
   /**
-   * Whether these credentials, or what is usual without any, say which API server is meant. A
-   * program that cannot do anything without one need not ask.
+   * Returns whether a kubeconfig or an in-cluster configuration is available.
    */
   public static boolean leadsSomewhere(Optional<Path> kubeconfig) {
     return KubernetesClients.leadsSomewhere(kubeconfig);
   }
 
-  /** What is usual: all namespaces, ten seconds for an answer. */
+  /**
+   * Returns the defaults: all namespaces and a request timeout of 10 seconds.
+   */
   public static KubernetesSettings usual(
       Optional<Path> kubeconfig, LeaseSettings lease, String version) {
     return new KubernetesSettings(
@@ -57,20 +60,22 @@ public record KubernetesSettings(
         ClusterSelector.ALL,
         lease,
         Duration.ofSeconds(10),
-        USUALLY_IN_FLIGHT,
+        DEFAULT_IN_FLIGHT,
         FIELD_MANAGER,
         version,
         WebhookObjects.of(lease.namespace(), WebhookObjects.NAME));
   }
 
-  /** The same with another time for answers. */
-  public KubernetesSettings within(Duration answers) {
+  /**
+   * Returns a copy with a different request timeout.
+   */
+  public KubernetesSettings within(Duration timeout) {
     return new KubernetesSettings(
         kubeconfig,
         namespaces,
         selector,
         lease,
-        answers,
+        timeout,
         requestsInFlight,
         fieldManager,
         version,
@@ -78,18 +83,22 @@ public record KubernetesSettings(
   }
 
   /**
-   * The objects of the webhook.
-   *
-   * @param namespace that of the Secret
-   * @param secret where the operator keeps keys that it makes itself
+   * The names of the webhook's objects.
+   * @param namespace the namespace of the Secret
+   * @param secret the Secret for self-managed certificates
    */
   public record WebhookObjects(
       String namespace, String secret, String mutating, String validating) {
 
-    /** What the names of the peer's chart begin with, so that its configurations are taken over. */
+    /**
+     * The name prefix in ACKO's Helm chart. Using it replaces ACKO's webhook configurations.
+     */
     public static final String NAME = "aerospike-ce-kubernetes-operator";
 
-    /** The objects whose names begin so; keys are not where the peer's issuer keeps its own. */
+    /**
+     * Derives the names from a prefix. The Secret differs from the one that cert-manager fills for
+     * ACKO.
+     */
     public static WebhookObjects of(String namespace, String name) {
       return new WebhookObjects(
           namespace, name + "-webhook-keys", name + "-mutating", name + "-validating");
@@ -101,13 +110,12 @@ public record KubernetesSettings(
   }
 
   /**
-   * Who leads, and for how long.
-   *
-   * @param identity names this process and no other, not even its own restart
-   * @param duration how long the others wait for a leader that has fallen silent
-   * @param renewDeadline how long after its last renewal a leader still takes itself for one; less
-   *     than {@code duration}, or two could lead at once
-   * @param retryPeriod how often the others look, and a leader tries once its renewal is due
+   * The leader election settings.
+   * @param identity unique to this process; must change on restart
+   * @param duration how long other replicas wait for a renewal before taking over
+   * @param renewDeadline how long the leader may write after its last renewal; must be less than
+   * {@code duration} to rule out two leaders
+   * @param retryPeriod the interval between attempts to acquire or renew the Lease
    */
   public record LeaseSettings(
       String namespace,
@@ -117,24 +125,28 @@ public record KubernetesSettings(
       Duration renewDeadline,
       Duration retryPeriod) {
 
-    /** The name of the lease that the peer uses too, so that the two never lead side by side. */
+    /**
+     * ACKO uses the same Lease name, so the two operators are never active at the same time.
+     */
     public static final String NAME = "ed3f4371.aerospike.com";
 
     public LeaseSettings {
       if (identity.isBlank()) {
-        throw new IllegalArgumentException("a process without an identity cannot lead");
+        throw new IllegalArgumentException("the leader election identity must not be blank");
       }
       if (renewDeadline.compareTo(duration) >= 0) {
         throw new IllegalArgumentException(
-            "the renew deadline " + renewDeadline + " is not below the lease's " + duration);
+            "the renew deadline " + renewDeadline + " must be less than the lease duration " + duration);
       }
       if (retryPeriod.compareTo(renewDeadline) >= 0 || !retryPeriod.isPositive()) {
         throw new IllegalArgumentException(
-            "the retry period " + retryPeriod + " is not between 0 and " + renewDeadline);
+            "the retry period " + retryPeriod + " must be between 0 and " + renewDeadline);
       }
     }
 
-    /** What is usual: 15 seconds, 10 and 2. */
+    /**
+     * Returns the defaults: duration 15 s, renew deadline 10 s, retry period 2 s.
+     */
     public static LeaseSettings usual(String namespace, String identity) {
       return new LeaseSettings(
           namespace,

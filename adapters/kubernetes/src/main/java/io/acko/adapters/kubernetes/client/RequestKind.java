@@ -6,12 +6,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What a request to the API server asks, without any object's name, so that there are few kinds.
- *
- * @param verb as a Role has it: get, list, watch, create, update, patch, delete, deletecollection;
- *     {@code dry-run} for a write that is only tried
- * @param resource with its subresource, such as {@code pods/status}; the path's first word where it
- *     leads to no resource, such as {@code version}
+ * The verb and resource of an API request, for metric labels. It has no object name, to keep
+ * cardinality low.
+ * @param verb the RBAC verb, or {@code dry-run}
+ * @param resource the resource and subresource, such as {@code pods/status}; for other paths the
+ * first segment, such as {@code version}
  */
 record RequestKind(String verb, String resource) {
 
@@ -27,7 +26,9 @@ record RequestKind(String verb, String resource) {
     return new RequestKind(verb(method, uri, named), resource);
   }
 
-  /** {@code /api/v1/...} and {@code /apis/GROUP/VERSION/...}; anything else has no resource. */
+  /**
+   * Strips {@code /api/v1} or {@code /apis/GROUP/VERSION}. Other paths have no resource.
+   */
   private static List<String> belowVersion(List<String> path) {
     int above =
         switch (path.isEmpty() ? "" : path.getFirst()) {
@@ -46,8 +47,8 @@ record RequestKind(String verb, String resource) {
 
   private static String verb(String method, URI uri, boolean named) {
     return switch (method) {
-      case "GET" -> asks(uri, "watch=true") ? "watch" : named ? "get" : "list";
-      case String _ when asks(uri, "dryRun=All") -> "dry-run";
+      case "GET" -> hasParameter(uri, "watch=true") ? "watch" : named ? "get" : "list";
+      case String _ when hasParameter(uri, "dryRun=All") -> "dry-run";
       case "POST" -> "create";
       case "PUT" -> "update";
       case "DELETE" -> named ? "delete" : "deletecollection";
@@ -55,7 +56,7 @@ record RequestKind(String verb, String resource) {
     };
   }
 
-  private static boolean asks(URI uri, String parameter) {
+  private static boolean hasParameter(URI uri, String parameter) {
     String query = uri.getQuery();
     return query != null && Arrays.asList(query.split("&", -1)).contains(parameter);
   }

@@ -10,34 +10,41 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts what is asked of the API server, by what is asked and how it was answered. */
+/**
+ * Counts API server requests by verb, resource and status code.
+ */
 public final class RequestMetrics {
-  /** Instead of a code where no answer came. */
+  /**
+   * The status code label of a request without a response.
+   */
   private static final String UNANSWERED = "none";
 
   private final ConcurrentMap<Row, LongAdder> counts = new ConcurrentHashMap<>();
 
   private record Row(RequestKind kind, String code) {}
 
-  /** Is told every count. */
+  /**
+   * Receives the counters.
+   */
   @FunctionalInterface
   public interface Teller {
 
     /**
-     * One count.
-     *
-     * @param verb as a Role has it
-     * @param resource with its subresource
-     * @param code of HTTP, or {@code none} where no answer came
+     * Receives one counter.
+     * @param verb the RBAC verb
+     * @param resource the resource and subresource
+     * @param code the HTTP status code, or {@code none} if there was no response
      */
     void tell(String verb, String resource, String code, long count);
   }
 
-  /** Tells every count so far. */
-  public void each(Teller teller) {
+  /**
+   * Passes every counter to the consumer.
+   */
+  public void each(Teller consumer) {
     counts.forEach(
         (row, count) ->
-            teller.tell(row.kind().verb(), row.kind().resource(), row.code(), count.sum()));
+            consumer.tell(row.kind().verb(), row.kind().resource(), row.code(), count.sum()));
   }
 
   Interceptor interceptor() {

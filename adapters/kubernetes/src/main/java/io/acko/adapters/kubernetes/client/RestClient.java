@@ -15,13 +15,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Sends one request and gives its one answer, whatever it is.
+ * Sends single requests to the API server and returns the raw response.
  *
- * <p>Writes do not go through the client's typed operations: those add reads and retries of their
- * own, drop what their model does not know, and hide the Retry-After header.
+ * <p>The typed fabric8 operations are not used for writes: they add reads and retries, drop
+ * unknown fields and hide the Retry-After header.
  *
- * <p>Watches and their lists do not come by here, so the {@link ConcurrencyLimiter} holds up no
- * cache.
+ * <p>Informers do not use this class, so the {@link ConcurrencyLimiter} never delays a cache.
  */
 public final class RestClient {
   private static final Duration GRACE = Duration.ofMillis(500);
@@ -43,13 +42,17 @@ public final class RestClient {
     this.address = master.endsWith("/") ? master.substring(0, master.length() - 1) : master;
   }
 
-  /** What a request carries and how the API server is to read it. */
+  /**
+   * The media type of a request body.
+   */
   public enum ContentType {
     JSON("application/json"),
     APPLY("application/apply-patch+yaml"),
     JSON_PATCH("application/json-patch+json"),
     MERGE_PATCH("application/merge-patch+json"),
-    /** Joins lists by the key that their type declares, as conditions by their type. */
+    /**
+     * Merges lists by their merge key, such as conditions by type.
+     */
     STRATEGIC_PATCH("application/strategic-merge-patch+json");
 
     private final String mediaType;
@@ -59,7 +62,9 @@ public final class RestClient {
     }
   }
 
-  /** The same, but it sends nothing unless this process leads at that moment. */
+  /**
+   * Returns a client that sends only while this replica is the leader.
+   */
   public RestClient forLeader() {
     return new RestClient(client, timeout, limit.forLeader());
   }
@@ -68,8 +73,8 @@ public final class RestClient {
     return inTurn(request(path));
   }
 
-  public ApiResponse patch(ApiPath path, ContentType form, JsonValue body) {
-    return send("PATCH", path, form, body);
+  public ApiResponse patch(ApiPath path, ContentType contentType, JsonValue body) {
+    return send("PATCH", path, contentType, body);
   }
 
   public ApiResponse create(ApiPath path, JsonValue body) {
@@ -84,8 +89,8 @@ public final class RestClient {
     return send("DELETE", path, ContentType.JSON, options);
   }
 
-  private ApiResponse send(String method, ApiPath path, ContentType form, JsonValue body) {
-    return inTurn(request(path).method(method, form.mediaType, JsonPrinter.print(body)));
+  private ApiResponse send(String method, ApiPath path, ContentType contentType, JsonValue body) {
+    return inTurn(request(path).method(method, contentType.mediaType, JsonPrinter.print(body)));
   }
 
   private HttpRequest.Builder request(ApiPath path) {
@@ -99,14 +104,14 @@ public final class RestClient {
   private ApiResponse inTurn(HttpRequest.Builder request) {
     return limit.inTurn(
         timeout,
-        left -> answer(request.timeout(left.toMillis(), TimeUnit.MILLISECONDS).build(), left));
+        left -> execute(request.timeout(left.toMillis(), TimeUnit.MILLISECONDS).build(), left));
   }
 
-  private ApiResponse answer(HttpRequest request, Duration left) {
+  private ApiResponse execute(HttpRequest request, Duration left) {
     CompletableFuture<HttpResponse<String>> sent =
         client.getHttpClient().sendAsync(request, String.class);
     try {
-      return answer(sent.get(left.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS));
+      return convert(sent.get(left.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS));
     } catch (ExecutionException failed) {
       return new ApiResponse.Unanswered(Optional.ofNullable(failed.getCause()).orElse(failed));
     } catch (TimeoutException late) {
@@ -119,7 +124,7 @@ public final class RestClient {
     }
   }
 
-  private ApiResponse answer(HttpResponse<String> response) {
+  private ApiResponse convert(HttpResponse<String> response) {
     JsonObject body = JsonConverter.parseObject(response.body());
     return response.isSuccessful()
         ? new ApiResponse.Accepted(body)

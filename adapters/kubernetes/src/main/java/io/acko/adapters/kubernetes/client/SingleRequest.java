@@ -8,7 +8,9 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 
-/** Asks the API server once and says in words why it did not answer as hoped. */
+/**
+ * Sends uncached GET requests and converts errors to messages for the user.
+ */
 public final class SingleRequest {
   private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
@@ -21,37 +23,40 @@ public final class SingleRequest {
     this.mapper = mapper;
   }
 
-  /** The whole object of a cluster, or nothing if there is none of that name. */
+  /**
+   * Reads an AerospikeCluster.
+   */
   public ReadResult<JsonObject> cluster(ClusterKey key) {
     return object(ApiPath.of(key), "AerospikeClusters");
   }
 
   /**
-   * A whole object, or nothing if there is none of that name.
-   *
-   * @param kinds what the API server may not know
+   * Reads an object.
+   * @param kinds the plural kind, for the message if its CRD is not installed
    */
   public ReadResult<JsonObject> object(ApiPath path, String kinds) {
     return switch (get(path)) {
       case Accepted(JsonObject body) -> new ReadResult.Found<>(stripped(body));
-      case Rejected no when no.code() == NOT_FOUND && namesAnObject(no) ->
+      case Rejected rejected when rejected.code() == NOT_FOUND && namesAnObject(rejected) ->
           new ReadResult.NotFound<>();
-      case Rejected no when no.code() == NOT_FOUND ->
+      case Rejected rejected when rejected.code() == NOT_FOUND ->
           new ReadResult.Unknown<>(
-              "the API server knows no "
+              "the API server does not serve "
                   + kinds
-                  + "; install the definitions with: acko crds | kubectl apply --server-side -f -");
-      case Rejected no -> new ReadResult.Unknown<>(words(no));
-      case Unanswered none -> new ReadResult.Unknown<>(words(none));
+                  + "; install the CRDs with: acko crds | kubectl apply --server-side -f -");
+      case Rejected rejected -> new ReadResult.Unknown<>(describe(rejected));
+      case Unanswered unanswered -> new ReadResult.Unknown<>(describe(unanswered));
     };
   }
 
-  /** A list as it is. */
+  /**
+   * Reads a list.
+   */
   public Reading<JsonObject> list(ApiPath path) {
     return switch (get(path)) {
       case Accepted(JsonObject body) -> new Reading.Known<>(body);
-      case Rejected no -> new Reading.Unknown<>(words(no));
-      case Unanswered none -> new Reading.Unknown<>(words(none));
+      case Rejected rejected -> new Reading.Unknown<>(describe(rejected));
+      case Unanswered unanswered -> new Reading.Unknown<>(describe(unanswered));
     };
   }
 
@@ -59,14 +64,16 @@ public final class SingleRequest {
   public ReadResult<JsonObject> listOfKind(ApiPath path, boolean optional) {
     return switch (get(path)) {
       case Accepted(JsonObject body) -> new ReadResult.Found<>(body);
-      case Rejected no when optional && (no.code() == NOT_FOUND || no.code() == FORBIDDEN) ->
+      case Rejected rejected when optional && (rejected.code() == NOT_FOUND || rejected.code() == FORBIDDEN) ->
           new ReadResult.NotFound<>();
-      case Rejected no -> new ReadResult.Unknown<>(words(no));
-      case Unanswered none -> new ReadResult.Unknown<>(words(none));
+      case Rejected rejected -> new ReadResult.Unknown<>(describe(rejected));
+      case Unanswered unanswered -> new ReadResult.Unknown<>(describe(unanswered));
     };
   }
 
-  /** An object without what takes half of it and nobody reads. */
+  /**
+   * Removes the managed fields, which are about half of an object's size.
+   */
   public static JsonObject stripped(JsonObject object) {
     return object.with("metadata", object.map("metadata").without("managedFields"));
   }
@@ -74,21 +81,21 @@ public final class SingleRequest {
   private ApiResponse get(ApiPath path) {
     try {
       return api.get(path);
-    } catch (RuntimeException mistake) {
-      return new Unanswered(mistake);
+    } catch (RuntimeException e) {
+      return new Unanswered(e);
     }
   }
 
-  private static boolean namesAnObject(Rejected no) {
-    return no.status().text("details", "name").filter(name -> !name.isEmpty()).isPresent();
+  private static boolean namesAnObject(Rejected rejected) {
+    return rejected.status().text("details", "name").filter(name -> !name.isEmpty()).isPresent();
   }
 
-  private static String words(Rejected no) {
-    String message = no.message();
-    return no.code() == FORBIDDEN ? message + "; ask for a role that may read it" : message;
+  private static String describe(Rejected rejected) {
+    String message = rejected.message();
+    return rejected.code() == FORBIDDEN ? message + "; grant the RBAC permission to read it" : message;
   }
 
-  private String words(Unanswered none) {
-    return "the API server does not answer: " + mapper.failure(none.cause()).message();
+  private String describe(Unanswered unanswered) {
+    return "the API server is unreachable: " + mapper.failure(unanswered.cause()).message();
   }
 }

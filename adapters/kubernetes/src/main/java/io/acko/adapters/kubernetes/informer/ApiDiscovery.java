@@ -11,52 +11,56 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which of the kinds whose definition need not be installed the API server serves.
+ * Tracks which optional kinds the API server serves.
  *
- * <p>A kind that it does not know, or that the operator's role does not let it list, is unserved:
- * that is no failure, and it is asked for again from time to time. Any other answer says nothing.
+ * <p>A kind is unserved if its CRD is missing or RBAC forbids listing it. That is not an error,
+ * and the kind is checked again periodically. Any other error leaves the state unchanged.
  */
 final class ApiDiscovery {
   private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
   private static final Logger LOG = LoggerFactory.getLogger(ApiDiscovery.class);
 
-  private final InformerFactory source;
-  private final Map<ObjectKind, Boolean> answers = new ConcurrentHashMap<>();
+  private final InformerFactory factory;
+  private final Map<ObjectKind, Boolean> servedByKind = new ConcurrentHashMap<>();
 
-  ApiDiscovery(InformerFactory source) {
-    this.source = source;
+  ApiDiscovery(InformerFactory factory) {
+    this.factory = factory;
   }
 
   boolean isServed(ObjectKind kind) {
-    return !kind.mayBeUnserved() || answers.getOrDefault(kind, false);
+    return !kind.mayBeUnserved() || servedByKind.getOrDefault(kind, false);
   }
 
-  /** Whether it is known that the kind is not there; not knowing is something else. */
+  /**
+   * Returns true only if the kind is known to be unserved.
+   */
   boolean isUnserved(ObjectKind kind) {
-    return kind.mayBeUnserved() && !answers.getOrDefault(kind, true);
+    return kind.mayBeUnserved() && !servedByKind.getOrDefault(kind, true);
   }
 
   Set<ObjectKind> unserved() {
     return Arrays.stream(ObjectKind.values()).filter(this::isUnserved).collect(Collectors.toSet());
   }
 
-  /** Asks for a kind; whether the answer is another than the one before, if there was one. */
+  /**
+   * Checks a kind, and returns whether the result differs from an earlier one.
+   */
   boolean ask(ObjectKind kind) {
     try {
-      source.glanceAt(kind);
-      return learn(kind, true);
-    } catch (KubernetesClientException no) {
-      if (no.getCode() == NOT_FOUND || no.getCode() == FORBIDDEN) {
-        return learn(kind, false);
+      factory.glanceAt(kind);
+      return update(kind, true);
+    } catch (KubernetesClientException e) {
+      if (e.getCode() == NOT_FOUND || e.getCode() == FORBIDDEN) {
+        return update(kind, false);
       }
-      LOG.debug("nobody knows whether {} are served", kind.plural(), no);
+      LOG.debug("Cannot determine whether {} are served", kind.plural(), e);
       return false;
     }
   }
 
-  private boolean learn(ObjectKind kind, boolean served) {
-    Boolean before = answers.put(kind, served);
+  private boolean update(ObjectKind kind, boolean served) {
+    Boolean before = servedByKind.put(kind, served);
     if (before == null || before != served) {
       LOG.info("{} of {} are {}served", kind.plural(), kind.apiVersion(), served ? "" : "not ");
     }

@@ -8,45 +8,50 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Whether the cache of one kind keeps up with the API server.
+ * Detects that the informer cache of one kind has stopped receiving updates.
  *
- * <p>A watch that says nothing may have nothing to say or may be dead, and no bookmark is promised.
- * So a quiet cache is compared with a list. It is behind for certain when two lists in a row differ
- * from it in an object that has not moved in the cache meanwhile.
+ * <p>An idle watch looks the same as a dead one, and bookmarks are not guaranteed. An idle cache
+ * is therefore compared with a list. It is stale if two consecutive lists differ from it in an
+ * object whose cached version has not changed.
  */
 final class CacheStalenessDetector {
-  /** So long a watch may be quiet before it is asked for proof. */
+  /**
+   * How long a watch may be idle before the cache is compared with a list.
+   */
   static final Duration QUIET = Duration.ofMinutes(5);
 
-  /** So long after a list the next one follows; an event is on its way for less than a second. */
+  /**
+   * The interval between lists. A watch event normally arrives in less than a second.
+   */
   static final Duration AGAIN = Duration.ofMinutes(1);
 
-  private Instant proven;
+  private Instant verifiedAt;
   private Instant compared = Instant.MIN;
   private String version = "";
   private Map<String, String> missed = Map.of();
   private Optional<String> behind = Optional.empty();
 
   CacheStalenessDetector(Instant begin) {
-    proven = begin;
+    verifiedAt = begin;
   }
 
-  /** The version up to which a list, an event or a bookmark has brought the cache. */
+  /**
+   * Records the informer's last synced resource version.
+   */
   synchronized void at(String seen, Instant now) {
     if (!seen.equals(version)) {
       version = seen;
-      prove(now);
+      markVerified(now);
     }
   }
 
   synchronized boolean isDue(Instant now) {
-    return !now.isBefore(proven.plus(QUIET))
+    return !now.isBefore(verifiedAt.plus(QUIET))
         && (compared.equals(Instant.MIN) || !now.isBefore(compared.plus(AGAIN)));
   }
 
   /**
-   * The versions of all objects by their names: what the API server listed, and what the cache had
-   * after that.
+   * Compares the listed resource versions, by object name, with those cached after the list.
    */
   synchronized void compare(
       SortedMap<String, String> listed, SortedMap<String, String> cached, Instant now) {
@@ -62,7 +67,7 @@ final class CacheStalenessDetector {
         .filter(one -> !listed.containsKey(one.getKey()))
         .forEach(one -> differs.put(one.getKey(), one.getValue()));
     if (differs.isEmpty()) {
-      prove(now);
+      markVerified(now);
       return;
     }
     behind =
@@ -73,19 +78,23 @@ final class CacheStalenessDetector {
     missed = Map.copyOf(differs);
   }
 
-  private void prove(Instant now) {
-    proven = now;
+  private void markVerified(Instant now) {
+    verifiedAt = now;
     missed = Map.of();
     behind = Optional.empty();
   }
 
-  /** How long ago it was last known to be up to date. */
+  /**
+   * Returns the time since the cache was last known to be up to date.
+   */
   synchronized Duration age(Instant now) {
-    Duration age = Duration.between(proven, now);
+    Duration age = Duration.between(verifiedAt, now);
     return age.isNegative() ? Duration.ZERO : age;
   }
 
-  /** An object of which the cache has an old version, by two lists; absent if none is known. */
+  /**
+   * Returns an object whose cached version is known to be stale.
+   */
   synchronized Optional<String> behind() {
     return behind;
   }

@@ -2,7 +2,10 @@ package io.acko.adapters.kubernetes.informer;
 
 import io.acko.domain.spec.ClusterKey;
 
-/** Hears that something about a cluster changed; called on the informers' threads, so be quick. */
+/**
+ * Is notified when a cluster or one of its objects changes. Runs on informer threads and must not
+ * block.
+ */
 @FunctionalInterface
 public interface ChangeListener {
   void changed(ClusterKey key);

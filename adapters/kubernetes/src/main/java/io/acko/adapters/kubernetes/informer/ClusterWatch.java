@@ -7,39 +7,47 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** The informers' life: started once, before the first observation, and closed at the end. */
+/**
+ * The lifecycle and health of the informers. Start it once, before the first observation.
+ */
 public interface ClusterWatch extends AutoCloseable {
 
-  /** Starts to follow the API server and returns at once, even while it is down. */
+  /**
+   * Starts the informers. Returns immediately, even if the API server is down.
+   */
   void start(ChangeListener listener);
 
   /**
-   * Whether every cache has shown the API server's state at least once. A forbidden namespace is
-   * not waited for, unless all are.
+   * Returns whether every cache has completed its initial list. Forbidden namespaces are ignored,
+   * unless all are forbidden.
    */
   boolean synced();
 
-  /** Whether every cache is following the API server right now, as far as can be told. */
+  /**
+   * Returns whether every informer currently has an open watch.
+   */
   boolean following();
 
-  /** How long ago each kind was last known to be up to date, by the names of the kinds. */
+  /**
+   * Returns, by kind, the time since the cache was last known to be up to date.
+   */
   SortedMap<String, Duration> ages();
 
   /**
-   * An object of which newer versions are listed and never arrive: a watch is dead although nothing
-   * says so. Absent if none is known, as while the API server does not answer.
+   * Returns an object whose updates do not reach the cache, which indicates a dead watch. Empty if
+   * none is known, including while the API server is unreachable.
    */
   Optional<String> behind();
 
   /**
-   * Whether a cluster is there and has the labels of those that are looked after here, as the
-   * caches have them now. The others are followed as well, since the webhook answers for all.
+   * Returns whether the cluster exists and matches this operator's label selector. Other clusters
+   * are cached too, because the webhook serves all of them.
    */
   boolean isSelected(ClusterKey key);
 
   /**
-   * Every cluster with its pods and nothing else of it, from the caches: enough to be looked at,
-   * too little to decide by.
+   * Returns every selected cluster with only its pods, for display. Not sufficient for a
+   * reconcile.
    */
   List<ObservedCluster> clusters();
 

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Follows clusters with what belongs to them, and the templates they may refer to. */
+/**
+ * Combines the watches on clusters and templates. A template change enqueues its clusters.
+ */
 public final class CompositeWatch implements ClusterWatch {
   private final InformerClusterWatch clusters;
   private final InformerTemplateRepository templates;

@@ -21,7 +21,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Turns cached objects into observed ones, each version of an object once. */
+/**
+ * Converts informer objects to domain values, once per resource version.
+ */
 public final class ConversionCache {
   private final Map<String, Converted> latest = new ConcurrentHashMap<>();
 

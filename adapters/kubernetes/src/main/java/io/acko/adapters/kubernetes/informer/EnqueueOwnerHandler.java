@@ -11,7 +11,9 @@ import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Tells which cluster an event is about; one that changed nothing is about none. */
+/**
+ * Maps informer events to the owning cluster. Ignores updates with an unchanged version.
+ */
 final class EnqueueOwnerHandler implements ResourceEventHandler<HasMetadata> {
   private final NamespaceInformers caches;
   private final ConversionCache conversions;
@@ -26,7 +28,7 @@ final class EnqueueOwnerHandler implements ResourceEventHandler<HasMetadata> {
 
   @Override
   public void onAdd(HasMetadata object) {
-    mark(object);
+    enqueue(object);
   }
 
   @Override
@@ -48,10 +50,10 @@ final class EnqueueOwnerHandler implements ResourceEventHandler<HasMetadata> {
   @Override
   public void onDelete(HasMetadata object, boolean lastStateUnknown) {
     conversions.forget(object.getMetadata().getUid());
-    mark(object);
+    enqueue(object);
   }
 
-  private void mark(HasMetadata object) {
+  private void enqueue(HasMetadata object) {
     clusterOf(object).ifPresent(listener::changed);
   }
 
@@ -82,7 +84,9 @@ final class EnqueueOwnerHandler implements ResourceEventHandler<HasMetadata> {
         .orElseGet(() -> byLabel(pod));
   }
 
-  /** A hint where no owner is known: at worst it wakes a cluster for nothing. */
+  /**
+   * A fallback for objects without a known owner. At worst it causes an extra reconcile.
+   */
   private static Optional<ClusterKey> byLabel(ObjectMeta object) {
     return Optional.ofNullable(object.getLabels())
         .map(labels -> labels.get(ObjectNames.INSTANCE_LABEL))

@@ -23,20 +23,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Sees a cluster in the informers' caches; what belongs to it is told by owner UIDs alone.
+ * Reads a cluster from the informer caches, selecting its objects by owner UID.
  *
- * <p>Claims have no owner, or they would go with it: all that bear the cluster's name are seen.
+ * <p>PVCs are selected by label. They have no owner reference, so that they outlive the cluster.
  */
 public final class InformerClusterObserver implements ClusterObserver {
   private final InformerClusterWatch watch;
   private final ConversionCache conversions;
-  private final NodeAddressReader waiting;
+  private final NodeAddressReader nodeAddresses;
 
   public InformerClusterObserver(
-      InformerClusterWatch watch, ConversionCache conversions, NodeAddressReader waiting) {
+      InformerClusterWatch watch, ConversionCache conversions, NodeAddressReader nodeAddresses) {
     this.watch = watch;
     this.conversions = conversions;
-    this.waiting = waiting;
+    this.nodeAddresses = nodeAddresses;
   }
 
   @Override
@@ -48,8 +48,8 @@ public final class InformerClusterObserver implements ClusterObserver {
           .orElseGet(
               () ->
                   new ReadResult.Unknown<>("the namespace " + key.namespace() + " is not watched"));
-    } catch (RuntimeException mistake) {
-      return new ReadResult.Unknown<>("the caches could not be read: " + mistake);
+    } catch (RuntimeException e) {
+      return new ReadResult.Unknown<>("the informer caches could not be read: " + e);
     }
   }
 
@@ -59,13 +59,15 @@ public final class InformerClusterObserver implements ClusterObserver {
       return new ReadResult.Unknown<>(
           "the " + unsynced.get().plural() + " have not been listed yet");
     }
-    // Before the objects: they are then at least as new as this says.
+    // Read before the objects, so that they are at least as new as these versions.
     Map<ObjectKind, ResourceVersion> seenUpTo = caches.seenUpTo();
     return ReadResult.of(caches.cluster(key).map(conversions::cluster))
-        .map(resource -> view(resource, caches, seenUpTo));
+        .map(resource -> assemble(resource, caches, seenUpTo));
   }
 
-  /** A cluster with its pods alone. */
+  /**
+   * Returns the cluster with only its pods.
+   */
   static ObservedCluster glance(
       GenericKubernetesResource cluster, NamespaceInformers caches, ConversionCache conversions) {
     ClusterResource resource = conversions.cluster(cluster);
@@ -76,14 +78,14 @@ public final class InformerClusterObserver implements ClusterObserver {
         Map.of());
   }
 
-  private ObservedCluster view(
+  private ObservedCluster assemble(
       ClusterResource resource,
       NamespaceInformers caches,
       Map<ObjectKind, ResourceVersion> seenUpTo) {
     List<ObservedPod> pods = pods(resource.uid(), caches, conversions);
     return ObservedCluster.of(resource, objects(resource, caches), pods, seenUpTo)
         .withUnserved(caches.unserved())
-        .withHosts(waiting.hosts(pods));
+        .withHosts(nodeAddresses.hosts(pods));
   }
 
   private SortedMap<ObjectRef, ObservedObject> objects(
@@ -95,8 +97,8 @@ public final class InformerClusterObserver implements ClusterObserver {
         objects.put(observed.ref(), observed);
       }
     }
-    for (HasMetadata claim : caches.claimsOf(cluster.key())) {
-      ObservedObject observed = conversions.read(ObjectKind.PERSISTENT_VOLUME_CLAIM, claim);
+    for (HasMetadata pvc : caches.claimsOf(cluster.key())) {
+      ObservedObject observed = conversions.read(ObjectKind.PERSISTENT_VOLUME_CLAIM, pvc);
       objects.put(observed.ref(), observed);
     }
     return objects;

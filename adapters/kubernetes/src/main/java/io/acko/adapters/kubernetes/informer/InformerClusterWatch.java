@@ -18,15 +18,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The caches of all watched namespaces. */
+/**
+ * The informers of all watched namespaces.
+ */
 public final class InformerClusterWatch implements ClusterWatch {
-  private static final String EVERYWHERE = "";
+  private static final String ALL_NAMESPACES = "";
 
   private final Map<String, NamespaceInformers> scopes = new TreeMap<>();
   private final ClusterSelector selector;
   private final ConversionCache conversions;
   private final TimeSource time;
-  private final WatchHealthChecker patrol;
+  private final WatchHealthChecker healthChecker;
 
   public InformerClusterWatch(
       KubernetesClient client,
@@ -38,12 +40,12 @@ public final class InformerClusterWatch implements ClusterWatch {
     this.conversions = conversions;
     this.time = time;
     if (namespaces.isEmpty()) {
-      scopes.put(EVERYWHERE, caches(client, Optional.empty()));
+      scopes.put(ALL_NAMESPACES, caches(client, Optional.empty()));
     }
     for (String namespace : namespaces) {
       scopes.put(namespace, caches(client, Optional.of(namespace)));
     }
-    patrol = new WatchHealthChecker(all(), time);
+    healthChecker = new WatchHealthChecker(all(), time);
   }
 
   private NamespaceInformers caches(KubernetesClient client, Optional<String> namespace) {
@@ -52,15 +54,17 @@ public final class InformerClusterWatch implements ClusterWatch {
 
   @Override
   public void start(ChangeListener listener) {
-    Map<NamespaceInformers, EnqueueOwnerHandler> markers = new HashMap<>();
+    Map<NamespaceInformers, EnqueueOwnerHandler> handlers = new HashMap<>();
     all()
         .forEach(
-            caches -> markers.put(caches, new EnqueueOwnerHandler(caches, conversions, listener)));
-    markers.forEach(NamespaceInformers::start);
-    patrol.start(() -> markers.forEach(NamespaceInformers::invite), this::sweep);
+            caches -> handlers.put(caches, new EnqueueOwnerHandler(caches, conversions, listener)));
+    handlers.forEach(NamespaceInformers::start);
+    healthChecker.start(() -> handlers.forEach(NamespaceInformers::invite), this::sweep);
   }
 
-  /** A pass that holds an object may convert it after its deletion was heard of. */
+  /**
+   * Evicts deleted objects. A reconcile may convert an object after its delete event was handled.
+   */
   void sweep() {
     conversions.keepOnly(
         all().stream().flatMap(NamespaceInformers::uids).collect(Collectors.toSet()));
@@ -68,10 +72,10 @@ public final class InformerClusterWatch implements ClusterWatch {
 
   @Override
   public boolean synced() {
-    List<NamespaceInformers> lacking =
+    List<NamespaceInformers> notSynced =
         all().stream().filter(caches -> caches.unsynced().isPresent()).toList();
-    return lacking.size() < all().size()
-        && lacking.stream().allMatch(NamespaceInformers::wasForbidden);
+    return notSynced.size() < all().size()
+        && notSynced.stream().allMatch(NamespaceInformers::wasForbidden);
   }
 
   @Override
@@ -123,17 +127,21 @@ public final class InformerClusterWatch implements ClusterWatch {
 
   @Override
   public void close() {
-    patrol.close();
+    healthChecker.close();
     all().forEach(NamespaceInformers::stop);
   }
 
-  /** The caches that a cluster is in; absent when its namespace is not watched. */
+  /**
+   * Returns the informers for the cluster's namespace, or empty if it is not watched.
+   */
   public Optional<NamespaceInformers> of(ClusterKey key) {
     return Optional.ofNullable(scopes.get(key.namespace()))
-        .or(() -> Optional.ofNullable(scopes.get(EVERYWHERE)));
+        .or(() -> Optional.ofNullable(scopes.get(ALL_NAMESPACES)));
   }
 
-  /** The clusters that refer to a template. */
+  /**
+   * Returns the clusters that reference a template.
+   */
   List<ClusterKey> referringTo(String template) {
     return all().stream().flatMap(caches -> caches.referringTo(template)).toList();
   }

@@ -21,10 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes informers over one namespace or all.
+ * Creates informers for one namespace or for all namespaces.
  *
- * <p>They list in pages, because a list without a limit is answered from a cache of the API server,
- * which may be older than what this operator itself wrote before it was restarted.
+ * <p>They use paginated lists. An unpaginated list is served from the API server's watch cache,
+ * which may not contain this operator's writes from before a restart.
  */
 final class InformerFactory {
   private static final long PAGE = 500;
@@ -42,7 +42,7 @@ final class InformerFactory {
   }
 
   /**
-   * The resources in their generic form, so that one that fits no type does not blind us to all.
+   * Uses the generic type, so that one malformed resource does not break the informer.
    */
   SharedIndexInformer<GenericKubernetesResource> clusters() {
     var clusters = generic(ObjectKind.AEROSPIKE_CLUSTER);
@@ -51,33 +51,42 @@ final class InformerFactory {
         .orElseGet(() -> clusters.inAnyNamespace().withLimit(PAGE).runnableInformer(NO_RESYNC));
   }
 
-  /** Hears why the clusters could not be followed; true, since it is always tried again. */
+  /**
+   * Handles a list or watch error of the cluster informer. Always returns true, to retry.
+   */
   boolean retriesAfter(Throwable failure) {
-    if (isRefusal(failure) && !forbidden.getAndSet(true)) {
+    if (isForbidden(failure) && !forbidden.getAndSet(true)) {
       LOG.warn(
-          "the clusters of {} may not be listed and are not looked after until they may",
+          "Listing AerospikeClusters in {} is forbidden; they are not reconciled until " + "RBAC allows it",
           namespace.map(name -> "the namespace " + name).orElse("all namespaces"));
     }
     return true;
   }
 
-  private static boolean isRefusal(Throwable failure) {
+  private static boolean isForbidden(Throwable failure) {
     Throwable cause = failure.getCause();
-    return (failure instanceof KubernetesClientException no && no.getCode() == FORBIDDEN)
-        || (cause != null && isRefusal(cause));
+    return (failure instanceof KubernetesClientException error && error.getCode() == FORBIDDEN)
+        || (cause != null && isForbidden(cause));
   }
 
-  /** Whether its clusters were ever forbidden, as in a namespace that went with its binding. */
+  /**
+   * Returns whether listing was ever forbidden, as after a namespace and its RoleBinding were
+   * deleted.
+   */
   boolean wasForbidden() {
     return forbidden.get();
   }
 
-  /** What bears the application's label; whose it is its owner tells. */
+  /**
+   * Returns an informer for the objects with the operator's application label.
+   */
   <T extends HasMetadata> SharedIndexInformer<T> owned(Class<T> type) {
     return owned(client.resources(type));
   }
 
-  /** The same of a kind that has no type here. */
+  /**
+   * Like {@link #owned(Class)}, for a kind without a model class.
+   */
   SharedIndexInformer<GenericKubernetesResource> owned(ObjectKind kind) {
     return owned(generic(kind));
   }
@@ -108,7 +117,9 @@ final class InformerFactory {
             .build());
   }
 
-  /** The versions of all objects of a kind that an informer of it would have, page by page. */
+  /**
+   * Lists the resource versions of all objects that this kind's informer selects.
+   */
   SortedMap<String, String> versions(ObjectKind kind) {
     TreeMap<String, String> versions = new TreeMap<>();
     String next = "";
@@ -122,7 +133,9 @@ final class InformerFactory {
     return versions;
   }
 
-  /** Lists one object at most; throws as the API server refuses. */
+  /**
+   * Lists at most one object. Throws if the API server rejects the request.
+   */
   void glanceAt(ObjectKind kind) {
     page(kind, "", 1);
   }

@@ -13,7 +13,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Finds templates in an informer's cache; they belong to no namespace. */
+/**
+ * Reads the cluster-scoped templates from an informer cache.
+ */
 public final class InformerTemplateRepository implements TemplateRepository {
   private static final long PAGE = 500;
   private static final long NO_RESYNC = 0;
@@ -36,13 +38,14 @@ public final class InformerTemplateRepository implements TemplateRepository {
   }
 
   /**
-   * @param changed told the name of every template that came, went or became another
+   * Starts the informer.
+   * @param changed receives the name of each added, updated or deleted template
    */
   public void start(Consumer<String> changed) {
     informer
-        .addEventHandler(new Marker(changed))
+        .addEventHandler(new ChangeHandler(changed))
         .itemStore(new StrippingStore<>())
-        // Otherwise an informer gives up when the API server is down at the start.
+        // By default, an informer stops if the API server is down at startup.
         .exceptionHandler((started, failure) -> true)
         .start();
   }
@@ -59,8 +62,7 @@ public final class InformerTemplateRepository implements TemplateRepository {
     informer.stop();
   }
 
-  /** Tells of templates whose values may be others now. */
-  private record Marker(Consumer<String> changed)
+  private record ChangeHandler(Consumer<String> changed)
       implements ResourceEventHandler<GenericKubernetesResource> {
     @Override
     public void onAdd(GenericKubernetesResource template) {

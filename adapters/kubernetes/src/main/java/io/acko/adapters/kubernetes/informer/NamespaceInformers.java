@@ -37,7 +37,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The informers of one namespace, or of all: one for each kind. */
+/**
+ * One informer per kind, for one namespace or for all namespaces.
+ */
 final class NamespaceInformers {
   private static final String BY_OWNER = "controlling owner";
   private static final String BY_TEMPLATE = "template";
@@ -50,21 +52,21 @@ final class NamespaceInformers {
   private final SharedIndexInformer<Pod> pods;
   private final SharedIndexInformer<PersistentVolumeClaim> claims;
 
-  private final InformerFactory source;
+  private final InformerFactory factory;
   private final ApiDiscovery served;
   private final Set<ObjectKind> started = ConcurrentHashMap.newKeySet();
-  private final Map<ObjectKind, CacheStalenessDetector> freshness = new EnumMap<>(ObjectKind.class);
+  private final Map<ObjectKind, CacheStalenessDetector> detectors = new EnumMap<>(ObjectKind.class);
 
-  NamespaceInformers(InformerFactory source, Instant begin) {
-    this.source = source;
-    served = new ApiDiscovery(source);
+  NamespaceInformers(InformerFactory factory, Instant begin) {
+    this.factory = factory;
+    served = new ApiDiscovery(factory);
     for (ObjectKind kind : ObjectKind.followed()) {
-      freshness.put(kind, new CacheStalenessDetector(begin));
+      detectors.put(kind, new CacheStalenessDetector(begin));
     }
-    clusters = source.clusters();
-    statefulSets = source.owned(StatefulSet.class);
-    pods = source.owned(Pod.class);
-    claims = source.owned(PersistentVolumeClaim.class);
+    clusters = factory.clusters();
+    statefulSets = factory.owned(StatefulSet.class);
+    pods = factory.owned(Pod.class);
+    claims = factory.owned(PersistentVolumeClaim.class);
     informers = new EnumMap<>(ObjectKind.class);
     for (ObjectKind kind : ObjectKind.followed()) {
       informers.put(
@@ -74,13 +76,13 @@ final class NamespaceInformers {
             case STATEFUL_SET -> statefulSets;
             case POD -> pods;
             case PERSISTENT_VOLUME_CLAIM -> claims;
-            case SERVICE -> source.owned(Service.class);
-            case CONFIG_MAP -> source.owned(ConfigMap.class);
-            case POD_DISRUPTION_BUDGET -> source.owned(PodDisruptionBudget.class);
-            case NETWORK_POLICY -> source.owned(NetworkPolicy.class);
-            case CILIUM_NETWORK_POLICY -> source.owned(kind);
+            case SERVICE -> factory.owned(Service.class);
+            case CONFIG_MAP -> factory.owned(ConfigMap.class);
+            case POD_DISRUPTION_BUDGET -> factory.owned(PodDisruptionBudget.class);
+            case NETWORK_POLICY -> factory.owned(NetworkPolicy.class);
+            case CILIUM_NETWORK_POLICY -> factory.owned(kind);
             case SERVICE_MONITOR, PROMETHEUS_RULE ->
-                throw new IllegalStateException("no watch follows " + kind);
+                throw new IllegalStateException("there is no informer for " + kind);
           });
     }
   }
@@ -93,14 +95,14 @@ final class NamespaceInformers {
           }
         });
     prepare(clusters, new StrippingStore<>(), handler);
-    clusters.exceptionHandler((_, failure) -> source.retriesAfter(failure));
+    clusters.exceptionHandler((_, failure) -> factory.retriesAfter(failure));
     Function<GenericKubernetesResource, List<String>> template =
         cluster ->
             TemplateResolver.nameIn(ClusterMapping.read(cluster).written()).stream().toList();
     clusters.addIndexers(Map.of(BY_TEMPLATE, template));
     Function<PersistentVolumeClaim, List<String>> instance = NamespaceInformers::instance;
     claims.addIndexers(Map.of(BY_INSTANCE, instance));
-    // First and alone: the lists then share its connection instead of making one each.
+    // Runs before the informers start, so that their lists reuse its connection.
     invite(handler);
     informers.keySet().stream().filter(served::isServed).forEach(this::begin);
   }
@@ -113,13 +115,13 @@ final class NamespaceInformers {
   }
 
   /**
-   * Asks whether kinds are served that need not be, and follows those that are; all clusters are
-   * looked at again when that has changed.
+   * Starts informers for optional kinds that are now served. Enqueues all clusters if the set of
+   * served kinds has changed.
    */
   void invite(ResourceEventHandler<HasMetadata> handler) {
     boolean changed = false;
     for (ObjectKind kind : informers.keySet()) {
-      if (kind.mayBeUnserved() && !isFollowed(kind)) {
+      if (kind.mayBeUnserved() && !isWatched(kind)) {
         changed |= ask(kind);
       }
     }
@@ -128,12 +130,14 @@ final class NamespaceInformers {
     }
   }
 
-  private boolean isFollowed(ObjectKind kind) {
+  private boolean isWatched(ObjectKind kind) {
     SharedIndexInformer<? extends HasMetadata> informer = informers.get(kind);
     return started.contains(kind) && informer != null && informer.isWatching();
   }
 
-  /** Kinds that the API server does not have. */
+  /**
+   * Returns the optional kinds that the API server does not serve.
+   */
   Set<ObjectKind> unserved() {
     return served.unserved();
   }
@@ -146,7 +150,7 @@ final class NamespaceInformers {
     informer
         .itemStore(store)
         .addIndexers(Map.of(BY_OWNER, owner))
-        // Otherwise an informer gives up when the API server is down at the start.
+        // By default, an informer stops if the API server is down at startup.
         .exceptionHandler((started, failure) -> true)
         .addEventHandler(handler);
   }
@@ -156,17 +160,17 @@ final class NamespaceInformers {
   }
 
   /**
-   * A kind whose objects have not been listed yet. Of one that need not be there, that may be since
-   * the API server could not be asked: it is asked now, and the next look tells.
+   * Returns a kind that has not completed its initial list. For an optional kind, also retries
+   * discovery, which may have failed earlier.
    */
   Optional<ObjectKind> unsynced() {
-    Optional<ObjectKind> lacking = firstThat(informer -> !informer.hasSynced());
-    lacking.filter(kind -> !served.isServed(kind)).ifPresent(kind -> ask(kind));
-    return lacking;
+    Optional<ObjectKind> notSynced = firstThat(informer -> !informer.hasSynced());
+    notSynced.filter(kind -> !served.isServed(kind)).ifPresent(kind -> ask(kind));
+    return notSynced;
   }
 
   boolean wasForbidden() {
-    return source.wasForbidden();
+    return factory.wasForbidden();
   }
 
   private boolean ask(ObjectKind kind) {
@@ -177,7 +181,9 @@ final class NamespaceInformers {
     return changed;
   }
 
-  /** A kind that is not being followed right now. */
+  /**
+   * Returns a kind without an open watch.
+   */
   Optional<ObjectKind> unfollowed() {
     return firstThat(informer -> !informer.isWatching());
   }
@@ -191,10 +197,12 @@ final class NamespaceInformers {
         .findFirst();
   }
 
-  /** How long ago each kind was last known to be up to date. */
+  /**
+   * Returns, by kind, the time since the cache was last known to be up to date.
+   */
   Map<ObjectKind, Duration> ages(Instant now) {
     Map<ObjectKind, Duration> ages = new EnumMap<>(ObjectKind.class);
-    freshness.forEach(
+    detectors.forEach(
         (kind, one) -> {
           if (served.isServed(kind)) {
             ages.put(kind, one.age(now));
@@ -203,9 +211,11 @@ final class NamespaceInformers {
     return ages;
   }
 
-  /** A kind with an object whose latest versions do not arrive. */
+  /**
+   * Returns the kind and name of an object whose cached version is stale.
+   */
   Optional<String> behind() {
-    return freshness.entrySet().stream()
+    return detectors.entrySet().stream()
         .filter(entry -> served.isServed(entry.getKey()))
         .flatMap(
             entry ->
@@ -213,7 +223,9 @@ final class NamespaceInformers {
         .findFirst();
   }
 
-  /** Compares every kind that has been quiet for long with what the API server lists. */
+  /**
+   * Compares each cache that has been idle for long with a list from the API server.
+   */
   void check(Instant now) {
     informers.forEach(
         (kind, informer) -> {
@@ -225,19 +237,19 @@ final class NamespaceInformers {
 
   private void check(
       ObjectKind kind, SharedIndexInformer<? extends HasMetadata> informer, Instant now) {
-    CacheStalenessDetector kept =
-        freshness.computeIfAbsent(kind, _ -> new CacheStalenessDetector(now));
-    Optional.ofNullable(informer.lastSyncResourceVersion()).ifPresent(seen -> kept.at(seen, now));
-    if (!informer.hasSynced() || !kept.isDue(now)) {
+    CacheStalenessDetector detector =
+        detectors.computeIfAbsent(kind, _ -> new CacheStalenessDetector(now));
+    Optional.ofNullable(informer.lastSyncResourceVersion()).ifPresent(seen -> detector.at(seen, now));
+    if (!informer.hasSynced() || !detector.isDue(now)) {
       return;
     }
     try {
-      SortedMap<String, String> listed = source.versions(kind);
+      SortedMap<String, String> listed = factory.versions(kind);
       TreeMap<String, String> cached = new TreeMap<>();
       informer.getIndexer().list().forEach(one -> cached.put(name(one), version(one)));
-      kept.compare(listed, cached, now);
+      detector.compare(listed, cached, now);
     } catch (KubernetesClientException unreachable) {
-      LOG.debug("nothing proves that the cache of {} is up to date", kind, unreachable);
+      LOG.debug("Cannot verify that the {} cache is up to date", kind, unreachable);
     }
   }
 
@@ -249,7 +261,9 @@ final class NamespaceInformers {
     return object.getMetadata().getResourceVersion();
   }
 
-  /** Read this before anything else: what is read later is at least that new. */
+  /**
+   * Returns the last synced versions. Call this first: objects read later are at least as new.
+   */
   Map<ObjectKind, ResourceVersion> seenUpTo() {
     Map<ObjectKind, ResourceVersion> seen = new EnumMap<>(ObjectKind.class);
     informers.forEach(
@@ -272,14 +286,18 @@ final class NamespaceInformers {
     return clusters.getIndexer().list().stream();
   }
 
-  /** Of all objects that are there. */
+  /**
+   * Returns the UIDs of all cached objects.
+   */
   Stream<String> uids() {
     return informers.values().stream()
         .flatMap(informer -> informer.getIndexer().list().stream())
         .map(object -> object.getMetadata().getUid());
   }
 
-  /** The clusters whose spec refers to a template. */
+  /**
+   * Returns the clusters that reference a template.
+   */
   Stream<ClusterKey> referringTo(String template) {
     return clusters.getIndexer().byIndex(BY_TEMPLATE, template).stream()
         .map(GenericKubernetesResource::getMetadata)
@@ -291,7 +309,9 @@ final class NamespaceInformers {
         statefulSets.getIndexer().getByKey(Cache.namespaceKeyFunc(namespace, name)));
   }
 
-  /** The objects of a kind that a cluster controls. */
+  /**
+   * Returns the objects of a kind that a cluster controls.
+   */
   List<? extends HasMetadata> ownedBy(Uid cluster, ObjectKind kind) {
     SharedIndexInformer<? extends HasMetadata> informer = informers.get(kind);
     return informer == null || !served.isServed(kind)
@@ -299,7 +319,9 @@ final class NamespaceInformers {
         : informer.getIndexer().byIndex(BY_OWNER, cluster.text());
   }
 
-  /** The claims that bear a cluster's name; whether they are its own, their labels tell. */
+  /**
+   * Returns the PVCs with the cluster's instance label. The caller must verify ownership.
+   */
   List<PersistentVolumeClaim> claimsOf(ClusterKey cluster) {
     return claims
         .getIndexer()
@@ -314,7 +336,9 @@ final class NamespaceInformers {
         .toList();
   }
 
-  /** The pods that a cluster's StatefulSets control. */
+  /**
+   * Returns the pods that a cluster's StatefulSets control.
+   */
   Stream<Pod> podsOf(Uid cluster) {
     return statefulSets.getIndexer().byIndex(BY_OWNER, cluster.text()).stream()
         .flatMap(set -> pods.getIndexer().byIndex(BY_OWNER, set.getMetadata().getUid()).stream());

@@ -5,7 +5,9 @@ import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.List;
 
-/** Keeps objects without their managed fields, which are half of their size. */
+/**
+ * Caches objects without their managed fields, which are about half of their size.
+ */
 final class StrippingStore<T extends HasMetadata> extends BasicItemStore<T> {
   StrippingStore() {
     super(Cache::metaNamespaceKeyFunc);

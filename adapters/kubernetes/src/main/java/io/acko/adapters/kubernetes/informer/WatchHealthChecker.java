@@ -9,16 +9,18 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks all caches again and again whether they keep up. */
+/**
+ * Periodically checks the informer caches for staleness.
+ */
 final class WatchHealthChecker implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WatchHealthChecker.class);
-  private static final Duration ROUND = Duration.ofSeconds(20);
+  private static final Duration INTERVAL = Duration.ofSeconds(20);
 
   private final Collection<NamespaceInformers> caches;
   private final TimeSource time;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("watch-patrol").factory());
+          Thread.ofPlatform().daemon().name("watch-health").factory());
 
   WatchHealthChecker(Collection<NamespaceInformers> caches, TimeSource time) {
     this.caches = caches;
@@ -26,27 +28,30 @@ final class WatchHealthChecker implements AutoCloseable {
   }
 
   /**
-   * @param invite asks for kinds that need not be there, again and again
-   * @param sweep drops what is kept of objects that are gone
+   * Starts the periodic checks.
+   * @param discover repeats the discovery of optional kinds
+   * @param sweep evicts deleted objects from the conversion cache
    */
-  void start(Runnable invite, Runnable sweep) {
+  void start(Runnable discover, Runnable sweep) {
     var _ =
         thread.scheduleWithFixedDelay(
-            () -> round(invite, sweep), ROUND.toMillis(), ROUND.toMillis(), TimeUnit.MILLISECONDS);
+            () -> runChecks(discover, sweep), INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** A mistake in one round must not end all that follow. */
-  private void round(Runnable invite, Runnable sweep) {
+  /**
+   * Catches exceptions, which would cancel all later runs.
+   */
+  private void runChecks(Runnable discover, Runnable sweep) {
     quietly(sweep);
-    quietly(invite);
+    quietly(discover);
     quietly(() -> caches.forEach(one -> one.check(time.now())));
   }
 
   private static void quietly(Runnable work) {
     try {
       work.run();
-    } catch (RuntimeException mistake) {
-      LOG.warn("the caches could not be checked", mistake);
+    } catch (RuntimeException e) {
+      LOG.warn("Informer cache check failed", e);
     }
   }
 

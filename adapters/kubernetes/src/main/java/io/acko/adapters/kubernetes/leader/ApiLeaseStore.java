@@ -11,7 +11,9 @@ import io.acko.domain.json.JsonObject;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** The lease as an object of the API server. */
+/**
+ * Reads and writes the Lease through the API server.
+ */
 public final class ApiLeaseStore implements LeaseStore {
   private static final String API_VERSION = "coordination.k8s.io/v1";
 
@@ -44,9 +46,9 @@ public final class ApiLeaseStore implements LeaseStore {
   private static Answer answer(ApiResponse answer) {
     return switch (answer) {
       case Accepted(JsonObject body) -> new Present(Lease.read(body));
-      case Rejected no when no.code() == 404 -> new Absent();
-      case Rejected no when no.code() == 409 -> new Raced();
-      case Rejected no -> new Unknown(no.message());
+      case Rejected rejected when rejected.code() == 404 -> new Absent();
+      case Rejected rejected when rejected.code() == 409 -> new Raced();
+      case Rejected rejected -> new Unknown(rejected.message());
       case Unanswered(Throwable cause) -> new Unknown(String.valueOf(cause));
     };
   }

@@ -1,17 +1,21 @@
 package io.acko.adapters.kubernetes.leader;
 
-/** The struggle for the lease: begun once, ended once. */
+/**
+ * The lifecycle of leader election. Start it once and close it once.
+ */
 public interface LeaderElection extends AutoCloseable {
 
   /**
-   * Begins to try for the lease.
-   *
-   * @param started called once, when this process leads for the first time
-   * @param lost called once, when another process may lead after this one did; end the process then
+   * Starts trying to acquire the Lease.
+   * @param started called once, when this replica first becomes the leader
+   * @param lost called once, when leadership is lost; the process must then exit
    */
   void begin(Runnable started, Runnable lost);
 
-  /** Gives the lease up at once, so that another need not wait. Call it after the last write. */
+  /**
+   * Releases the Lease, so that another replica can take over immediately. Call it after the last
+   * write.
+   */
   @Override
   void close();
 }

@@ -9,7 +9,9 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps an elector trying on a thread of its own, and tells when leadership begins and ends. */
+/**
+ * Runs a {@link LeaseElector} on its own thread and reports leadership changes.
+ */
 public final class LeaderElectionLoop implements LeaderStatus, LeaderElection {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderElectionLoop.class);
   private static final Duration LAST_ATTEMPT = Duration.ofSeconds(5);
@@ -19,7 +21,7 @@ public final class LeaderElectionLoop implements LeaderStatus, LeaderElection {
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("lease").factory());
-  private String told = "";
+  private String lastMessage = "";
   private boolean started;
   private boolean ended;
 
@@ -39,8 +41,8 @@ public final class LeaderElectionLoop implements LeaderStatus, LeaderElection {
   }
 
   /**
-   * An attempt that times out does not put off the next, and none that was slept through is made up
-   * for.
+   * Schedules the next attempt first, so that a timeout does not delay it. Missed attempts are not
+   * repeated.
    */
   private void keepTrying(Runnable onStarted, Runnable onLost) {
     var _ =
@@ -56,7 +58,7 @@ public final class LeaderElectionLoop implements LeaderStatus, LeaderElection {
     thread.shutdownNow();
     try {
       if (!thread.awaitTermination(LAST_ATTEMPT.toMillis(), TimeUnit.MILLISECONDS)) {
-        LOG.warn("the last attempt for the lease did not end; it is given up all the same");
+        LOG.warn("The last Lease request did not finish; releasing the Lease anyway");
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
@@ -67,49 +69,49 @@ public final class LeaderElectionLoop implements LeaderStatus, LeaderElection {
   private void attempt(Runnable onStarted, Runnable onLost) {
     try {
       switch (elector.attempt()) {
-        case ElectionState.Leading _ -> leads(onStarted);
-        case ElectionState.Following(String holder) -> tell("the lease is held by " + holder);
-        case ElectionState.Doubtful(String why) -> warn("the lease is in doubt: " + why);
-        case ElectionState.Lost(String holder) -> loses(holder, onLost);
+        case ElectionState.Leading _ -> onLeading(onStarted);
+        case ElectionState.Following(String holder) -> info("The Lease is held by " + holder);
+        case ElectionState.Doubtful(String why) -> warn("Cannot acquire or renew the Lease: " + why);
+        case ElectionState.Lost(String holder) -> onLeaseLost(holder, onLost);
       }
-    } catch (RuntimeException mistake) {
-      // Nobody hears of what a scheduled task throws.
-      LOG.error("an attempt for the lease failed", mistake);
+    } catch (RuntimeException e) {
+      // The executor would discard the exception silently.
+      LOG.error("Leader election attempt failed", e);
     }
   }
 
-  private void leads(Runnable onStarted) {
-    tell("this process leads");
+  private void onLeading(Runnable onStarted) {
+    info("This replica is the leader");
     if (!started) {
       started = true;
       onStarted.run();
     }
   }
 
-  private void loses(String holder, Runnable onLost) {
-    tell("the lease was lost to " + (holder.isEmpty() ? "nobody" : holder));
+  private void onLeaseLost(String holder, Runnable onLost) {
+    info("Lost the Lease to " + (holder.isEmpty() ? "an unknown holder" : holder));
     if (!ended) {
       ended = true;
       onLost.run();
     }
   }
 
-  private void tell(String what) {
-    if (isNew(what)) {
-      LOG.info("{}", what);
+  private void info(String message) {
+    if (isNew(message)) {
+      LOG.info("{}", message);
     }
   }
 
-  private void warn(String what) {
-    // An attempt that close() broke off says nothing about the lease.
-    if (!thread.isShutdown() && isNew(what)) {
-      LOG.warn("{}", what);
+  private void warn(String message) {
+    // An attempt that close() interrupted is not an error.
+    if (!thread.isShutdown() && isNew(message)) {
+      LOG.warn("{}", message);
     }
   }
 
-  private boolean isNew(String what) {
-    boolean news = !told.equals(what);
-    told = what;
-    return news;
+  private boolean isNew(String message) {
+    boolean changed = !lastMessage.equals(message);
+    lastMessage = message;
+    return changed;
   }
 }

@@ -11,10 +11,9 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 
 /**
- * The lease as it stands in the API server.
- *
- * @param holder who leads; empty when the last leader gave it up
- * @param renewed a text, since nobody compares the clocks of two machines
+ * The state of the leader election Lease.
+ * @param holder the leader's identity; empty if the Lease was released
+ * @param renewed kept as text, because clocks of different hosts are never compared
  * @param transitions how often the holder has changed
  */
 record Lease(
@@ -39,7 +38,9 @@ record Lease(
         number(spec, "leaseTransitions"));
   }
 
-  /** A lease that is not there yet. */
+  /**
+   * Returns a Lease to be created.
+   */
   static Lease first(String holder, Duration duration, Instant now) {
     return new Lease(
         new ResourceVersion(""), holder, duration, MICROS.format(now), MICROS.format(now), 0);
@@ -62,7 +63,9 @@ record Lease(
     return new Lease(version, holder, time, acquired, MICROS.format(now), transitions);
   }
 
-  /** Given up, so that anybody may take it at once. */
+  /**
+   * Returns the Lease without a holder, so that any replica can acquire it immediately.
+   */
   Lease released(Instant now) {
     return new Lease(version, "", Duration.ofSeconds(1), acquired, MICROS.format(now), transitions);
   }

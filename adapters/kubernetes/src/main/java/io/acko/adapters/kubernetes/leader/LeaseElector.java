@@ -13,14 +13,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries for the lease, one attempt at a time, and knows until when it may be relied on.
+ * Acquires and renews the Lease, and tracks how long this replica may act as the leader.
  *
- * <p>A tenure counts from before the request that renewed it was sent, by a monotonic clock, and is
- * shorter than the time the others wait. A leader that hangs, sleeps or loses its network therefore
- * stops before another can start, although nobody tells it.
+ * <p>Leadership is measured on a monotonic clock from before the last renewal was sent, and is
+ * shorter than the time other replicas wait. A leader that hangs or loses its network therefore
+ * stops writing before another can start.
  *
- * <p>A tenure that ran out may go on if the lease was nobody else's meanwhile, which the version in
- * the renewal proves; one that another took is over for good.
+ * <p>Expired leadership resumes if a renewal succeeds, because its resource version proves that
+ * there was no other holder. Once another replica has acquired the Lease, it is lost permanently.
  */
 public final class LeaseElector implements LeaderStatus {
   private final LeaseStore store;
@@ -28,9 +28,9 @@ public final class LeaseElector implements LeaderStatus {
   private final LongSupplier nanos;
   private final TimeSource time;
 
-  private volatile @Nullable HeldLease tenure;
-  private volatile boolean over;
-  private @Nullable Sighting rival;
+  private volatile @Nullable HeldLease heldLease;
+  private volatile boolean ended;
+  private @Nullable ObservedLease otherHolder;
 
   public LeaseElector(
       LeaseStore store, LeaseSettings settings, LongSupplier nanos, TimeSource time) {
@@ -40,13 +40,19 @@ public final class LeaseElector implements LeaderStatus {
     this.time = time;
   }
 
-  /** Our own lease, and when the request that last renewed it was about to be sent. */
+  /**
+   * This replica's Lease, and the monotonic time just before its last renewal was sent.
+   */
   private record HeldLease(Lease lease, long renewed) {}
 
-  /** Another's lease, and when it was first seen like this. */
-  private record Sighting(Lease lease, long since) {}
+  /**
+   * Another replica's Lease, and when it was first seen in this state.
+   */
+  private record ObservedLease(Lease lease, long since) {}
 
-  /** What an attempt led to. */
+  /**
+   * The result of an attempt.
+   */
   sealed interface ElectionState {
     record Leading() implements ElectionState {}
 
@@ -63,43 +69,49 @@ public final class LeaseElector implements LeaderStatus {
   }
 
   /**
-   * Whether an attempt is worth its request: renewals are all that an idle operator writes. A
-   * leader lets a third of its tenure pass, which leaves two thirds for attempts that fail.
+   * Returns whether to attempt now. Renewals are an idle operator's only writes, so the leader
+   * waits for a third of the renew deadline, which leaves two thirds for retries.
    */
   boolean isDue() {
     return !isYoungerThan(settings.renewDeadline().dividedBy(3));
   }
 
   private boolean isYoungerThan(Duration age) {
-    HeldLease now = tenure;
-    return !over && now != null && nanos.getAsLong() - now.renewed < age.toNanos();
+    HeldLease now = heldLease;
+    return !ended && now != null && nanos.getAsLong() - now.renewed < age.toNanos();
   }
 
-  /** One attempt to renew or take the lease; after {@link ElectionState.Lost} there is no other. */
+  /**
+   * Tries once to renew or acquire the Lease. {@link ElectionState.Lost} is final.
+   */
   synchronized ElectionState attempt() {
-    if (over) {
+    if (ended) {
       return new ElectionState.Lost("");
     }
-    HeldLease held = tenure;
+    HeldLease held = heldLease;
     return held == null ? tryToTake() : renew(held);
   }
 
-  /** Gives up the lease: first here, so that nothing is written after somebody else took it. */
+  /**
+   * Stops local writes first, then releases the Lease.
+   */
   void release() {
-    over = true;
-    giveBack();
+    ended = true;
+    releaseLease();
   }
 
-  private synchronized void giveBack() {
-    HeldLease held = tenure;
-    tenure = null;
+  private synchronized void releaseLease() {
+    HeldLease held = heldLease;
+    heldLease = null;
     if (held != null && store.replace(held.lease.released(time.now())) instanceof Raced) {
-      giveBackRenewed();
+      releaseAfterLostResponse();
     }
   }
 
-  /** A renewal that was broken off came through unheard: what it wrote is given back instead. */
-  private void giveBackRenewed() {
+  /**
+   * Handles an interrupted renewal that was applied although its response was lost.
+   */
+  private void releaseAfterLostResponse() {
     if (store.read() instanceof Present(Lease lease) && lease.isHeldBy(settings.identity())) {
       store.replace(lease.released(time.now()));
     }
@@ -107,24 +119,26 @@ public final class LeaseElector implements LeaderStatus {
 
   private ElectionState renew(HeldLease held) {
     long sent = nanos.getAsLong();
-    Lease wanted = held.lease.renewedAt(settings.duration(), time.now());
-    return switch (store.replace(wanted)) {
+    Lease renewal = held.lease.renewedAt(settings.duration(), time.now());
+    return switch (store.replace(renewal)) {
       case Present(Lease lease) -> leads(lease, sent);
       case Raced _, Absent _ -> reread(held);
       case Unknown(String why) -> new ElectionState.Doubtful(why);
     };
   }
 
-  /** The renewal was refused: either an earlier one came through unheard, or the lease is lost. */
+  /**
+   * Handles a rejected renewal: either an earlier response was lost, or the Lease is.
+   */
   private ElectionState reread(HeldLease held) {
     return switch (store.read()) {
       case Present(Lease lease) when lease.isHeldBy(settings.identity()) -> {
-        tenure = new HeldLease(lease, held.renewed);
-        yield new ElectionState.Doubtful("an earlier renewal was not heard of");
+        heldLease = new HeldLease(lease, held.renewed);
+        yield new ElectionState.Doubtful("the response to an earlier renewal was lost");
       }
       case Present(Lease lease) -> lost(lease.holder());
       case Absent _ -> lost("");
-      case Raced _ -> new ElectionState.Doubtful("a read cannot be raced");
+      case Raced _ -> new ElectionState.Doubtful("unexpected conflict on a read");
       case Unknown(String why) -> new ElectionState.Doubtful(why);
     };
   }
@@ -142,7 +156,7 @@ public final class LeaseElector implements LeaderStatus {
               store.replace(lease.takenBy(settings.identity(), settings.duration(), time.now())),
               sent);
       case Present(Lease lease) -> new ElectionState.Following(lease.holder());
-      case Raced _ -> new ElectionState.Doubtful("a read cannot be raced");
+      case Raced _ -> new ElectionState.Doubtful("unexpected conflict on a read");
       case Unknown(String why) -> new ElectionState.Doubtful(why);
     };
   }
@@ -151,9 +165,9 @@ public final class LeaseElector implements LeaderStatus {
     if (lease.isFree() || lease.isHeldBy(settings.identity())) {
       return true;
     }
-    Sighting seen = rival;
+    ObservedLease seen = otherHolder;
     if (seen == null || !seen.lease.equals(lease)) {
-      rival = new Sighting(lease, now);
+      otherHolder = new ObservedLease(lease, now);
       return false;
     }
     Duration wait =
@@ -163,32 +177,34 @@ public final class LeaseElector implements LeaderStatus {
     return now - seen.since >= wait.toNanos();
   }
 
-  /** Only the namespace can be missing when something new is not found. */
+  /**
+   * A 404 for a create means that the namespace does not exist.
+   */
   private ElectionState created(Answer answer, long sent) {
     return answer instanceof Absent
         ? new ElectionState.Doubtful(
             "its namespace '"
                 + settings.namespace()
-                + "' does not exist; create it, or name another with --lease-namespace")
+                + "' does not exist; create it, or specify another with --lease-namespace")
         : taken(answer, sent);
   }
 
   private ElectionState taken(Answer answer, long sent) {
     return switch (answer) {
       case Present(Lease lease) -> leads(lease, sent);
-      case Raced _, Absent _ -> new ElectionState.Following("somebody who was faster");
+      case Raced _, Absent _ -> new ElectionState.Following("another replica");
       case Unknown(String why) -> new ElectionState.Doubtful(why);
     };
   }
 
   private ElectionState leads(Lease lease, long sent) {
-    tenure = new HeldLease(lease, sent);
+    heldLease = new HeldLease(lease, sent);
     return new ElectionState.Leading();
   }
 
   private ElectionState lost(String holder) {
-    tenure = null;
-    over = true;
+    heldLease = null;
+    ended = true;
     return new ElectionState.Lost(holder);
   }
 }

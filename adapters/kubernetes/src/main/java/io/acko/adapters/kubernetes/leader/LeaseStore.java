@@ -1,6 +1,8 @@
 package io.acko.adapters.kubernetes.leader;
 
-/** Where the lease is kept; every write is refused if the lease changed since it was read. */
+/**
+ * Stores the Lease. A write fails if the Lease has changed since it was read.
+ */
 public interface LeaseStore {
 
   Answer read();
@@ -9,18 +11,28 @@ public interface LeaseStore {
 
   Answer replace(Lease lease);
 
-  /** What the store answered. */
+  /**
+   * The result of a request.
+   */
   sealed interface Answer {}
 
-  /** The lease as it is now. */
+  /**
+   * The current Lease.
+   */
   record Present(Lease lease) implements Answer {}
 
-  /** There is no lease. */
+  /**
+   * The Lease does not exist.
+   */
   record Absent() implements Answer {}
 
-  /** Somebody else was first. */
+  /**
+   * Another replica wrote first.
+   */
   record Raced() implements Answer {}
 
-  /** No answer, or one of no use: nothing is known. */
+  /**
+   * The request failed, and the state of the Lease is unknown.
+   */
   record Unknown(String why) implements Answer {}
 }

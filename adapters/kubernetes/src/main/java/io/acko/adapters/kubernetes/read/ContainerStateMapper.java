@@ -10,7 +10,9 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Reads how the server's container of a pod stands; what cannot be told is unknown. */
+/**
+ * Derives the state of a pod's Aerospike server container.
+ */
 final class ContainerStateMapper {
   private ContainerStateMapper() {}
 
@@ -19,7 +21,7 @@ final class ContainerStateMapper {
     if (status == null || status.getPhase() == null) {
       return ServerContainerState.ABSENT;
     }
-    if (isOutOfSight(pod, status)) {
+    if (isKubeletUnreachable(pod, status)) {
       return ServerContainerState.UNKNOWN;
     }
     return status.getContainerStatuses().stream()
@@ -55,11 +57,11 @@ final class ContainerStateMapper {
   }
 
   /**
-   * Whether nobody hears of the pod any more. Kubernetes then leaves the containers as they were
-   * last told and only takes the pod's readiness away, though nothing is left that withholds it. A
-   * gate that was satisfied only later is no sign: its kubelet has not taken note of it yet.
+   * Returns whether the kubelet has stopped reporting. Kubernetes then keeps the last container
+   * statuses and only sets Ready to False, although all containers and readiness gates are ready.
+   * A gate that became true later does not count, because the kubelet may not have seen it yet.
    */
-  private static boolean isOutOfSight(Pod pod, PodStatus status) {
+  private static boolean isKubeletUnreachable(Pod pod, PodStatus status) {
     Optional<PodCondition> ready = PodMapper.condition(pod, "Ready");
     boolean unready = ready.filter(condition -> !PodMapper.isTrue(condition)).isPresent();
     boolean complete =
@@ -69,7 +71,7 @@ final class ContainerStateMapper {
                     gate ->
                         PodMapper.condition(pod, gate.getConditionType())
                             .filter(PodMapper::isTrue)
-                            .filter(held -> ready.filter(no -> isEarlier(held, no)).isPresent())
+                            .filter(passed -> ready.filter(notReady -> isEarlier(passed, notReady)).isPresent())
                             .isPresent());
     return "Unknown".equals(status.getPhase())
         || "NodeLost".equals(status.getReason())
@@ -77,10 +79,12 @@ final class ContainerStateMapper {
         || (unready && complete);
   }
 
-  /** Whether one turned before another did, as far as their times tell. */
+  /**
+   * Compares transition times. Returns true if one is missing.
+   */
   private static boolean isEarlier(PodCondition one, PodCondition other) {
-    Optional<Instant> turned = PodMapper.time(one.getLastTransitionTime());
-    Optional<Instant> later = PodMapper.time(other.getLastTransitionTime());
-    return turned.isEmpty() || later.isEmpty() || turned.get().isBefore(later.get());
+    Optional<Instant> first = PodMapper.time(one.getLastTransitionTime());
+    Optional<Instant> second = PodMapper.time(other.getLastTransitionTime());
+    return first.isEmpty() || second.isEmpty() || first.get().isBefore(second.get());
   }
 }

@@ -7,7 +7,9 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.util.List;
 import java.util.Optional;
 
-/** The one owner that controls an object; a name or a label never makes an owner. */
+/**
+ * Finds the owner reference with {@code controller: true}.
+ */
 public final class ControllingOwner {
   private ControllingOwner() {}
 
@@ -17,7 +19,9 @@ public final class ControllingOwner {
         .findFirst();
   }
 
-  /** The key of an index over objects by the UID of their controlling owner. */
+  /**
+   * Returns the key for an informer index by controller UID.
+   */
   public static List<String> indexKey(HasMetadata object) {
     return of(object).map(OwnerReference::getUid).stream().toList();
   }
@@ -26,11 +30,13 @@ public final class ControllingOwner {
     return reference(object).flatMap(owner -> owner.text("uid")).map(Uid::new);
   }
 
-  /** The owner for a person, such as {@code StatefulSet/db}. */
+  /**
+   * Describes the owner, such as {@code StatefulSet/db}.
+   */
   public static String text(JsonObject object) {
     return reference(object)
         .map(owner -> owner.text("kind").orElse("") + "/" + owner.text("name").orElse(""))
-        .orElse("nobody");
+        .orElse("no controller");
   }
 
   private static Optional<JsonObject> reference(JsonObject object) {

@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads one cluster and its events with one request each. */
+/**
+ * Reads a cluster and its Events with one request each.
+ */
 public final class KubernetesClusterReader implements ClusterReader {
   private final SingleRequest reader;
 
@@ -44,14 +46,14 @@ public final class KubernetesClusterReader implements ClusterReader {
       case Reading.Known<JsonObject>(JsonObject list) ->
           new Reading.Known<>(
               list.list("items").maps().stream()
-                  .map(KubernetesClusterReader::told)
-                  .sorted(Comparator.comparing(told -> told.at().orElse(Instant.EPOCH)))
+                  .map(KubernetesClusterReader::toEvent)
+                  .sorted(Comparator.comparing(event -> event.at().orElse(Instant.EPOCH)))
                   .toList());
       case Reading.Unknown<JsonObject>(String why) -> new Reading.Unknown<>(why);
     };
   }
 
-  private static Event told(JsonObject event) {
+  private static Event toEvent(JsonObject event) {
     return new Event(
         event.text("type").equals(Optional.of("Warning"))
             ? ClusterEvent.Severity.WARNING

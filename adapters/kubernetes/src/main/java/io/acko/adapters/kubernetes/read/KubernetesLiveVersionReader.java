@@ -23,14 +23,16 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Reads with requests that name no version, which the API server answers from its store and not
- * from a cache of its own.
+ * Reads without a {@code resourceVersion} parameter, so that the API server returns the most
+ * recent data.
  */
 public final class KubernetesLiveVersionReader implements LiveVersionReader {
   private static final int NOT_FOUND = 404;
 
-  /** The label by which the informers select too. */
-  private static final String OURS = ObjectNames.NAME_LABEL + "=" + ObjectNames.APPLICATION;
+  /**
+   * The label selector that the informers use.
+   */
+  private static final String APPLICATION_SELECTOR = ObjectNames.NAME_LABEL + "=" + ObjectNames.APPLICATION;
 
   private final RestClient api;
   private final KubernetesFailureMapper mapper;
@@ -47,26 +49,28 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
         case Accepted(JsonObject cluster) ->
             listed(
                 named(key, ObjectKind.POD),
-                pods -> withSets(key, seen, sets -> stored(key, cluster, sets, pods)));
+                pods -> withStatefulSets(key, seen, sets -> stored(key, cluster, sets, pods)));
         case Rejected gone when gone.code() == NOT_FOUND ->
             new Stored(ObservedResourceVersions.NONE);
-        case Rejected no -> unread(mapper.outcome(no));
-        case Unanswered none -> unread(mapper.outcome(none));
+        case Rejected rejected -> failed(mapper.outcome(rejected));
+        case Unanswered unanswered -> failed(mapper.outcome(unanswered));
       };
-    } catch (RuntimeException mistake) {
-      return new Unread(mapper.failure(mistake));
+    } catch (RuntimeException e) {
+      return new Unread(mapper.failure(e));
     }
   }
 
-  private Latest withSets(
+  private Latest withStatefulSets(
       ClusterKey key, ObservedResourceVersions seen, Function<List<JsonObject>, Latest> then) {
     List<ObjectRef> known =
         seen.all().keySet().stream().filter(ref -> ref.kind() == ObjectKind.STATEFUL_SET).toList();
-    return listed(named(key, ObjectKind.STATEFUL_SET), sets -> withStrayed(key, known, sets, then));
+    return listed(named(key, ObjectKind.STATEFUL_SET), sets -> withRelabeled(key, known, sets, then));
   }
 
-  /** A set whose label somebody changed is still its cluster's, and is asked for by its name. */
-  private Latest withStrayed(
+  /**
+   * Reads by name any StatefulSet whose label was changed. It still belongs to the cluster.
+   */
+  private Latest withRelabeled(
       ClusterKey key,
       List<ObjectRef> known,
       List<JsonObject> sets,
@@ -77,11 +81,11 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
         switch (api.get(ApiPath.of(key, ref))) {
           case Accepted(JsonObject set) -> all.add(set);
           case Rejected gone when gone.code() == NOT_FOUND -> {}
-          case Rejected no -> {
-            return unread(mapper.outcome(no));
+          case Rejected rejected -> {
+            return failed(mapper.outcome(rejected));
           }
-          case Unanswered none -> {
-            return unread(mapper.outcome(none));
+          case Unanswered unanswered -> {
+            return failed(mapper.outcome(unanswered));
           }
         }
       }
@@ -96,17 +100,17 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
     versions.put(new ObjectNames(key).self(), version(cluster));
     own.forEach(set -> versions.put(ref(ObjectKind.STATEFUL_SET, set), version(set)));
     ownedBy(own, pods).forEach(pod -> versions.put(ref(ObjectKind.POD, pod), version(pod)));
-    return isGoing(cluster)
-        ? withClaims(key, versions)
+    return isDeleting(cluster)
+        ? withPvcs(key, versions)
         : new Stored(new ObservedResourceVersions(versions));
   }
 
-  private Latest withClaims(ClusterKey key, TreeMap<ObjectRef, ResourceVersion> versions) {
+  private Latest withPvcs(ClusterKey key, TreeMap<ObjectRef, ResourceVersion> versions) {
     ObjectKind kind = ObjectKind.PERSISTENT_VOLUME_CLAIM;
     return listed(
         named(key, kind),
-        claims -> {
-          claims.forEach(claim -> versions.put(ref(kind, claim), version(claim)));
+        pvcs -> {
+          pvcs.forEach(pvc -> versions.put(ref(kind, pvc), version(pvc)));
           return new Stored(new ObservedResourceVersions(versions));
         });
   }
@@ -114,12 +118,12 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
   private Latest listed(ApiPath path, Function<List<JsonObject>, Latest> then) {
     return switch (api.get(path)) {
       case Accepted(JsonObject list) -> then.apply(list.list("items").maps());
-      case Rejected no -> unread(mapper.outcome(no));
-      case Unanswered none -> unread(mapper.outcome(none));
+      case Rejected rejected -> failed(mapper.outcome(rejected));
+      case Unanswered unanswered -> failed(mapper.outcome(unanswered));
     };
   }
 
-  private static boolean isGoing(JsonObject object) {
+  private static boolean isDeleting(JsonObject object) {
     return object.text("metadata", "deletionTimestamp").isPresent();
   }
 
@@ -130,18 +134,21 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
         .toList();
   }
 
-  /** Not those of its neighbours: after an upgrade all ask at once, and 200 took gigabytes. */
+  /**
+   * Selects one cluster only. After an operator upgrade all clusters read at once, and 200
+   * namespace-wide lists took gigabytes.
+   */
   private static ApiPath named(ClusterKey key, ObjectKind kind) {
-    String selector = OURS + "," + ObjectNames.INSTANCE_LABEL + "=" + key.name();
+    String selector = APPLICATION_SELECTOR + "," + ObjectNames.INSTANCE_LABEL + "=" + key.name();
     return ApiPath.collection(key.namespace(), kind.apiVersion(), kind.plural())
         .with("labelSelector", selector);
   }
 
-  private static Latest unread(StepOutcome outcome) {
+  private static Latest failed(StepOutcome outcome) {
     return new Unread(
         outcome instanceof StepOutcome.Failed(Failure failure)
             ? failure
-            : new Failure.Unexpected("the view could not be confirmed: " + outcome));
+            : new Failure.Unexpected("the cached state could not be verified: " + outcome));
   }
 
   private static ObjectRef ref(ObjectKind kind, JsonObject object) {

@@ -26,17 +26,23 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 
-/** Looks up with one request each what no informer follows. */
+/**
+ * Reads resources that have no informer directly from the API server.
+ */
 public final class KubernetesUnwatchedResourceReader implements UnwatchedResourceReader {
   private static final int NOT_FOUND = 404;
 
-  /** A node with its images and managed fields is some 100 kB here. */
+  /**
+   * A Node with its images and managed fields is about 100 kB.
+   */
   private static final String PAGE = "50";
 
   private final RestClient api;
   private final SingleRequest reader;
 
-  /** One dead host makes many clusters ask at once; each page is in memory thrice. */
+  /**
+   * Limits memory use: one failed Kubernetes node makes many clusters list Nodes at once.
+   */
   private final Semaphore listings = new Semaphore(2, true);
 
   public KubernetesUnwatchedResourceReader(RestClient api, SingleRequest reader) {
@@ -45,17 +51,17 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
   }
 
   @Override
-  public UnwatchedResources survey(ClusterKey cluster, UnwatchedResourceQuery inquiry) {
+  public UnwatchedResources survey(ClusterKey cluster, UnwatchedResourceQuery query) {
     TreeMap<ObjectRef, ObjectLookup> objects = new TreeMap<>();
-    inquiry.objects().forEach(ref -> objects.put(ref, lookup(cluster, ref)));
+    query.objects().forEach(ref -> objects.put(ref, lookup(cluster, ref)));
     Reading<List<JsonObject>> nodes =
-        inquiry.machines() ? nodesInTurn() : new Reading.Unknown<>("not asked");
+        query.machines() ? listNodesThrottled() : new Reading.Unknown<>("not requested");
     TreeMap<String, Reading<SortedSet<String>>> reach = new TreeMap<>();
-    for (String volume : inquiry.volumes()) {
+    for (String volume : query.volumes()) {
       reach(volume, nodes).ifPresent(from -> reach.put(volume, from));
     }
     return new UnwatchedResources(
-        objects, nodes.map(KubernetesUnwatchedResourceReader::open), reach);
+        objects, nodes.map(KubernetesUnwatchedResourceReader::schedulable), reach);
   }
 
   private ObjectLookup lookup(ClusterKey cluster, ObjectRef ref) {
@@ -63,15 +69,15 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
       return switch (api.get(ApiPath.of(cluster, ref))) {
         case Accepted(JsonObject body) ->
             new ObjectLookup.Found(object(ref, SingleRequest.stripped(body)));
-        case Rejected no when no.code() == NOT_FOUND ->
-            no.isStatus() && no.status().text("details", "name").isPresent()
+        case Rejected rejected when rejected.code() == NOT_FOUND ->
+            rejected.isStatus() && rejected.status().text("details", "name").isPresent()
                 ? new ObjectLookup.Absent()
                 : new ObjectLookup.KindUnknown();
-        case Rejected no -> new ObjectLookup.Unclear(no.message());
+        case Rejected rejected -> new ObjectLookup.Unclear(rejected.message());
         case Unanswered(Throwable cause) -> new ObjectLookup.Unclear(String.valueOf(cause));
       };
-    } catch (RuntimeException mistake) {
-      return new ObjectLookup.Unclear(String.valueOf(mistake));
+    } catch (RuntimeException e) {
+      return new ObjectLookup.Unclear(String.valueOf(e));
     }
   }
 
@@ -87,12 +93,12 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
         body);
   }
 
-  private Reading<List<JsonObject>> nodesInTurn() {
+  private Reading<List<JsonObject>> listNodesThrottled() {
     try {
       listings.acquire();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      return new Reading.Unknown<>("others took too long to list the nodes");
+      return new Reading.Unknown<>("interrupted while waiting to list Nodes");
     }
     try {
       return nodes();
@@ -124,31 +130,33 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
         .with("status", JsonObject.EMPTY.with("conditions", node.map("status").list("conditions")));
   }
 
-  private static SortedSet<String> open(List<JsonObject> nodes) {
-    TreeSet<String> open = new TreeSet<>();
+  private static SortedSet<String> schedulable(List<JsonObject> nodes) {
+    TreeSet<String> schedulable = new TreeSet<>();
     nodes.stream()
-        .filter(KubernetesUnwatchedResourceReader::isOpen)
+        .filter(KubernetesUnwatchedResourceReader::isSchedulable)
         .map(NodeAffinityMatcher::name)
-        .forEach(open::add);
-    return open;
+        .forEach(schedulable::add);
+    return schedulable;
   }
 
-  private static boolean isOpen(JsonObject node) {
-    boolean shut = node.text("spec", "unschedulable").equals(Optional.of("true"));
-    return !shut
+  private static boolean isSchedulable(JsonObject node) {
+    boolean cordoned = node.text("spec", "unschedulable").equals(Optional.of("true"));
+    return !cordoned
         && node.map("status").list("conditions").maps().stream()
             .filter(condition -> condition.text("type").equals(Optional.of("Ready")))
             .anyMatch(condition -> condition.text("status").equals(Optional.of("True")));
   }
 
-  /** From where a volume is reached; nothing to say of one that every node reaches. */
+  /**
+   * Returns the Kubernetes nodes that can access a PV, or empty if it has no node affinity.
+   */
   private Optional<Reading<SortedSet<String>>> reach(
       String volume, Reading<List<JsonObject>> nodes) {
     ApiPath path = new ApiPath("/api/v1/persistentvolumes").below(volume);
     return switch (reader.object(path, "PersistentVolumes")) {
       case ReadResult.Unknown<JsonObject>(String why) -> Optional.of(new Reading.Unknown<>(why));
       case ReadResult.NotFound<JsonObject> _ ->
-          Optional.of(new Reading.Unknown<>("the volume " + volume + " is gone"));
+          Optional.of(new Reading.Unknown<>("PersistentVolume " + volume + " does not exist"));
       case ReadResult.Found(JsonObject body) ->
           Optional.of(NodeAffinityMatcher.of(body.map("spec").map("nodeAffinity").map("required")))
               .filter(terms -> !terms.isEmpty())

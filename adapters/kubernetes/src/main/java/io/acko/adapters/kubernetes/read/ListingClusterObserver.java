@@ -32,8 +32,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Sees a cluster by listing what belongs to it, for a tool that looks once: no cache to fill, no
- * watch to keep, and a refusal is told instead of waited out.
+ * Reads a cluster with list requests instead of informers, for the CLI. Errors are reported, not
+ * retried.
  */
 public final class ListingClusterObserver implements ClusterObserver {
   private final SingleRequest reader;
@@ -58,10 +58,12 @@ public final class ListingClusterObserver implements ClusterObserver {
             items(lists, ObjectKind.AEROSPIKE_CLUSTER).stream()
                 .filter(cluster -> cluster.text("metadata", "name").equals(Optional.of(key.name())))
                 .findFirst())
-        .map(cluster -> view(resource(cluster), lists));
+        .map(cluster -> assemble(resource(cluster), lists));
   }
 
-  /** Like the informers': what bears the application's label, and every cluster. */
+  /**
+   * Selects the same objects as the informers.
+   */
   private static ApiPath path(ClusterKey key, ObjectKind kind) {
     ApiPath all = ApiPath.collection(key.namespace(), kind.apiVersion(), kind.plural());
     return kind == ObjectKind.AEROSPIKE_CLUSTER
@@ -73,7 +75,7 @@ public final class ListingClusterObserver implements ClusterObserver {
     return ClusterMapping.read(JsonConverter.toModel(cluster, GenericKubernetesResource.class));
   }
 
-  private ObservedCluster view(ClusterResource resource, Map<ObjectKind, JsonObject> lists) {
+  private ObservedCluster assemble(ClusterResource resource, Map<ObjectKind, JsonObject> lists) {
     SortedMap<ObjectRef, ObservedObject> objects = new TreeMap<>();
     Map<ObjectKind, ResourceVersion> seenUpTo = new EnumMap<>(ObjectKind.class);
     for (ObjectKind kind : ObjectKind.followed()) {
@@ -115,7 +117,9 @@ public final class ListingClusterObserver implements ClusterObserver {
         .toList();
   }
 
-  /** A list leaves out of its items what all have in common. */
+  /**
+   * List items omit {@code apiVersion} and {@code kind}.
+   */
   private static List<JsonObject> items(Map<ObjectKind, JsonObject> lists, ObjectKind kind) {
     return lists.getOrDefault(kind, JsonObject.EMPTY).list("items").maps().stream()
         .map(item -> item.with("apiVersion", JsonValue.of(kind.apiVersion())))

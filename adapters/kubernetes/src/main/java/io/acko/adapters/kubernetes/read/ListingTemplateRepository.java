@@ -6,7 +6,9 @@ import io.acko.application.port.kubernetes.TemplateRepository;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 
-/** Asks for each template when it is needed, for a tool that looks once. */
+/**
+ * Reads each template from the API server on demand, for the CLI.
+ */
 public final class ListingTemplateRepository implements TemplateRepository {
   private final SingleRequest reader;
 

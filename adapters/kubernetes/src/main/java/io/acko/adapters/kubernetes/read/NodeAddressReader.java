@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Asks the hosts of pods that wait for an address; no other host is read, none is listed or
+ * Reads the Kubernetes nodes of pods that wait for an access address. Nodes are not listed or
  * watched.
  */
 public final class NodeAddressReader {
@@ -22,7 +22,9 @@ public final class NodeAddressReader {
     this.reader = reader;
   }
 
-  /** What the hosts of those that wait say, by the names of the pods. */
+  /**
+   * Returns the Kubernetes node addresses for each waiting pod, by pod name.
+   */
   public SortedMap<String, Reading<KubernetesNodeAddresses>> hosts(List<ObservedPod> pods) {
     TreeMap<String, Reading<KubernetesNodeAddresses>> hosts = new TreeMap<>();
     for (ObservedPod pod : pods) {
@@ -31,7 +33,7 @@ public final class NodeAddressReader {
             pod.name(),
             pod.nodeName()
                 .map(this::host)
-                .orElseGet(() -> new Reading.Unknown<>("it has no host yet")));
+                .orElseGet(() -> new Reading.Unknown<>("it is not scheduled yet")));
       }
     }
     return hosts;
@@ -41,9 +43,9 @@ public final class NodeAddressReader {
     return switch (reader.object(ApiPath.ofNoNamespace("v1", "nodes", name), "Nodes")) {
       case ReadResult.Found(JsonObject node) ->
           new Reading.Known<>(KubernetesNodeAddresses.read(node));
-      case ReadResult.NotFound<JsonObject> _ -> new Reading.Unknown<>("host " + name + " is gone");
+      case ReadResult.NotFound<JsonObject> _ -> new Reading.Unknown<>("Kubernetes node " + name + " does not exist");
       case ReadResult.Unknown<JsonObject>(String why) ->
-          new Reading.Unknown<>("host " + name + ": " + why);
+          new Reading.Unknown<>("Kubernetes node " + name + ": " + why);
     };
   }
 }

@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Which nodes a required node affinity lets through, as Kubernetes reads one: terms are
- * alternatives, and all of a term has to hold.
+ * Evaluates a required node affinity as Kubernetes does: terms are ORed, and the requirements
+ * within a term are ANDed.
  */
 record NodeAffinityMatcher(List<JsonObject> terms) {
 
@@ -50,26 +50,28 @@ record NodeAffinityMatcher(List<JsonObject> terms) {
   private static boolean all(
       List<JsonObject> requirements, Function<String, Optional<String>> values) {
     return requirements.stream()
-        .allMatch(one -> holds(one, values.apply(one.text("key").orElse(""))));
+        .allMatch(one -> satisfies(one, values.apply(one.text("key").orElse(""))));
   }
 
-  /** An operator that is not known lets nothing through. */
-  private static boolean holds(JsonObject requirement, Optional<String> value) {
-    List<String> wanted = requirement.list("values").texts();
+  /**
+   * An unknown operator matches nothing.
+   */
+  private static boolean satisfies(JsonObject requirement, Optional<String> value) {
+    List<String> operands = requirement.list("values").texts();
     return switch (requirement.text("operator").orElse("")) {
-      case "In" -> value.filter(wanted::contains).isPresent();
-      case "NotIn" -> value.filter(wanted::contains).isEmpty();
+      case "In" -> value.filter(operands::contains).isPresent();
+      case "NotIn" -> value.filter(operands::contains).isEmpty();
       case "Exists" -> value.isPresent();
       case "DoesNotExist" -> value.isEmpty();
-      case "Gt" -> compared(value, wanted) > 0;
-      case "Lt" -> compared(value, wanted) < 0;
+      case "Gt" -> compared(value, operands) > 0;
+      case "Lt" -> compared(value, operands) < 0;
       default -> false;
     };
   }
 
-  private static int compared(Optional<String> value, List<String> wanted) {
+  private static int compared(Optional<String> value, List<String> operands) {
     Optional<BigDecimal> left = value.flatMap(NodeAffinityMatcher::number);
-    Optional<BigDecimal> right = wanted.stream().findFirst().flatMap(NodeAffinityMatcher::number);
+    Optional<BigDecimal> right = operands.stream().findFirst().flatMap(NodeAffinityMatcher::number);
     return left.isPresent() && right.isPresent() ? left.get().compareTo(right.get()) : 0;
   }
 

@@ -24,7 +24,9 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads what matters of a pod; never fails, whatever the pod is like. */
+/**
+ * Converts a Pod to an {@link ObservedPod}. Tolerates missing fields.
+ */
 public final class PodMapper {
   private static final int SERVICE_PORT = 3000;
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{16}");
@@ -52,7 +54,7 @@ public final class PodMapper {
     return new ObservedPod.Revision(
         nonEmpty(text(meta.getLabels(), REVISION_LABEL)),
         server(pod).map(Container::getImage).orElse(""),
-        ConfigHash.of(name -> annotation(meta, name), copiedFile(pod)),
+        ConfigHash.of(name -> annotation(meta, name), copiedConfigHash(pod)),
         text(meta.getAnnotations(), ObjectNames.POD_SPEC_HASH),
         text(meta.getAnnotations(), ObjectNames.KEEPS_OFF));
   }
@@ -93,7 +95,9 @@ public final class PodMapper {
             .anyMatch(volume -> ObjectNames.ADVERTISED_VOLUME.equals(volume.getName()));
   }
 
-  /** Only of a pod whose StatefulSet marks its claims. */
+  /**
+   * Empty unless the pod has a volume init ID annotation.
+   */
   private static Optional<ObservedVolumeInit> volumes(Pod pod) {
     Map<String, String> annotations = pod.getMetadata().getAnnotations();
     return Optional.of(text(annotations, ObjectNames.CLAIM_MARK))
@@ -103,17 +107,17 @@ public final class PodMapper {
                 new ObservedVolumeInit(
                     mark,
                     text(annotations, ObjectNames.VOLUME_ORDER),
-                    goodEnd(pod, ObjectNames.VOLUMES_CONTAINER).isPresent()));
+                    successfulTermination(pod, ObjectNames.VOLUMES_CONTAINER).isPresent()));
   }
 
-  private static String copiedFile(Pod pod) {
-    return goodEnd(pod, ObjectNames.INIT_CONTAINER)
+  private static String copiedConfigHash(Pod pod) {
+    return successfulTermination(pod, ObjectNames.INIT_CONTAINER)
         .map(ContainerStateTerminated::getMessage)
         .filter(HASH.asMatchPredicate())
         .orElse("");
   }
 
-  private static Optional<ContainerStateTerminated> goodEnd(Pod pod, String initContainer) {
+  private static Optional<ContainerStateTerminated> successfulTermination(Pod pod, String initContainer) {
     return Stream.ofNullable(pod.getStatus())
         .flatMap(status -> status.getInitContainerStatuses().stream())
         .filter(container -> initContainer.equals(container.getName()))
@@ -149,7 +153,9 @@ public final class PodMapper {
     return "True".equals(condition.getStatus());
   }
 
-  /** The identity that the runtime gave the server's container, new at each start. */
+  /**
+   * Returns the container ID of the Aerospike server, which changes at each start.
+   */
   private static Optional<String> containerRunId(Pod pod) {
     return pod.getStatus() == null
         ? Optional.empty()

@@ -13,9 +13,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Says in one line what keeps a pod from running, such as {@code CrashLoopBackOff: …}. */
+/**
+ * Summarizes in one line why a pod is not running, such as {@code CrashLoopBackOff: …}.
+ */
 final class PodProblemSummary {
-  /** Waiting for these is the usual way up. */
+  /**
+   * Waiting reasons of a normal startup.
+   */
   private static final Set<String> HARMLESS = Set.of("ContainerCreating", "PodInitializing");
 
   private static final int LENGTH = 256;
@@ -27,7 +31,7 @@ final class PodProblemSummary {
     if (status == null) {
       return "";
     }
-    String trouble =
+    String problem =
         Stream.concat(
                 status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
             .flatMap(container -> of(container).stream())
@@ -35,7 +39,7 @@ final class PodProblemSummary {
             .or(() -> unschedulable(pod))
             .or(() -> ended(status))
             .orElse("");
-    return trouble.length() <= LENGTH ? trouble : trouble.substring(0, LENGTH - 1) + "…";
+    return problem.length() <= LENGTH ? problem : problem.substring(0, LENGTH - 1) + "…";
   }
 
   private static Optional<String> of(ContainerStatus container) {
@@ -49,32 +53,34 @@ final class PodProblemSummary {
         .or(
             () ->
                 Optional.ofNullable(state.getTerminated())
-                    .filter(PodProblemSummary::badly)
+                    .filter(PodProblemSummary::hasFailed)
                     .map(end -> terminated(container, end)));
   }
 
-  /** How the last run ended says more than that there will be another. */
+  /**
+   * Prefers the last termination message, which is more useful than the back-off message.
+   */
   private static String waiting(ContainerStatus container, ContainerStateWaiting waiting) {
     Optional<ContainerStateTerminated> last =
         Optional.ofNullable(container.getLastState()).map(ContainerState::getTerminated);
     return line(
         waiting.getReason(),
         container.getName() + last.map(end -> ", " + end(end)).orElse(""),
-        last.flatMap(PodProblemSummary::lastWords).orElse(waiting.getMessage()));
+        last.flatMap(PodProblemSummary::causeLine).orElse(waiting.getMessage()));
   }
 
   private static String terminated(ContainerStatus container, ContainerStateTerminated end) {
     return line(
         Optional.ofNullable(end.getReason()).orElse("Terminated"),
         container.getName() + ", " + end(end),
-        lastWords(end).orElse(""));
+        causeLine(end).orElse(""));
   }
 
   /**
-   * The line of the log's end that tells why. After its critical one a server adds two more on how
-   * it goes down (8.1.2).
+   * Returns the log line with the cause. Aerospike 8.1.2 logs two shutdown lines after the
+   * CRITICAL one.
    */
-  private static Optional<String> lastWords(ContainerStateTerminated end) {
+  private static Optional<String> causeLine(ContainerStateTerminated end) {
     List<String> lines =
         Optional.ofNullable(end.getMessage()).stream()
             .flatMap(String::lines)
@@ -92,7 +98,7 @@ final class PodProblemSummary {
     return "exit code " + end.getExitCode();
   }
 
-  private static boolean badly(ContainerStateTerminated end) {
+  private static boolean hasFailed(ContainerStateTerminated end) {
     return end.getExitCode() == null || end.getExitCode() != 0;
   }
 

@@ -22,14 +22,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Applies by server-side apply, as an installer and not as the operator. */
+/**
+ * Installs the webhook with server-side apply, under a field manager separate from the operator's.
+ */
 public final class ApiWebhookInstaller implements WebhookInstaller {
   private static final String FIELD_MANAGER = "acko-install";
   private static final String REGISTRATION = "/apis/admissionregistration.k8s.io/v1/";
   private static final List<String> PLURALS =
       List.of("mutatingwebhookconfigurations", "validatingwebhookconfigurations");
 
-  /** What cert-manager looks for, from the simplest to the rarest. */
+  /**
+   * The cert-manager CA injection annotations.
+   */
   private static final List<String> INJECTIONS =
       List.of(
           "cert-manager.io/inject-ca-from",
@@ -49,23 +53,25 @@ public final class ApiWebhookInstaller implements WebhookInstaller {
 
   @Override
   public List<String> apply(String manifests) {
-    List<String> troubles = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
     byte[] bytes = manifests.getBytes(StandardCharsets.UTF_8);
     for (HasMetadata object : client.load(new ByteArrayInputStream(bytes)).items()) {
       try {
         client.resource(object).fieldManager(FIELD_MANAGER).forceConflicts().serverSideApply();
-      } catch (KubernetesClientException refused) {
-        troubles.add(object.getKind() + " " + object.getMetadata().getName() + ": " + why(refused));
+      } catch (KubernetesClientException e) {
+        errors.add(object.getKind() + " " + object.getMetadata().getName() + ": " + why(e));
       }
     }
-    return List.copyOf(troubles);
+    return List.copyOf(errors);
   }
 
-  /** What the API server said, or else why nothing came from it: the client says only that. */
-  private static String why(KubernetesClientException refused) {
-    return Optional.ofNullable(refused.getStatus())
+  /**
+   * Returns the Status message, or the root cause, which the client's own message omits.
+   */
+  private static String why(KubernetesClientException e) {
+    return Optional.ofNullable(e.getStatus())
         .map(Status::getMessage)
-        .orElseGet(() -> new KubernetesFailureMapper().failure(refused).message());
+        .orElseGet(() -> new KubernetesFailureMapper().failure(e).message());
   }
 
   @Override
@@ -76,20 +82,20 @@ public final class ApiWebhookInstaller implements WebhookInstaller {
     }
     JsonObject patch =
         JsonObject.EMPTY.with("metadata", JsonObject.EMPTY.with("annotations", annotations));
-    List<String> troubles = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
     for (int i = 0; i < PLURALS.size(); i++) {
       ApiPath path =
           new ApiPath(REGISTRATION + PLURALS.get(i)).below(names.configurations().get(i));
-      trouble(api.patch(path, RestClient.ContentType.MERGE_PATCH, patch)).ifPresent(troubles::add);
+      error(api.patch(path, RestClient.ContentType.MERGE_PATCH, patch)).ifPresent(errors::add);
     }
-    return List.copyOf(troubles);
+    return List.copyOf(errors);
   }
 
-  private static Optional<String> trouble(ApiResponse answer) {
+  private static Optional<String> error(ApiResponse answer) {
     return switch (answer) {
       case Accepted _ -> Optional.empty();
-      case Rejected no when no.code() == 404 -> Optional.empty();
-      case Rejected no -> Optional.of(no.message());
+      case Rejected rejected when rejected.code() == 404 -> Optional.empty();
+      case Rejected rejected -> Optional.of(rejected.message());
       case Unanswered(Throwable cause) -> Optional.of(String.valueOf(cause));
     };
   }
@@ -100,7 +106,7 @@ public final class ApiWebhookInstaller implements WebhookInstaller {
     for (String plural : PLURALS) {
       if (api.get(new ApiPath(REGISTRATION + plural)) instanceof Accepted(JsonObject body)) {
         body.list("items").maps().stream()
-            .filter(ApiWebhookInstaller::judgesOurs)
+            .filter(ApiWebhookInstaller::matchesAckoGroup)
             .map(configuration -> configuration.text("metadata", "name").orElse(""))
             .filter(name -> !names.configurations().contains(name))
             .forEach(name -> rivals.add(plural + " " + name));
@@ -109,7 +115,7 @@ public final class ApiWebhookInstaller implements WebhookInstaller {
     return List.copyOf(rivals);
   }
 
-  private static boolean judgesOurs(JsonObject configuration) {
+  private static boolean matchesAckoGroup(JsonObject configuration) {
     return configuration.list("webhooks").maps().stream()
         .flatMap(webhook -> webhook.list("rules").maps().stream())
         .map(rule -> rule.get("apiGroups").map(JsonValue::asList).orElse(JsonArray.EMPTY))

@@ -28,11 +28,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The webhook's keys as a Secret, and whom the API server trusts as the bundles of two webhook
- * configurations.
+ * Stores the certificates in a Secret and the CA bundles in the two webhook configurations.
  *
- * <p>They are read from the API server each time: a handful of small objects, a few times a minute,
- * and a role that may read just these by name may not watch.
+ * <p>They are polled rather than watched: the objects are few and small, and the RBAC role grants
+ * access only by name.
  */
 public final class KubernetesWebhookCertificateStore implements WebhookCertificateStore {
   private static final String SECRET_TYPE = "kubernetes.io/tls";
@@ -138,12 +137,12 @@ public final class KubernetesWebhookCertificateStore implements WebhookCertifica
     try {
       return switch (api.get(path)) {
         case Accepted(JsonObject body) -> new ReadResult.Found<>(body);
-        case Rejected no when no.code() == 404 -> new ReadResult.NotFound<>();
-        case Rejected no -> new ReadResult.Unknown<>(no.message());
+        case Rejected rejected when rejected.code() == 404 -> new ReadResult.NotFound<>();
+        case Rejected rejected -> new ReadResult.Unknown<>(rejected.message());
         case Unanswered(Throwable cause) -> new ReadResult.Unknown<>(String.valueOf(cause));
       };
-    } catch (RuntimeException mistake) {
-      return new ReadResult.Unknown<>(String.valueOf(mistake));
+    } catch (RuntimeException e) {
+      return new ReadResult.Unknown<>(String.valueOf(e));
     }
   }
 
@@ -151,7 +150,9 @@ public final class KubernetesWebhookCertificateStore implements WebhookCertifica
     return ApiPath.collection(names.namespace(), "v1", "secrets");
   }
 
-  /** By its name alone: the two configurations are of different kinds. */
+  /**
+   * The name determines whether the configuration is mutating or validating.
+   */
   private ApiPath configuration(String name) {
     return new ApiPath(
             "/apis/admissionregistration.k8s.io/v1/"

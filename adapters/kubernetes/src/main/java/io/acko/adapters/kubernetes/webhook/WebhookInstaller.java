@@ -2,19 +2,24 @@ package io.acko.adapters.kubernetes.webhook;
 
 import java.util.List;
 
-/** Puts the webhook's objects in place, with the rights of whoever installs them. */
+/**
+ * Installs the webhook's objects with the credentials of the user who runs the CLI.
+ */
 public interface WebhookInstaller {
 
   /**
-   * Applies every object of a YAML text, also over the peer's of the same name.
-   *
-   * @return what went wrong, for a person; nothing if all is applied
+   * Applies all objects in a YAML text, replacing ACKO's objects of the same name.
+   * @return error messages; empty on success
    */
   List<String> apply(String manifests);
 
-  /** Tells cert-manager to leave the bundles of both configurations alone. */
+  /**
+   * Removes the cert-manager CA injection annotations, and returns any error messages.
+   */
   List<String> takeBundlesOver();
 
-  /** Other configurations that judge the same resources, as kind and name. */
+  /**
+   * Returns the kind and name of other webhook configurations for the {@code acko.io} group.
+   */
   List<String> rivals();
 }

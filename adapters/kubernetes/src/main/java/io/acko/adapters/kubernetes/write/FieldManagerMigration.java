@@ -12,15 +12,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Makes the fields of an object that the peer wrote the operator's own, before its first apply.
+ * Transfers ACKO's managed fields to this operator before its first apply to an object.
  *
- * <p>An apply takes away only what its own manager applied before. What the peer wrote by updates
- * would stay for ever: a sidecar that the spec no longer names, or a port beside the one that it
- * names now, which the API server refuses as a double (ADR 0035).
+ * <p>Server-side apply removes only fields that the same field manager applied earlier. Fields
+ * from ACKO's updates would remain: a sidecar that is no longer in the spec, or an old port that
+ * the API server rejects as a duplicate (ADR 0035).
  */
 final class FieldManagerMigration {
-  /** What the API server calls a program by that does not name itself: the peer's binary. */
-  private static final JsonValue PEER = JsonValue.of("manager");
+  /**
+   * ACKO's field manager name, which defaults to the name of its binary.
+   */
+  private static final JsonValue ACKO_MANAGER = JsonValue.of("manager");
 
   private final JsonObject metadata;
   private final JsonValue manager;
@@ -30,38 +32,40 @@ final class FieldManagerMigration {
     this.manager = JsonValue.of(fieldManager);
   }
 
-  /** The JSON patch that does it; nothing once the operator has applied the object itself. */
+  /**
+   * Returns the JSON Patch, or empty if no migration is needed.
+   */
   Optional<JsonArray> handover() {
-    List<JsonObject> peers = entries().filter(FieldManagerMigration::isPeers).toList();
-    return peers.isEmpty() || entries().anyMatch(this::isOwn)
+    List<JsonObject> ackoEntries = entries().filter(FieldManagerMigration::isAckoEntry).toList();
+    return ackoEntries.isEmpty() || entries().anyMatch(this::isOwn)
         ? Optional.empty()
         : Optional.of(
             GuardedJsonPatch.ofVersion(seen())
-                .add("/metadata/managedFields", handedOver(peers))
+                .add("/metadata/managedFields", migrated(ackoEntries))
                 .build());
   }
 
-  private JsonArray handedOver(List<JsonObject> peers) {
+  private JsonArray migrated(List<JsonObject> ackoEntries) {
     JsonObject fields =
-        peers.stream()
+        ackoEntries.stream()
             .map(entry -> entry.map("fieldsV1"))
             .reduce(JsonObject.EMPTY, JsonObject::overlaidBy);
     JsonObject own =
-        peers
+        ackoEntries
             .getLast()
             .with("manager", manager)
             .with("operation", JsonValue.of("Apply"))
             .with("fieldsV1", fields);
     return JsonArray.of(
-        Stream.concat(entries().filter(entry -> !isPeers(entry)), Stream.of(own)).toList());
+        Stream.concat(entries().filter(entry -> !isAckoEntry(entry)), Stream.of(own)).toList());
   }
 
   private Stream<JsonObject> entries() {
     return metadata.list("managedFields").maps().stream();
   }
 
-  private static boolean isPeers(JsonObject entry) {
-    return entry.get("manager").equals(Optional.of(PEER))
+  private static boolean isAckoEntry(JsonObject entry) {
+    return entry.get("manager").equals(Optional.of(ACKO_MANAGER))
         && entry.text("operation").equals(Optional.of("Update"))
         && entry.text("subresource").isEmpty();
   }

@@ -11,7 +11,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 
 /**
- * Puts a wish on the resource as a merge patch, which needs no lease: a user's, not the leader's.
+ * Annotates the resource with a merge patch. This is a user action and needs no leadership.
  */
 public final class KubernetesClusterAnnotator implements ClusterAnnotator {
   private final RestClient api;

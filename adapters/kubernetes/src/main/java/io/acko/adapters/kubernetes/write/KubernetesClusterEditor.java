@@ -11,7 +11,9 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.spec.ClusterKey;
 
-/** Patches a cluster as a JSON patch that first tests the version that was seen. */
+/**
+ * Replaces the spec with a JSON Patch that tests the UID and resource version.
+ */
 public final class KubernetesClusterEditor implements ClusterEditor {
   private final RestClient api;
   private final KubernetesFailureMapper mapper;

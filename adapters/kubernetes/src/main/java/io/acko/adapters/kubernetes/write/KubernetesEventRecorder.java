@@ -22,16 +22,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells notices as core/v1 events.
+ * Creates core/v1 Events.
  *
- * <p>An event's name follows from what happened and to whom, so the API server itself refuses the
- * second telling, whoever tells it and after whatever crash.
+ * <p>The name is derived from the cluster's UID and the deduplication key, so the API server
+ * rejects duplicates, even after a crash or a leader change.
  */
 public final class KubernetesEventRecorder implements EventRecorder {
   private static final Logger LOG = LoggerFactory.getLogger(KubernetesEventRecorder.class);
   private static final String COMPONENT = "aerospikecluster-controller";
 
-  /** The API server's own limit. */
+  /**
+   * The API server's limit.
+   */
   private static final int MESSAGE_BYTES = 1024;
 
   private final RestClient api;
@@ -48,35 +50,35 @@ public final class KubernetesEventRecorder implements EventRecorder {
   }
 
   @Override
-  public void tell(ClusterResource about, ClusterEvent notice) {
+  public void tell(ClusterResource about, ClusterEvent clusterEvent) {
     try {
       ApiPath events = ApiPath.collection(about.key().namespace(), "v1", "events");
-      judge(about, notice, api.create(events, event(about, notice)));
-    } catch (RuntimeException mistake) {
-      lost(about, notice, mapper.failure(mistake).message());
+      handleResponse(about, clusterEvent, api.create(events, event(about, clusterEvent)));
+    } catch (RuntimeException e) {
+      logFailure(about, clusterEvent, mapper.failure(e).message());
     }
   }
 
-  private static void judge(ClusterResource about, ClusterEvent notice, ApiResponse answer) {
+  private static void handleResponse(ClusterResource about, ClusterEvent clusterEvent, ApiResponse answer) {
     switch (answer) {
       case Accepted _ -> {}
-      case Rejected told when told.reason().equals("AlreadyExists") -> {}
-      case Rejected ending when ending.hasCause("NamespaceTerminating") -> {}
-      case Rejected no -> lost(about, notice, no.message());
-      case Unanswered(Throwable cause) -> lost(about, notice, String.valueOf(cause));
+      case Rejected duplicate when duplicate.reason().equals("AlreadyExists") -> {}
+      case Rejected terminating when terminating.hasCause("NamespaceTerminating") -> {}
+      case Rejected rejected -> logFailure(about, clusterEvent, rejected.message());
+      case Unanswered(Throwable cause) -> logFailure(about, clusterEvent, String.valueOf(cause));
     }
   }
 
-  private static void lost(ClusterResource about, ClusterEvent notice, String why) {
-    LOG.warn("{}: the event {} could not be written: {}", about.key(), notice.reason(), why);
+  private static void logFailure(ClusterResource about, ClusterEvent clusterEvent, String why) {
+    LOG.warn("{}: cannot record event {}: {}", about.key(), clusterEvent.reason(), why);
   }
 
-  private JsonObject event(ClusterResource about, ClusterEvent notice) {
+  private JsonObject event(ClusterResource about, ClusterEvent clusterEvent) {
     String now = time.now().truncatedTo(ChronoUnit.SECONDS).toString();
     return JsonConverter.fromModel(
         new EventBuilder()
             .withNewMetadata()
-            .withName(name(about, notice))
+            .withName(name(about, clusterEvent))
             .withNamespace(about.key().namespace())
             .endMetadata()
             .withNewInvolvedObject()
@@ -87,9 +89,9 @@ public final class KubernetesEventRecorder implements EventRecorder {
             .withUid(about.uid().text())
             .withResourceVersion(about.version().text())
             .endInvolvedObject()
-            .withType(type(notice.severity()))
-            .withReason(notice.reason())
-            .withMessage(cut(notice.message()))
+            .withType(type(clusterEvent.severity()))
+            .withReason(clusterEvent.reason())
+            .withMessage(cut(clusterEvent.message()))
             .withNewSource()
             .withComponent(COMPONENT)
             .endSource()
@@ -101,8 +103,8 @@ public final class KubernetesEventRecorder implements EventRecorder {
             .build());
   }
 
-  private static String name(ClusterResource about, ClusterEvent notice) {
-    return about.key().name() + "." + JsonDigest.of(about.uid().text() + '\n' + notice.once());
+  private static String name(ClusterResource about, ClusterEvent clusterEvent) {
+    return about.key().name() + "." + JsonDigest.of(about.uid().text() + '\n' + clusterEvent.once());
   }
 
   private static String type(ClusterEvent.Severity severity) {
@@ -112,7 +114,9 @@ public final class KubernetesEventRecorder implements EventRecorder {
     };
   }
 
-  /** The beginning of a text that fits, without half a character at its end. */
+  /**
+   * Truncates a message to the limit without splitting a UTF-8 character.
+   */
   static String cut(String message) {
     byte[] bytes = message.getBytes(StandardCharsets.UTF_8);
     if (bytes.length <= MESSAGE_BYTES) {

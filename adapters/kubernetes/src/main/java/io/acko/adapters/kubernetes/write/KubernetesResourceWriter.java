@@ -32,14 +32,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs one step as one write, with the precondition inside it, so that a stale view changes
- * nothing.
+ * Executes each step as a write with a precondition, so that a stale cache cannot cause a change.
  */
 public final class KubernetesResourceWriter implements ResourceWriter {
   /**
-   * No object ever has this version, since the store counts from it. An apply that carries it
-   * creates what is missing and conflicts with what is there: without it an apply would adopt
-   * whatever bears the name.
+   * No object ever has this resource version. An apply with it creates a missing object and
+   * conflicts with an existing one, instead of adopting it.
    */
   private static final JsonValue MUST_NOT_EXIST = JsonValue.of("1");
 
@@ -62,28 +60,27 @@ public final class KubernetesResourceWriter implements ResourceWriter {
             expected.isPresent()
                 ? change(owner, step, inVersion(manifest.body(), version), expected.get())
                 : create(owner, step, manifest.body());
-        case Step.PatchMetadata(_, var amendment, var seen) -> amend(owner, amendment, seen);
+        case Step.PatchMetadata(_, var metadataPatch, var seen) -> patchMetadata(owner, metadataPatch, seen);
         case Step.Delete(var target, var seen, _) -> remove(ApiPath.of(owner.key(), target), seen);
-        case Step.Scale(_, _, int replicas, var seen, _) -> rescale(owner, step, replicas, seen);
-        case Step.RecordConfigHash mark -> mark(owner, mark);
+        case Step.Scale(_, _, int replicas, var seen, _) -> scale(owner, step, replicas, seen);
+        case Step.RecordConfigHash recordConfigHash -> recordConfigHash(owner, recordConfigHash);
         case Step.Annotate(_, var annotation, var value, var seen) ->
             annotate(owner, step, Map.of(annotation, value), seen);
-        case Step.SetReadinessGate vouch -> vouch(owner, vouch);
-        case Step.RestartPod(var pod, var seen, _, Step.Method manner) ->
-            switch (manner) {
+        case Step.SetReadinessGate setReadinessGate -> setReadinessGate(owner, setReadinessGate);
+        case Step.RestartPod(var pod, var seen, _, Step.Method method) ->
+            switch (method) {
               case EVICTED -> evict(owner, pod, seen);
               case DELETED -> delete(owner, pod, seen);
             };
       };
-    } catch (RuntimeException mistake) {
-      return mapper.outcome(new Unanswered(mistake));
+    } catch (RuntimeException e) {
+      return mapper.outcome(new Unanswered(e));
     }
   }
 
   /**
-   * A webhook that knows no dry runs makes the API server answer with a 400 that is no body's
-   * fault; that, a lost race, and what the peer's fields still stand against, is for the write
-   * itself to find out.
+   * Conflicts and errors caused by ACKO's managed fields are left for the real write. A webhook
+   * without dry-run support causes a 400 that is not permanent.
    */
   @Override
   public Optional<Failure> rehearse(ClusterResource owner, Step.Apply step) {
@@ -94,29 +91,31 @@ public final class KubernetesResourceWriter implements ResourceWriter {
           step.expected()
               .map(uid -> patchExisting(path, body, uid))
               .orElseGet(() -> patchMissing(path, body));
-      return answer instanceof Rejected no
-              && mapper.outcome(no) instanceof StepOutcome.Failed(Failure failure)
+      return answer instanceof Rejected rejected
+              && mapper.outcome(rejected) instanceof StepOutcome.Failed(Failure failure)
               && handover(path(owner, step)).isEmpty()
           ? Optional.of(failure)
           : Optional.empty();
-    } catch (RuntimeException mistake) {
+    } catch (RuntimeException e) {
       return Optional.empty();
     }
   }
 
   private StepOutcome change(ClusterResource owner, Step step, JsonObject body, Uid expected) {
     ApiPath path = path(owner, step);
-    Optional<StepOutcome> hindered =
+    Optional<StepOutcome> migrationError =
         handover(path)
             .map(patch -> written(api.patch(path, ContentType.JSON_PATCH, patch)))
             .filter(outcome -> !(outcome instanceof StepOutcome.Done));
-    return hindered.orElseGet(() -> written(patchExisting(path, body, expected)));
+    return migrationError.orElseGet(() -> written(patchExisting(path, body, expected)));
   }
 
-  /** What is to be done before the first apply to an object that the peer made. */
+  /**
+   * Returns the managed fields patch for an object that ACKO created.
+   */
   private Optional<JsonArray> handover(ApiPath path) {
-    return api.get(path) instanceof Accepted(JsonObject there)
-        ? new FieldManagerMigration(there, fieldManager).handover()
+    return api.get(path) instanceof Accepted(JsonObject existing)
+        ? new FieldManagerMigration(existing, fieldManager).handover()
         : Optional.empty();
   }
 
@@ -124,56 +123,59 @@ public final class KubernetesResourceWriter implements ResourceWriter {
     return api.patch(
         path.with("force", "true"),
         ContentType.APPLY,
-        marked(body, "uid", JsonValue.of(expected.text())));
+        withMetadata(body, "uid", JsonValue.of(expected.text())));
   }
 
   private ApiResponse patchMissing(ApiPath path, JsonObject body) {
-    return api.patch(path, ContentType.APPLY, marked(body, "resourceVersion", MUST_NOT_EXIST));
+    return api.patch(path, ContentType.APPLY, withMetadata(body, "resourceVersion", MUST_NOT_EXIST));
   }
 
   private StepOutcome create(ClusterResource owner, Step step, JsonObject body) {
     ApiResponse answer = patchMissing(path(owner, step), body);
     return answer instanceof Rejected conflict && conflict.code() == 409
-        ? explain(owner, step, conflict)
+        ? classifyCollision(owner, step, conflict)
         : written(answer);
   }
 
-  /** Something of that name is there: ours and not seen yet is a lost race, all else a failure. */
-  private StepOutcome explain(ClusterResource owner, Step step, Rejected conflict) {
+  /**
+   * Classifies a name collision: a conflict for this cluster's own object, else a failure.
+   */
+  private StepOutcome classifyCollision(ClusterResource owner, Step step, Rejected conflict) {
     return switch (api.get(ApiPath.of(owner.key(), step.target()))) {
-      case Accepted(JsonObject there)
-          when ControllingOwner.uid(there).equals(Optional.of(owner.uid())) ->
-          isInSight(there)
-              ? new StepOutcome.Conflict(step.target() + " exists already")
-              : bringIntoSight(owner, step, there);
-      case Accepted(JsonObject there) when there.at("metadata", "deletionTimestamp").isPresent() ->
+      case Accepted(JsonObject existing)
+          when ControllingOwner.uid(existing).equals(Optional.of(owner.uid())) ->
+          hasApplicationLabel(existing)
+              ? new StepOutcome.Conflict(step.target() + " already exists")
+              : restoreLabel(owner, step, existing);
+      case Accepted(JsonObject existing) when existing.at("metadata", "deletionTimestamp").isPresent() ->
           new StepOutcome.Conflict("an earlier " + step.target() + " is still being deleted");
-      case Accepted(JsonObject there) ->
+      case Accepted(JsonObject existing) ->
           KubernetesFailureMapper.conflictingOwner(
-              step.target() + " exists and belongs to " + ControllingOwner.text(there));
+              step.target() + " exists and belongs to " + ControllingOwner.text(existing));
       case Rejected gone when gone.code() == 404 ->
-          new StepOutcome.Conflict(step.target() + " was there and is gone");
+          new StepOutcome.Conflict(step.target() + " was deleted concurrently");
       case Rejected _, Unanswered _ -> mapper.outcome(conflict);
     };
   }
 
-  /** Whether the caches hold it: they select by this label. */
-  private static boolean isInSight(JsonObject there) {
-    return there
+  /**
+   * Returns whether the object has the label that the informers select.
+   */
+  private static boolean hasApplicationLabel(JsonObject existing) {
+    return existing
         .text("metadata", "labels", ObjectNames.NAME_LABEL)
         .equals(Optional.of(ObjectNames.APPLICATION));
   }
 
   /**
-   * Somebody took the label away by which the caches select: nothing but the label is given back,
-   * and the next pass, which sees the object, judges the rest.
+   * Restores only the label that the informers select. The next reconcile then sees the object.
    */
-  private StepOutcome bringIntoSight(ClusterResource owner, Step step, JsonObject there) {
+  private StepOutcome restoreLabel(ClusterResource owner, Step step, JsonObject existing) {
     JsonObject label = JsonObject.ofTexts(Map.of(ObjectNames.NAME_LABEL, ObjectNames.APPLICATION));
     JsonObject metadata =
         JsonObject.build()
-            .put("uid", there.at("metadata", "uid"))
-            .put("resourceVersion", there.at("metadata", "resourceVersion"))
+            .put("uid", existing.at("metadata", "uid"))
+            .put("resourceVersion", existing.at("metadata", "resourceVersion"))
             .put("labels", label)
             .build();
     ApiResponse answer =
@@ -182,13 +184,13 @@ public final class KubernetesResourceWriter implements ResourceWriter {
             ContentType.MERGE_PATCH,
             JsonObject.build().put("metadata", metadata).build());
     return answer instanceof Accepted
-        ? new StepOutcome.Conflict(step.target() + " had lost its label and bears it again")
+        ? new StepOutcome.Conflict(step.target() + " was missing its application label, which is now restored")
         : written(answer);
   }
 
-  private StepOutcome amend(
-      ClusterResource owner, MetadataPatch amendment, WritePrecondition seen) {
-    Optional<JsonArray> patch = MetadataJsonPatch.of(owner, amendment, seen);
+  private StepOutcome patchMetadata(
+      ClusterResource owner, MetadataPatch metadataPatch, WritePrecondition seen) {
+    Optional<JsonArray> patch = MetadataJsonPatch.of(owner, metadataPatch, seen);
     if (patch.isEmpty()) {
       return new StepOutcome.Unchanged();
     }
@@ -204,58 +206,62 @@ public final class KubernetesResourceWriter implements ResourceWriter {
     return switch (api.delete(path, JsonConverter.fromModel(options))) {
       case Accepted done -> new StepOutcome.Done(done.version().orElse(seen.version()));
       case Rejected gone when gone.code() == 404 -> new StepOutcome.Unchanged();
-      case Rejected no -> mapper.outcome(no);
-      case Unanswered none -> mapper.outcome(none);
+      case Rejected rejected -> mapper.outcome(rejected);
+      case Unanswered unanswered -> mapper.outcome(unanswered);
     };
   }
 
-  private StepOutcome rescale(
+  private StepOutcome scale(
       ClusterResource owner, Step step, int replicas, WritePrecondition seen) {
     return merge(
         owner,
         step,
         JsonObject.build()
-            .put("metadata", same(seen))
+            .put("metadata", preconditions(seen))
             .put("spec", JsonObject.build().put("replicas", replicas).build())
             .build());
   }
 
-  private StepOutcome mark(ClusterResource owner, Step.RecordConfigHash mark) {
+  private StepOutcome recordConfigHash(ClusterResource owner, Step.RecordConfigHash recordConfigHash) {
     return annotate(
         owner,
-        mark,
-        Map.of(ObjectNames.CONFIG_HASH, mark.configHash(), ObjectNames.CHANGED_IN, mark.process()),
-        mark.precondition());
+        recordConfigHash,
+        Map.of(ObjectNames.CONFIG_HASH, recordConfigHash.configHash(), ObjectNames.CHANGED_IN, recordConfigHash.process()),
+        recordConfigHash.precondition());
   }
 
   private StepOutcome annotate(
       ClusterResource owner, Step step, Map<String, String> annotations, WritePrecondition seen) {
-    JsonObject metadata = same(seen).with("annotations", JsonObject.ofTexts(annotations));
+    JsonObject metadata = preconditions(seen).with("annotations", JsonObject.ofTexts(annotations));
     return merge(owner, step, JsonObject.EMPTY.with("metadata", metadata));
   }
 
-  /** One condition of the pod; what its kubelet says beside it stays. */
-  private StepOutcome vouch(ClusterResource owner, Step.SetReadinessGate vouch) {
+  /**
+   * Patches one pod condition and keeps the kubelet's conditions.
+   */
+  private StepOutcome setReadinessGate(ClusterResource owner, Step.SetReadinessGate setReadinessGate) {
     JsonObject condition =
         JsonObject.build()
             .put("type", ObjectNames.READINESS_GATE)
-            .put("status", vouch.holds() ? "True" : "False")
-            .put("reason", vouch.why())
-            .put("message", vouch.message())
-            .put("lastTransitionTime", vouch.at().toString())
+            .put("status", setReadinessGate.holds() ? "True" : "False")
+            .put("reason", setReadinessGate.why())
+            .put("message", setReadinessGate.message())
+            .put("lastTransitionTime", setReadinessGate.at().toString())
             .build();
     JsonObject patch =
         JsonObject.build()
-            .put("metadata", JsonObject.build().put("uid", vouch.uid().text()).build())
+            .put("metadata", JsonObject.build().put("uid", setReadinessGate.uid().text()).build())
             .put("status", JsonObject.build().put("conditions", JsonArray.of(condition)).build())
             .build();
     ApiPath path =
-        ApiPath.pod(owner.key(), vouch.pod()).below("status").with("fieldManager", fieldManager);
-    return unlessGone(vouch, api.patch(path, ContentType.STRATEGIC_PATCH, patch));
+        ApiPath.pod(owner.key(), setReadinessGate.pod()).below("status").with("fieldManager", fieldManager);
+    return unlessGone(setReadinessGate, api.patch(path, ContentType.STRATEGIC_PATCH, patch));
   }
 
-  /** What must not have changed; the API server refuses the patch otherwise. */
-  private static JsonObject same(WritePrecondition seen) {
+  /**
+   * Returns the metadata that makes a merge patch conditional.
+   */
+  private static JsonObject preconditions(WritePrecondition seen) {
     return JsonObject.build()
         .put("uid", seen.uid().text())
         .put("resourceVersion", seen.version().text())
@@ -272,7 +278,9 @@ public final class KubernetesResourceWriter implements ResourceWriter {
         : written(answer);
   }
 
-  /** Whoever was to go and is gone already was taken by somebody else. */
+  /**
+   * A pod that is already gone is a conflict, because something else deleted it.
+   */
   private StepOutcome delete(ClusterResource owner, String pod, WritePrecondition seen) {
     ApiPath path = ApiPath.pod(owner.key(), pod);
     StepOutcome outcome = remove(path, seen);
@@ -295,14 +303,13 @@ public final class KubernetesResourceWriter implements ResourceWriter {
       case Accepted _ -> new StepOutcome.Done(versionAfter(path, seen));
       case Rejected gone when gone.code() == 404 ->
           new StepOutcome.Conflict("pod " + pod + " is gone");
-      case Rejected no -> mapper.outcome(no);
-      case Unanswered none -> mapper.outcome(none);
+      case Rejected rejected -> mapper.outcome(rejected);
+      case Unanswered unanswered -> mapper.outcome(unanswered);
     };
   }
 
   /**
-   * An eviction does not say which version it made, and the next pass must not decide on a view
-   * from before it.
+   * An eviction response has no resource version, but the stale-cache check needs one.
    */
   private ResourceVersion versionAfter(ApiPath pod, WritePrecondition seen) {
     return api.get(pod) instanceof Accepted now
@@ -313,8 +320,8 @@ public final class KubernetesResourceWriter implements ResourceWriter {
   private StepOutcome written(ApiResponse answer) {
     return switch (answer) {
       case Accepted done -> new StepOutcome.Done(done.version().orElse(ResourceVersion.ZERO));
-      case Rejected no -> mapper.outcome(no);
-      case Unanswered none -> mapper.outcome(none);
+      case Rejected rejected -> mapper.outcome(rejected);
+      case Unanswered unanswered -> mapper.outcome(unanswered);
     };
   }
 
@@ -324,11 +331,11 @@ public final class KubernetesResourceWriter implements ResourceWriter {
 
   private static JsonObject inVersion(JsonObject body, Optional<ResourceVersion> version) {
     return version
-        .map(seen -> marked(body, "resourceVersion", JsonValue.of(seen.text())))
+        .map(seen -> withMetadata(body, "resourceVersion", JsonValue.of(seen.text())))
         .orElse(body);
   }
 
-  private static JsonObject marked(JsonObject body, String field, JsonValue value) {
+  private static JsonObject withMetadata(JsonObject body, String field, JsonValue value) {
     return body.with("metadata", body.map("metadata").with(field, value));
   }
 

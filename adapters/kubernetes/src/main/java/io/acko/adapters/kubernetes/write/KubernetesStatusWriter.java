@@ -19,10 +19,10 @@ import io.acko.domain.status.ClusterStatus;
 import java.util.Optional;
 
 /**
- * Replaces the status through its subresource, if the resource is still the one that was seen.
+ * Replaces the status with a conditional JSON Patch.
  *
- * <p>Not an apply: that leaves what another manager wrote, so after taking over from the peer its
- * last error would stand in the status for ever, and every pass would find the status wrong.
+ * <p>Server-side apply would keep fields of other field managers. After a takeover, ACKO's last
+ * error would stay in the status, and every reconcile would try to correct it.
  */
 public final class KubernetesStatusWriter implements StatusWriter {
   private final RestClient api;
@@ -46,8 +46,8 @@ public final class KubernetesStatusWriter implements StatusWriter {
               .add("/status", StatusMapping.write(status))
               .build();
       return outcome(resource, version, api.patch(path, RestClient.ContentType.JSON_PATCH, patch));
-    } catch (RuntimeException mistake) {
-      return mapper.outcome(new Unanswered(mistake));
+    } catch (RuntimeException e) {
+      return mapper.outcome(new Unanswered(e));
     }
   }
 
@@ -58,8 +58,8 @@ public final class KubernetesStatusWriter implements StatusWriter {
       case Accepted done -> new StepOutcome.Done(done.version().orElse(ResourceVersion.ZERO));
       case Rejected gone when gone.code() == 404 ->
           new StepOutcome.Conflict(resource.key() + " is gone");
-      case Rejected no -> mapper.outcome(no);
-      case Unanswered none -> mapper.outcome(none);
+      case Rejected rejected -> mapper.outcome(rejected);
+      case Unanswered unanswered -> mapper.outcome(unanswered);
     };
   }
 }

@@ -11,21 +11,23 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * An amendment as a JSON patch that tests before it changes.
+ * Converts a {@link MetadataPatch} to a conditional JSON Patch.
  *
- * <p>Finalizers are a list and replaced as a whole, so they test the version; an annotation tests
- * only its own value, because it is removed after the status was written.
+ * <p>Finalizers are replaced as a list, so that patch tests the resource version. An annotation is
+ * removed after the status write, so that patch tests only its value.
  */
 final class MetadataJsonPatch {
   private static final String FINALIZERS = "/metadata/finalizers";
 
   private MetadataJsonPatch() {}
 
-  /** The patch; absent when the view shows that nothing is left to change. */
+  /**
+   * Returns the patch, or empty if the resource is already in the desired state.
+   */
   static Optional<JsonArray> of(
-      ClusterResource owner, MetadataPatch amendment, WritePrecondition seen) {
+      ClusterResource owner, MetadataPatch patch, WritePrecondition seen) {
     TreeSet<String> finalizers = new TreeSet<>(owner.finalizers());
-    return switch (amendment) {
+    return switch (patch) {
       case MetadataPatch.AddFinalizer(String finalizer) ->
           finalizers.add(finalizer) ? Optional.of(finalizers(seen, finalizers)) : Optional.empty();
       case MetadataPatch.RemoveFinalizer(String finalizer) ->
@@ -40,7 +42,7 @@ final class MetadataJsonPatch {
     };
   }
 
-  private static JsonArray finalizers(WritePrecondition seen, SortedSet<String> wanted) {
-    return GuardedJsonPatch.ofVersion(seen).add(FINALIZERS, JsonArray.ofTexts(wanted)).build();
+  private static JsonArray finalizers(WritePrecondition seen, SortedSet<String> desired) {
+    return GuardedJsonPatch.ofVersion(seen).add(FINALIZERS, JsonArray.ofTexts(desired)).build();
   }
 }

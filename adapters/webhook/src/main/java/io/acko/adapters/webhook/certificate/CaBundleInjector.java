@@ -11,39 +11,47 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Whom the API server trusts when it calls this webhook. */
+/**
+ * Maintains the {@code caBundle} of the webhook configurations.
+ */
 final class CaBundleInjector {
-  private final WebhookCertificateStore registry;
+  private final WebhookCertificateStore store;
 
-  CaBundleInjector(WebhookCertificateStore registry) {
-    this.registry = registry;
+  CaBundleInjector(WebhookCertificateStore store) {
+    this.store = store;
   }
 
-  /** Whether every webhook trusts an authority; one that is not installed calls nobody. */
+  /**
+   * Returns whether every installed webhook trusts the CA.
+   */
   static boolean includes(List<Registration> registrations, X509Certificate authority) {
     return bundles(registrations).allMatch(bundle -> bundle.contains(authority));
   }
 
-  /** Every authority that some webhook trusts. */
+  /**
+   * Returns every CA that at least one webhook trusts.
+   */
   static List<X509Certificate> all(List<Registration> registrations) {
     return bundles(registrations).flatMap(Collection::stream).distinct().toList();
   }
 
-  /** Makes these authorities trusted and no others; gives what went wrong. */
+  /**
+   * Sets the bundles to exactly these CAs, and returns the error if there is one.
+   */
   Optional<String> keep(List<Registration> registrations, List<X509Certificate> authorities) {
-    Set<X509Certificate> wanted = Set.copyOf(authorities);
-    Optional<String> trouble = Optional.empty();
+    Set<X509Certificate> desired = Set.copyOf(authorities);
+    Optional<String> error = Optional.empty();
     for (Registration registration : registrations) {
       if (!registration.injected()
-          && !bundles(List.of(registration)).allMatch(wanted::equals)
-          && registry.trust(registration, Pem.text(authorities))
+          && !bundles(List.of(registration)).allMatch(desired::equals)
+          && store.trust(registration, Pem.text(authorities))
               instanceof StepOutcome.Failed(var failure)) {
-        trouble =
+        error =
             Optional.of(
-                "the bundle of " + registration.name() + " cannot be set: " + failure.message());
+                "the CA bundle of " + registration.name() + " cannot be set: " + failure.message());
       }
     }
-    return trouble;
+    return error;
   }
 
   private static Stream<Set<X509Certificate>> bundles(List<Registration> registrations) {

@@ -24,7 +24,9 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** Issues authorities and serving certificates on the curve P-256. */
+/**
+ * Issues CA and serving certificates with P-256 keys.
+ */
 public final class CertificateIssuer {
   private static final String SIGNATURE = "SHA256withECDSA";
   private static final int SERIAL_BITS = 127;
@@ -36,12 +38,14 @@ public final class CertificateIssuer {
     this.lifetime = lifetime;
   }
 
-  /** An authority that can sign serving certificates and no other authority. */
+  /**
+   * Issues a CA that cannot sign intermediate CAs.
+   */
   CertifiedKey authority(Instant now) {
     KeyPair keys = keys();
-    // Two authorities of one name would be told apart by their keys alone, which few tools show.
+    // A unique name makes the CAs easy to distinguish during a rotation.
     X500Name name =
-        new X500Name("CN=acko webhook authority " + Long.toHexString(random.nextLong()));
+        new X500Name("CN=acko webhook CA " + Long.toHexString(random.nextLong()));
     try {
       JcaX509v3CertificateBuilder builder =
           new JcaX509v3CertificateBuilder(
@@ -56,11 +60,13 @@ public final class CertificateIssuer {
               new JcaX509ExtensionUtils().createSubjectKeyIdentifier(keys.getPublic()));
       return new CertifiedKey(List.of(signed(builder, keys)), keys.getPrivate());
     } catch (GeneralSecurityException | CertIOException | OperatorCreationException impossible) {
-      throw new IllegalStateException("an authority cannot be made", impossible);
+      throw new IllegalStateException("cannot issue a CA certificate", impossible);
     }
   }
 
-  /** A certificate for a server, that ends with its authority. */
+  /**
+   * Issues a serving certificate that expires with its CA.
+   */
   CertifiedKey serving(CertifiedKey authority, SubjectAltNames names, Instant now) {
     KeyPair keys = keys();
     X509Certificate issuer = authority.certificate();
@@ -89,7 +95,7 @@ public final class CertificateIssuer {
       KeyPair signer = new KeyPair(issuer.getPublicKey(), authority.key());
       return new CertifiedKey(List.of(signed(builder, signer)), keys.getPrivate());
     } catch (GeneralSecurityException | CertIOException | OperatorCreationException impossible) {
-      throw new IllegalStateException("a serving certificate cannot be made", impossible);
+      throw new IllegalStateException("cannot issue a serving certificate", impossible);
     }
   }
 
@@ -106,7 +112,7 @@ public final class CertificateIssuer {
       generator.initialize(new ECGenParameterSpec("secp256r1"), random);
       return generator.generateKeyPair();
     } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException("this JDK cannot make keys on P-256", impossible);
+      throw new IllegalStateException("this JDK does not support P-256 keys", impossible);
     }
   }
 

@@ -8,11 +8,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a source of keys has to offer.
- *
- * @param identity what may be served from now on; absent if what is served is to stay
- * @param terms how long the certificates in use hold, by what they are for
- * @param trouble what keeps the keys from being as they should be, for a person
+ * The result of loading certificates from a {@link CertificateSource}.
+ * @param identity the certificate to serve; empty to keep the current one
+ * @param terms the validity of each certificate in use, by its role
+ * @param trouble an error message, if loading or rotation failed
  */
 public record CertificateLoadResult(
     Optional<CertifiedKey> identity, SortedMap<String, Validity> terms, Optional<String> trouble) {

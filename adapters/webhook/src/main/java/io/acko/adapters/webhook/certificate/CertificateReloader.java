@@ -11,16 +11,20 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Looks at the keys again and again, and has the newest good ones served. */
+/**
+ * Periodically loads the certificates and serves the newest valid one.
+ */
 public final class CertificateReloader implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateReloader.class);
 
-  /** While there is nothing to serve yet, somebody waits. */
-  private static final Duration IMPATIENT = Duration.ofSeconds(1);
+  /**
+   * The shorter interval until the first certificate is loaded.
+   */
+  private static final Duration STARTUP_INTERVAL = Duration.ofSeconds(1);
 
   private final CertificateSource source;
   private final ReloadableKeyStore serving;
-  private final CertificateMetrics journal;
+  private final CertificateMetrics metrics;
   private final TimeSource time;
   private final Duration interval;
   private final ScheduledExecutorService thread =
@@ -29,17 +33,18 @@ public final class CertificateReloader implements AutoCloseable {
   private volatile Optional<String> trouble = Optional.empty();
 
   /**
-   * @param interval between two looks
+   * Creates the reloader.
+   * @param interval the time between reloads
    */
   public CertificateReloader(
       CertificateSource source,
       ReloadableKeyStore serving,
-      CertificateMetrics journal,
+      CertificateMetrics metrics,
       TimeSource time,
       Duration interval) {
     this.source = source;
     this.serving = serving;
-    this.journal = journal;
+    this.metrics = metrics;
     this.time = time;
     this.interval = interval;
   }
@@ -48,26 +53,30 @@ public final class CertificateReloader implements AutoCloseable {
     schedule(Duration.ZERO);
   }
 
-  /** One look; gives what is wrong. */
+  /**
+   * Reloads once, and returns the error if there is one.
+   */
   public synchronized Optional<String> look() {
     Instant now = time.now();
-    CertificateLoadResult offer = source.look(now, serving.served());
-    offer.identity().ifPresent(serving::use);
-    journal.used(offer.terms());
-    tell(offer.trouble());
-    return offer.trouble();
+    CertificateLoadResult result = source.look(now, serving.served());
+    result.identity().ifPresent(serving::use);
+    metrics.used(result.terms());
+    logIfChanged(result.trouble());
+    return result.trouble();
   }
 
-  /** Why no request can be answered that the API server would trust, if so. */
+  /**
+   * Returns why there is no valid serving certificate, or empty if there is one.
+   */
   public Optional<String> unreadiness() {
     Optional<CertifiedKey> served = serving.served();
     if (served.isEmpty()) {
-      return Optional.of("the webhook has no certificate: " + trouble.orElse("not looked yet"));
+      return Optional.of("the webhook has no certificate: " + trouble.orElse("not loaded yet"));
     }
     return CertificateTimes.isUseless(served.get().certificate(), time.now())
         ? Optional.of(
-            "the webhook's certificate has expired, or its time has not begun: "
-                + trouble.orElse("no other yet"))
+            "the webhook certificate has expired or is not yet valid: "
+                + trouble.orElse("no replacement is available"))
         : Optional.empty();
   }
 
@@ -76,14 +85,16 @@ public final class CertificateReloader implements AutoCloseable {
     thread.shutdownNow();
   }
 
-  /** Whatever goes wrong in one look, there is a next one: certificates end. */
+  /**
+   * Always schedules the next reload, because certificates expire.
+   */
   private void run() {
     try {
       look();
-    } catch (RuntimeException | StackOverflowError | LinkageError mistake) {
-      LOG.error("the webhook's keys could not be looked after", mistake);
+    } catch (RuntimeException | StackOverflowError | LinkageError e) {
+      LOG.error("Webhook certificate reload failed", e);
     } finally {
-      schedule(serving.served().isPresent() ? interval : IMPATIENT);
+      schedule(serving.served().isPresent() ? interval : STARTUP_INTERVAL);
     }
   }
 
@@ -93,10 +104,10 @@ public final class CertificateReloader implements AutoCloseable {
     }
   }
 
-  private void tell(Optional<String> now) {
+  private void logIfChanged(Optional<String> now) {
     if (!now.equals(trouble)) {
       now.ifPresentOrElse(
-          what -> LOG.warn("webhook: {}", what), () -> LOG.info("webhook: the keys are in order"));
+          what -> LOG.warn("Webhook certificate problem: {}", what), () -> LOG.info("Webhook certificates are valid"));
       trouble = now;
     }
   }

@@ -6,13 +6,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What has to be done to the keys now, so that every certificate that a replica may serve is of an
- * authority that the API server trusts.
+ * Plans certificate rotation so that the API server always trusts the certificate of every
+ * replica.
  *
- * <p>An authority is replaced in three moves, each of which leaves this true on its own, however
- * long the next one takes: the new one becomes trusted beside the old one; certificates of it are
- * served; the old one stops to be trusted. What is served ends with its authority, so that nothing
- * else has to be renewed.
+ * <p>A CA is replaced in three steps, each of which is safe on its own: add the new CA to the
+ * bundle, serve a certificate that it signed, and remove the old CA. A serving certificate expires
+ * with its CA and needs no separate renewal.
  */
 public final class CertificateRotation {
   private final CertificateIssuer issuer;
@@ -26,44 +25,55 @@ public final class CertificateRotation {
     this.names = names;
   }
 
-  /** One move; each is a write of its own. */
+  /**
+   * A rotation step. Each is a separate write.
+   */
   enum Step {
     NONE,
-    /** There is nothing to build on. */
+    /**
+     * Issue a CA and a serving certificate, because there is no valid CA.
+     */
     BEGIN,
-    /** A new authority is made, to be trusted beside the old one. */
+    /**
+     * Issue the next CA and trust it in addition to the current one.
+     */
     PREPARE,
-    /** The new authority, trusted everywhere, signs from now on. */
+    /**
+     * Start signing with the next CA, which all webhooks now trust.
+     */
     PROMOTE,
-    /** What is served is issued anew by the same authority. */
+    /**
+     * Issue a new serving certificate from the current CA.
+     */
     REISSUE,
-    /** Former authorities are not trusted any more. */
+    /**
+     * Stop trusting the former CAs.
+     */
     RETIRE
   }
 
   /**
-   * The move that is due.
-   *
-   * @param nextTrusted since when the API server is known to trust the next authority
+   * Returns the step that is due.
+   * @param nextTrusted since when the API server is known to trust the next CA
    */
   Step due(CertificateSet keys, Instant now, Optional<Instant> nextTrusted) {
-    boolean authorityAlive = alive(keys.authority(), now);
-    boolean servingAlive = alive(keys.serving(), now) && keys.isServingTrusted();
-    if (!authorityAlive) {
+    boolean caValid = isValid(keys.authority(), now);
+    boolean servingValid = isValid(keys.serving(), now) && keys.isServingTrusted();
+    if (!caValid) {
       return Step.BEGIN;
     }
-    if (!servingAlive) {
+    if (!servingValid) {
       return Step.REISSUE;
     }
-    if (alive(keys.next(), now)) {
+    if (isValid(keys.next(), now)) {
       return nextTrusted.filter(since -> !now.isBefore(since.plus(times.settling()))).isPresent()
           ? Step.PROMOTE
-          : upkeep(keys, now);
+          : maintenanceStep(keys, now);
     }
-    return isDue(keys.authority(), now) ? Step.PREPARE : upkeep(keys, now);
+    return isDue(keys.authority(), now) ? Step.PREPARE : maintenanceStep(keys, now);
   }
 
-  private Step upkeep(CertificateSet keys, Instant now) {
+  private Step maintenanceStep(CertificateSet keys, Instant now) {
     Optional<X509Certificate> leaf = keys.serving().map(CertifiedKey::certificate);
     if (leaf.filter(names::areIn).isEmpty() || !keys.isServingCurrent()) {
       return Step.REISSUE;
@@ -75,13 +85,12 @@ public final class CertificateRotation {
   }
 
   /**
-   * The keys after a move.
-   *
-   * @param trusted what the API server trusts now; where keys begin anew it goes on to, for whoever
-   *     still serves certificates from before
+   * Returns the certificates after a step.
+   * @param trusted the currently trusted CAs; they stay trusted after {@link Step#BEGIN}, for
+   * replicas that still serve older certificates
    */
-  CertificateSet after(Step move, CertificateSet keys, Instant now, List<X509Certificate> trusted) {
-    return switch (move) {
+  CertificateSet after(Step step, CertificateSet keys, Instant now, List<X509Certificate> trusted) {
+    return switch (step) {
       case NONE -> keys;
       case BEGIN -> begin(trusted, now);
       case PREPARE ->
@@ -114,7 +123,7 @@ public final class CertificateRotation {
     return authority.map(signer -> issuer.serving(signer, names, now));
   }
 
-  private static boolean alive(Optional<CertifiedKey> identity, Instant now) {
+  private static boolean isValid(Optional<CertifiedKey> identity, Instant now) {
     return identity.filter(one -> !CertificateTimes.isUseless(one.certificate(), now)).isPresent();
   }
 

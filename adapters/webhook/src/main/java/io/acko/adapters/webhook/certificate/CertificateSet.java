@@ -9,11 +9,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * All keys of the self-managed webhook; what cannot be read of it is absent.
- *
- * @param authority who signs serving certificates
- * @param next who will, once the API server trusts it everywhere
- * @param former authorities of certificates that a replica may still serve
+ * The self-managed certificates and keys. Unreadable entries are treated as missing.
+ * @param authority the current CA
+ * @param next the CA that takes over once all webhooks trust it
+ * @param former earlier CAs whose certificates a replica may still serve
  */
 record CertificateSet(
     Optional<CertifiedKey> serving,
@@ -29,7 +28,9 @@ record CertificateSet(
   private static final String NEXT = "next-authority";
   private static final String FORMER = "former-authorities.crt";
 
-  /** For whoever reads the Secret besides: all that has to be trusted. */
+  /**
+   * All trusted CAs, for other readers of the Secret.
+   */
   private static final String BUNDLE = "ca.crt";
 
   CertificateSet {
@@ -56,7 +57,9 @@ record CertificateSet(
     return entries;
   }
 
-  /** Every authority whose certificates may be met. */
+  /**
+   * Returns the current, next and former CAs.
+   */
   List<X509Certificate> trusted() {
     List<X509Certificate> all = new ArrayList<>();
     authority.map(CertifiedKey::certificate).ifPresent(all::add);
@@ -65,17 +68,23 @@ record CertificateSet(
     return all.stream().distinct().toList();
   }
 
-  /** Whether some authority of these can be the reason to trust what is served. */
+  /**
+   * Returns whether one of the trusted CAs signed the serving certificate.
+   */
   boolean isServingTrusted() {
     return trusted().stream().anyMatch(this::isServedBy);
   }
 
-  /** Whether the present authority has issued what is served. */
+  /**
+   * Returns whether the current CA signed the serving certificate.
+   */
   boolean isServingCurrent() {
     return authority.map(CertifiedKey::certificate).filter(this::isServedBy).isPresent();
   }
 
-  /** Whether an authority has issued what is served. */
+  /**
+   * Returns whether the given CA signed the serving certificate.
+   */
   boolean isServedBy(X509Certificate issuer) {
     return serving
         .map(CertifiedKey::certificate)

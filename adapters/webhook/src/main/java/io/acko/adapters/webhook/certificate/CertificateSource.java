@@ -3,13 +3,14 @@ package io.acko.adapters.webhook.certificate;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Where keys come from; looked at again and again. */
+/**
+ * Provides the serving certificate. It is polled periodically.
+ */
 public interface CertificateSource {
 
   /**
-   * Looks, and does what is due.
-   *
-   * @param served what is served so far
+   * Loads the certificates and performs any rotation step that is due.
+   * @param served the certificate that is currently served
    */
   CertificateLoadResult look(Instant now, Optional<CertifiedKey> served);
 }

@@ -5,23 +5,24 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * How long certificates live and how long changes take.
- *
- * @param lifetime of an authority; what it has issued ends with it
- * @param settling how long the API server has to learn of a new authority before anybody serves a
- *     certificate of it
- * @param grace how long an authority stays trusted after the last certificate of it was replaced;
- *     every replica has fetched the new one long before
+ * The timing of certificate rotation.
+ * @param lifetime the validity period of a CA and its serving certificates
+ * @param settling how long a new CA is in the bundle before it is used
+ * @param grace how long an old CA stays in the bundle after its serving certificate was replaced
  */
 public record CertificateTimes(Duration lifetime, Duration settling, Duration grace) {
 
   public static final CertificateTimes USUAL =
       new CertificateTimes(Duration.ofDays(365), Duration.ofMinutes(5), Duration.ofDays(1));
 
-  /** For clocks that are behind ours. */
+  /**
+   * Allows for clock skew.
+   */
   static final Duration BACKDATED = Duration.ofHours(1);
 
-  /** Whether two thirds of a certificate's time are over, or all of it. */
+  /**
+   * Returns whether two thirds of the validity period have passed.
+   */
   static boolean isDue(X509Certificate certificate, Instant now) {
     Instant begin = certificate.getNotBefore().toInstant();
     Duration whole = Duration.between(begin, certificate.getNotAfter().toInstant());
@@ -33,14 +34,16 @@ public record CertificateTimes(Duration lifetime, Duration settling, Duration gr
   }
 
   /**
-   * Whether nobody accepts a certificate now: its time is over, or has not begun, as is that of one
-   * that was made while a clock was far ahead.
+   * Returns whether a certificate has expired or is not yet valid. The latter happens if it was
+   * issued while the clock was ahead.
    */
   static boolean isUseless(X509Certificate certificate, Instant now) {
     return isOver(certificate, now) || now.isBefore(certificate.getNotBefore().toInstant());
   }
 
-  /** When it was issued. */
+  /**
+   * Returns the time of issue, without the backdating.
+   */
   static Instant issued(X509Certificate certificate) {
     return certificate.getNotBefore().toInstant().plus(BACKDATED);
   }

@@ -5,9 +5,8 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * A certificate with its key.
- *
- * @param chain the certificate itself first
+ * A certificate chain with its private key.
+ * @param chain the leaf certificate first
  */
 public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
   public CertifiedKey {
@@ -18,7 +17,9 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
     return chain.getFirst();
   }
 
-  /** Without the key, since texts end in logs. */
+  /**
+   * Omits the private key, so that it is never logged.
+   */
   @Override
   public String toString() {
     return certificate().getSubjectX500Principal() + " until " + certificate().getNotAfter();

@@ -20,26 +20,28 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Keys that somebody else makes, in the directory that a Secret is mounted to.
+ * Loads externally issued certificates from a mounted Secret.
  *
- * <p>If it holds the authority too, the API server is made to trust it, and goes on to trust the
- * one before for a while: the replicas see a change of the Secret minutes apart.
+ * <p>If the Secret has a {@code ca.crt}, it is injected into the CA bundles. The previous CA stays
+ * trusted for an hour, because replicas see a Secret update minutes apart.
  */
 public final class MountedCertificates implements CertificateSource {
   private static final String AUTHORITY = "ca.crt";
 
-  /** The kubelet refreshes mounted Secrets about once a minute; this is ample. */
+  /**
+   * The kubelet refreshes mounted Secrets about once a minute.
+   */
   private static final Duration OVERLAP = Duration.ofHours(1);
 
   private final Path directory;
-  private final WebhookCertificateStore registry;
+  private final WebhookCertificateStore store;
   private final LeaderStatus leadership;
   private final Map<X509Certificate, Instant> authorities = new LinkedHashMap<>();
 
   public MountedCertificates(
-      Path directory, WebhookCertificateStore registry, LeaderStatus leadership) {
+      Path directory, WebhookCertificateStore store, LeaderStatus leadership) {
     this.directory = directory;
-    this.registry = registry;
+    this.store = store;
     this.leadership = leadership;
   }
 
@@ -57,12 +59,12 @@ public final class MountedCertificates implements CertificateSource {
         .map(CertificateLoadResult::term)
         .min(Comparator.comparing(Validity::end))
         .ifPresent(term -> terms.put(CertificateLoadResult.AUTHORITY, term));
-    // While the mount changes, key and certificate may not fit for a moment.
+    // The key and certificate may briefly mismatch while the mount is updated.
     Optional<String> trouble =
         found.isPresent()
             ? trusted(given, now).or(() -> unreadable(mounted, given))
             : Optional.of(
-                "tls.crt and tls.key in " + directory + " are no certificate with its key");
+                "tls.crt and tls.key in " + directory + " are not a valid certificate and key pair");
     return new CertificateLoadResult(found, terms, trouble);
   }
 
@@ -72,22 +74,24 @@ public final class MountedCertificates implements CertificateSource {
     if (given.isEmpty() || !leadership.holds()) {
       return Optional.empty();
     }
-    return switch (registry.registrations()) {
+    return switch (store.registrations()) {
       case Reading.Known<List<Registration>>(List<Registration> found) ->
-          new CaBundleInjector(registry).keep(found, List.copyOf(authorities.keySet()));
+          new CaBundleInjector(store).keep(found, List.copyOf(authorities.keySet()));
       case Reading.Unknown<List<Registration>>(String why) ->
-          Optional.of("the configurations cannot be read: " + why);
+          Optional.of("the webhook configurations cannot be read: " + why);
     };
   }
 
-  /** A mounted authority that nobody can read is a mistake; none at all is somebody else's task. */
+  /**
+   * An invalid ca.crt is an error. A missing one means that the bundles are managed externally.
+   */
   private Optional<String> unreadable(String mounted, List<X509Certificate> given) {
     return given.isEmpty() && !mounted.isBlank()
         ? Optional.of(
             AUTHORITY
                 + " in "
                 + directory
-                + " is no list of certificates, so its trust is not kept")
+                + " is not a valid PEM certificate list, so the CA bundles are not updated")
         : Optional.empty();
   }
 

@@ -23,15 +23,17 @@ import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 
 /**
- * Certificates and keys as text and back. Keys may come in any of the usual forms: issuers write
- * PKCS#8, PKCS#1 ("RSA PRIVATE KEY") or SEC1 ("EC PRIVATE KEY").
+ * Reads and writes PEM. Accepts PKCS#8, PKCS#1 ("RSA PRIVATE KEY") and SEC1 ("EC PRIVATE KEY")
+ * keys.
  */
 final class Pem {
   private static final byte[] PROBE = {1, 2, 3};
 
   private Pem() {}
 
-  /** Every certificate of a text; none if any of it cannot be read. */
+  /**
+   * Parses all certificates. Returns none if any part is invalid.
+   */
   static List<X509Certificate> certificates(String text) {
     List<X509Certificate> found = new ArrayList<>();
     try {
@@ -46,13 +48,15 @@ final class Pem {
     }
   }
 
-  /** A certificate and the key that belongs to it; nothing unless both are there and fit. */
+  /**
+   * Parses a certificate chain and its key. Returns empty if one is invalid or they do not match.
+   */
   static Optional<CertifiedKey> identity(String chain, String key) {
     List<X509Certificate> certificates = certificates(chain);
     return certificates.isEmpty()
         ? Optional.empty()
         : key(key)
-            .filter(found -> fits(found, certificates.getFirst().getPublicKey()))
+            .filter(found -> matches(found, certificates.getFirst().getPublicKey()))
             .map(found -> new CertifiedKey(certificates, found));
   }
 
@@ -66,12 +70,14 @@ final class Pem {
     return text.toString();
   }
 
-  /** The key in PKCS#8. */
+  /**
+   * Encodes the key as PKCS#8.
+   */
   static String text(PrivateKey key) {
     try {
       return written(new JcaPKCS8Generator(key, null).generate());
     } catch (IOException impossible) {
-      throw new UncheckedIOException("a key of this process cannot be written", impossible);
+      throw new UncheckedIOException("cannot encode a private key", impossible);
     }
   }
 
@@ -80,7 +86,7 @@ final class Pem {
     try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
       writer.writeObject(part);
     } catch (IOException impossible) {
-      throw new UncheckedIOException("writing into memory failed", impossible);
+      throw new UncheckedIOException("cannot encode PEM", impossible);
     }
     return text.toString();
   }
@@ -114,20 +120,20 @@ final class Pem {
     return parts;
   }
 
-  private static boolean fits(PrivateKey secret, PublicKey open) {
+  private static boolean matches(PrivateKey privateKey, PublicKey publicKey) {
     String algorithm =
-        switch (secret.getAlgorithm()) {
+        switch (privateKey.getAlgorithm()) {
           case "RSA" -> "SHA256withRSA";
           case "EC", "ECDSA" -> "SHA256withECDSA";
-          default -> secret.getAlgorithm();
+          default -> privateKey.getAlgorithm();
         };
     try {
       Signature signer = Signature.getInstance(algorithm);
-      signer.initSign(secret);
+      signer.initSign(privateKey);
       signer.update(PROBE);
       byte[] signed = signer.sign();
       Signature verifier = Signature.getInstance(algorithm);
-      verifier.initVerify(open);
+      verifier.initVerify(publicKey);
       verifier.update(PROBE);
       return verifier.verify(signed);
     } catch (InvalidKeyException otherKind) {

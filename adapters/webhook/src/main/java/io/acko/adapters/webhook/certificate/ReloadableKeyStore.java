@@ -12,11 +12,10 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The certificate that new connections are met with; it can be replaced at any time, and open
- * connections go on.
+ * A TLS key manager whose certificate can be replaced without closing connections.
  *
- * <p>A handshake asks for a name, then for the key and the chain of that name. Each certificate has
- * a name of its own, so that a handshake during a change gets parts that fit.
+ * <p>A handshake looks up an alias, then its key and chain. Each certificate has its own alias, so
+ * a handshake during a reload gets a matching pair.
  */
 public final class ReloadableKeyStore extends X509ExtendedKeyManager {
   private final Map<String, CertifiedKey> byName = new ConcurrentHashMap<>();
@@ -25,7 +24,9 @@ public final class ReloadableKeyStore extends X509ExtendedKeyManager {
 
   private record Current(String name, CertifiedKey identity) {}
 
-  /** Serves another certificate from now on; the same one again changes nothing. */
+  /**
+   * Serves this certificate on new connections. Does nothing if it is the current one.
+   */
   synchronized void use(CertifiedKey identity) {
     Current before = current;
     if (before != null && before.identity().certificate().equals(identity.certificate())) {
@@ -35,7 +36,7 @@ public final class ReloadableKeyStore extends X509ExtendedKeyManager {
     Current next = new Current("serving-" + changes, identity);
     byName.put(next.name(), identity);
     current = next;
-    // Handshakes that began with the one before last have timed out long ago.
+    // Handshakes that started two reloads ago have timed out.
     byName.remove("serving-" + (changes - 2));
   }
 

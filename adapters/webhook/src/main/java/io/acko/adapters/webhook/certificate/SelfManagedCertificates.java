@@ -19,138 +19,144 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keys that the operator makes and renews itself: all replicas read them from one place, and the
- * leader alone writes there.
+ * Certificates that the operator issues and rotates. The leader writes them to a Secret, and all
+ * replicas read it.
  */
 public final class SelfManagedCertificates implements CertificateSource {
   private static final Logger LOG = LoggerFactory.getLogger(SelfManagedCertificates.class);
 
-  private final WebhookCertificateStore registry;
+  private final WebhookCertificateStore store;
   private final LeaderStatus leadership;
   private final CertificateRotation rotation;
   private final CaBundleInjector trust;
-  private @Nullable Waiting waiting;
+  private @Nullable PendingCa pendingCa;
 
   public SelfManagedCertificates(
-      WebhookCertificateStore registry, LeaderStatus leadership, CertificateRotation rotation) {
-    this.registry = registry;
+      WebhookCertificateStore store, LeaderStatus leadership, CertificateRotation rotation) {
+    this.store = store;
     this.leadership = leadership;
     this.rotation = rotation;
-    this.trust = new CaBundleInjector(registry);
+    this.trust = new CaBundleInjector(store);
   }
 
-  /** An authority that is not used yet, and since when the API server has been seen to trust it. */
-  private record Waiting(X509Certificate authority, Instant since) {}
+  /**
+   * The next CA, and when it was first seen in all bundles.
+   */
+  private record PendingCa(X509Certificate authority, Instant since) {}
 
   @Override
   public CertificateLoadResult look(Instant now, Optional<CertifiedKey> served) {
-    ReadResult<Keys> stored = registry.keys();
+    ReadResult<Keys> stored = store.keys();
     if (stored instanceof ReadResult.Unknown<Keys>(String reason)) {
-      return CertificateLoadResult.nothing("the keys cannot be read: " + reason);
+      return CertificateLoadResult.nothing("the certificate Secret cannot be read: " + reason);
     }
     return leadership.holds()
-        ? led(stored.found(), now, served)
-        : followed(stored.found(), now, served);
+        ? loadAsLeader(stored.found(), now, served)
+        : loadAsFollower(stored.found(), now, served);
   }
 
-  private CertificateLoadResult followed(
+  private CertificateLoadResult loadAsFollower(
       Optional<Keys> stored, Instant now, Optional<CertifiedKey> served) {
-    // Whoever leads again has not seen what became of the bundles meanwhile.
-    waiting = null;
-    CertificateSet keys = keyring(stored);
+    // The bundles may change before this replica leads again.
+    pendingCa = null;
+    CertificateSet keys = parse(stored);
     if (keys.serving().isEmpty()) {
-      return CertificateLoadResult.nothing("there are no keys yet; the leader makes them");
+      return CertificateLoadResult.nothing("the leader has not issued a certificate yet");
     }
-    return isNews(keys, served)
-        ? switch (registry.registrations()) {
+    return hasChanged(keys, served)
+        ? switch (store.registrations()) {
           case Reading.Known<List<Registration>>(List<Registration> found) ->
-              offer(keys, found, now, served);
-          case Reading.Unknown<List<Registration>>(String why) -> unseen(keys, why, now, served);
+              result(keys, found, now, served);
+          case Reading.Unknown<List<Registration>>(String why) -> resultWithoutBundles(keys, why, now, served);
         }
-        : offer(keys, List.of(), now, served);
+        : result(keys, List.of(), now, served);
   }
 
-  private CertificateLoadResult led(
+  private CertificateLoadResult loadAsLeader(
       Optional<Keys> stored, Instant now, Optional<CertifiedKey> served) {
-    CertificateSet keys = keyring(stored);
-    return switch (registry.registrations()) {
+    CertificateSet keys = parse(stored);
+    return switch (store.registrations()) {
       case Reading.Known<List<Registration>>(List<Registration> found) ->
-          moved(keys, stored, found, now, served);
-      case Reading.Unknown<List<Registration>>(String why) -> unseen(keys, why, now, served);
+          rotate(keys, stored, found, now, served);
+      case Reading.Unknown<List<Registration>>(String why) -> resultWithoutBundles(keys, why, now, served);
     };
   }
 
-  private CertificateLoadResult moved(
+  private CertificateLoadResult rotate(
       CertificateSet keys,
       Optional<Keys> stored,
       List<Registration> found,
       Instant now,
       Optional<CertifiedKey> served) {
-    CertificateRotation.Step move = rotation.due(keys, now, trustedSince(keys, found, now));
-    if (move == CertificateRotation.Step.NONE) {
-      return offer(keys, found, now, served).but(trust.keep(found, keys.trusted()));
+    CertificateRotation.Step step = rotation.due(keys, now, trustedSince(keys, found, now));
+    if (step == CertificateRotation.Step.NONE) {
+      return result(keys, found, now, served).but(trust.keep(found, keys.trusted()));
     }
-    CertificateSet next = rotation.after(move, keys, now, CaBundleInjector.all(found));
-    Keys wanted = new Keys(next.entries(), stored.flatMap(Keys::seen));
-    return switch (registry.keep(wanted)) {
+    CertificateSet next = rotation.after(step, keys, now, CaBundleInjector.all(found));
+    Keys updated = new Keys(next.entries(), stored.flatMap(Keys::seen));
+    return switch (store.keep(updated)) {
       case StepOutcome.Done _, StepOutcome.Unchanged _ -> {
-        LOG.info("the webhook's keys were changed: {}", move);
-        yield offer(next, found, now, served).but(trust.keep(found, next.trusted()));
+        LOG.info("Webhook certificate rotation step completed: {}", step);
+        yield result(next, found, now, served).but(trust.keep(found, next.trusted()));
       }
-      case StepOutcome.Conflict(String why) -> offer(keys, found, now, served).but(told(why));
+      case StepOutcome.Conflict(String why) -> result(keys, found, now, served).but(saveError(why));
       case StepOutcome.Deferred(String why, var _) ->
-          offer(keys, found, now, served).but(told(why));
+          result(keys, found, now, served).but(saveError(why));
       case StepOutcome.Failed(var failure) ->
-          offer(keys, found, now, served).but(told(failure.message()));
+          result(keys, found, now, served).but(saveError(failure.message()));
     };
   }
 
-  /** Known from now on, and not from when it was asked for: a write may have come late. */
+  /**
+   * Counts from when the CA was seen in the bundles, because the write may have been delayed.
+   */
   private Optional<Instant> trustedSince(
       CertificateSet keys, List<Registration> found, Instant now) {
     Optional<X509Certificate> next = keys.next().map(CertifiedKey::certificate);
     if (next.isEmpty() || !CaBundleInjector.includes(found, next.get())) {
-      waiting = null;
+      pendingCa = null;
       return Optional.empty();
     }
-    Waiting known = waiting;
+    PendingCa known = pendingCa;
     if (known == null || !known.authority().equals(next.get())) {
-      waiting = new Waiting(next.get(), now);
+      pendingCa = new PendingCa(next.get(), now);
       return Optional.of(now);
     }
     return Optional.of(known.since());
   }
 
-  /** Another certificate than before is served only once the API server is known to trust it. */
-  private static CertificateLoadResult offer(
+  /**
+   * Switches to a new certificate only once the API server trusts its CA.
+   */
+  private static CertificateLoadResult result(
       CertificateSet keys, List<Registration> found, Instant now, Optional<CertifiedKey> served) {
     boolean trusted =
         keys.trusted().stream()
             .filter(authority -> keys.isServedBy(authority))
             .anyMatch(authority -> CaBundleInjector.includes(found, authority));
-    return isNews(keys, served) && !trusted && isAlive(served, now)
+    return hasChanged(keys, served) && !trusted && isValid(served, now)
         ? new CertificateLoadResult(Optional.empty(), terms(keys), Optional.empty())
         : new CertificateLoadResult(keys.serving(), terms(keys), Optional.empty());
   }
 
-  private static CertificateLoadResult unseen(
+  private static CertificateLoadResult resultWithoutBundles(
       CertificateSet keys, String why, Instant now, Optional<CertifiedKey> served) {
-    Optional<CertifiedKey> offered = isAlive(served, now) ? Optional.empty() : keys.serving();
+    Optional<CertifiedKey> offered = isValid(served, now) ? Optional.empty() : keys.serving();
     return new CertificateLoadResult(
-        offered, terms(keys), Optional.of("the configurations cannot be read: " + why));
+        offered, terms(keys), Optional.of("the webhook configurations cannot be read: " + why));
   }
 
-  private static boolean isNews(CertificateSet keys, Optional<CertifiedKey> served) {
+  private static boolean hasChanged(CertificateSet keys, Optional<CertifiedKey> served) {
     return !keys.serving()
         .map(CertifiedKey::certificate)
         .equals(served.map(CertifiedKey::certificate));
   }
 
-  private static boolean isAlive(Optional<CertifiedKey> served, Instant now) {
+  private static boolean isValid(Optional<CertifiedKey> served, Instant now) {
     return served.filter(one -> !CertificateTimes.isUseless(one.certificate(), now)).isPresent();
   }
 
-  private static CertificateSet keyring(Optional<Keys> stored) {
+  private static CertificateSet parse(Optional<Keys> stored) {
     return stored.map(Keys::entries).map(CertificateSet::read).orElse(CertificateSet.EMPTY);
   }
 
@@ -167,7 +173,7 @@ public final class SelfManagedCertificates implements CertificateSource {
     return terms;
   }
 
-  private static Optional<String> told(String why) {
-    return Optional.of("the keys cannot be kept: " + why);
+  private static Optional<String> saveError(String why) {
+    return Optional.of("the certificate Secret cannot be saved: " + why);
   }
 }

@@ -10,7 +10,9 @@ import java.util.regex.Pattern;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 
-/** The names and addresses that the API server may call this server by. */
+/**
+ * The DNS names and IP addresses that the serving certificate must cover.
+ */
 public record SubjectAltNames(Set<String> names) {
   private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
 
@@ -18,7 +20,9 @@ public record SubjectAltNames(Set<String> names) {
     names = Set.copyOf(names);
   }
 
-  /** Those of a Service; the first is the one that API servers use. */
+  /**
+   * Returns the DNS names of a Service. The API server uses {@code NAME.NAMESPACE.svc}.
+   */
   public static SubjectAltNames ofService(String name, String namespace) {
     String whole = name + "." + namespace + ".svc";
     return new SubjectAltNames(
@@ -36,7 +40,9 @@ public record SubjectAltNames(Set<String> names) {
         names.stream().sorted().map(SubjectAltNames::alternative).toArray(GeneralName[]::new));
   }
 
-  /** Whether a certificate is for all of them; it may be for more. */
+  /**
+   * Returns whether the certificate covers at least these names.
+   */
   boolean areIn(X509Certificate certificate) {
     try {
       Collection<List<?>> found = certificate.getSubjectAlternativeNames();

@@ -12,7 +12,9 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the use case what a review asks, and answers every review. */
+/**
+ * Dispatches admission requests to {@link AdmitResource}. Always returns a response.
+ */
 public final class AdmissionHandler {
   private static final Logger LOG = LoggerFactory.getLogger(AdmissionHandler.class);
   private static final String SCALE = "scale";
@@ -26,37 +28,39 @@ public final class AdmissionHandler {
   AdmissionResponse answer(WebhookPath target, ReviewRequest review) {
     try {
       return switch (review.operation()) {
-        case "CREATE" -> judged(target, review, AdmissionOperation.CREATE);
-        case "UPDATE" -> judged(target, review, AdmissionOperation.UPDATE);
+        case "CREATE" -> createOrUpdate(target, review, AdmissionOperation.CREATE);
+        case "UPDATE" -> createOrUpdate(target, review, AdmissionOperation.UPDATE);
         case "DELETE" -> deletion(target, review);
         case "CONNECT" -> AdmissionResponses.allowed();
         default ->
             AdmissionResponses.badRequest(
-                "the operation '" + review.operation() + "' is none of the API's");
+                "unsupported operation '" + review.operation() + "'");
       };
-    } catch (RuntimeException | StackOverflowError mistake) {
+    } catch (RuntimeException | StackOverflowError e) {
       LOG.error(
-          "a review of {} {}/{} could not be judged",
+          "Admission request for {} {}/{} failed",
           review.kind(),
           review.namespace(),
           review.name(),
-          mistake);
+          e);
       return AdmissionResponses.badRequest(
-          "the operator made a mistake while it judged this; its log tells more");
+          "internal operator error while handling this request; see the operator log");
     }
   }
 
-  private AdmissionResponse judged(
+  private AdmissionResponse createOrUpdate(
       WebhookPath target, ReviewRequest review, AdmissionOperation operation) {
     return switch (review.subresource()) {
       case "" -> resource(target, review, operation);
       case SCALE -> scale(target, review);
-      // The status and whatever else there will be say nothing about what is wanted.
+      // Other subresources, such as the status, do not change the spec.
       default -> AdmissionResponses.allowed();
     };
   }
 
-  /** Nothing is held back but what bears the wish for it. */
+  /**
+   * Allows the deletion unless the resource has deletion protection.
+   */
   private AdmissionResponse deletion(WebhookPath target, ReviewRequest review) {
     return review
         .before()
@@ -79,13 +83,13 @@ public final class AdmissionHandler {
     if (!review.group().equals("acko.io") || !review.kind().equals(target.kind().text())) {
       return AdmissionResponses.badRequest(
           target.path()
-              + " is asked about "
-              + (review.kind().isEmpty() ? "nothing" : review.kind())
-              + "; the webhook configuration is wrong");
+              + " cannot handle "
+              + (review.kind().isEmpty() ? "a request without a kind" : review.kind())
+              + "; check the webhook configuration");
     }
     Optional<JsonObject> object = review.object();
     if (object.isEmpty()) {
-      return AdmissionResponses.badRequest("the review of a " + operation + " has no object");
+      return AdmissionResponses.badRequest("the " + operation + " request has no object");
     }
     AdmissionRequest request =
         AdmissionRequest.of(operation, target.kind(), review.before(), object.get());
@@ -95,7 +99,9 @@ public final class AdmissionHandler {
     };
   }
 
-  /** A resource on its way out changes only to lose its finalizers, and is left as it is. */
+  /**
+   * A resource that is being deleted is not defaulted: only its finalizers change.
+   */
   private AdmissionResponse defaulted(AdmissionRequest request) {
     return request.after().at("metadata", "deletionTimestamp").isPresent()
         ? AdmissionResponses.allowed()
@@ -107,13 +113,13 @@ public final class AdmissionHandler {
       return AdmissionResponses.allowed();
     }
     Optional<JsonValue> replicas = review.object().flatMap(scale -> scale.at("spec", "replicas"));
-    // Go leaves out what is zero.
+    // The API server omits a zero value.
     Optional<Integer> size = replicas.isEmpty() ? Optional.of(0) : replicas.get().asInteger();
     return size.map(
-            wanted ->
+            desired ->
                 AdmissionResponses.of(
                     review,
-                    admission.scale(new ClusterKey(review.namespace(), review.name()), wanted)))
-        .orElseGet(() -> AdmissionResponses.badRequest("spec.replicas is not a whole number"));
+                    admission.scale(new ClusterKey(review.namespace(), review.name()), desired)))
+        .orElseGet(() -> AdmissionResponses.badRequest("spec.replicas is not an integer"));
   }
 }

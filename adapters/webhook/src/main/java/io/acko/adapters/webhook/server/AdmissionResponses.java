@@ -73,7 +73,7 @@ public final class AdmissionResponses {
     int more = errors.size() - shown.size();
     String message =
         shown.stream().map(error -> oneLine(error.text())).collect(Collectors.joining("\n"))
-            + (more > 0 ? "\nand " + more + " more, once these are mended" : "");
+            + (more > 0 ? "\nand " + more + " more errors" : "");
     return denied(
         new StatusBuilder()
             .withCode(UNPROCESSABLE_ENTITY)

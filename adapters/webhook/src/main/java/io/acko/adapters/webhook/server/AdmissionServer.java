@@ -19,42 +19,46 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
-/** The webhook on the JDK's own HTTPS server, one virtual thread a request. */
+/**
+ * Serves the webhook with the JDK's HTTPS server, on one virtual thread per request.
+ */
 public final class AdmissionServer implements WebhookServer {
   static {
     ServerLimits.apply();
   }
 
-  /** How long answers may take that are under way when the server is closed. */
-  private static final int LAST_ANSWERS_SECONDS = 5;
+  /**
+   * How long running requests may take to complete during shutdown.
+   */
+  private static final int SHUTDOWN_SECONDS = 5;
 
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
   private final int port;
   private final ReloadableKeyStore keys;
-  private final CertificateReloader keeper;
-  private final AdmissionHandler reviewer;
+  private final CertificateReloader reloader;
+  private final AdmissionHandler handler;
   private final BodyReader bodies = new BodyReader();
-  private final ReviewExecutor judges;
+  private final ReviewExecutor reviewExecutor;
   private @Nullable HttpsServer server;
   private @Nullable ExecutorService threads;
 
   public AdmissionServer(
-      int port, ReloadableKeyStore keys, CertificateReloader keeper, AdmissionHandler reviewer) {
-    this(port, keys, keeper, reviewer, new ReviewExecutor(ServerLimits.JUDGEMENT));
+      int port, ReloadableKeyStore keys, CertificateReloader reloader, AdmissionHandler handler) {
+    this(port, keys, reloader, handler, new ReviewExecutor(ServerLimits.JUDGEMENT));
   }
 
   public AdmissionServer(
       int port,
       ReloadableKeyStore keys,
-      CertificateReloader keeper,
-      AdmissionHandler reviewer,
-      ReviewExecutor judges) {
-    this.judges = judges;
+      CertificateReloader reloader,
+      AdmissionHandler handler,
+      ReviewExecutor reviewExecutor) {
+    this.reviewExecutor = reviewExecutor;
     this.port = port;
     this.keys = keys;
-    this.keeper = keeper;
-    this.reviewer = reviewer;
+    this.reloader = reloader;
+    this.handler = handler;
   }
 
   @Override
@@ -63,7 +67,7 @@ public final class AdmissionServer implements WebhookServer {
       // Initializes the serializer now, so that it does not use up the first request's timeout.
       AdmissionResponses.review("", AdmissionResponses.badRequest(""));
       listen();
-      keeper.start();
+      reloader.start();
     }
   }
 
@@ -76,14 +80,14 @@ public final class AdmissionServer implements WebhookServer {
       for (WebhookPath.Task task : WebhookPath.Task.values()) {
         for (ResourceKind kind : ResourceKind.values()) {
           WebhookPath target = new WebhookPath(task, kind);
-          https.createContext(target.path(), new ReviewHandler(target, reviewer, bodies, judges));
+          https.createContext(target.path(), new ReviewHandler(target, handler, bodies, reviewExecutor));
         }
       }
       https.createContext(
           "/",
           exchange -> {
             try (exchange) {
-              ReviewHandler.send(exchange, HttpReply.refusal(404, "there are only reviews here"));
+              ReviewHandler.send(exchange, HttpReply.refusal(404, "unknown webhook path"));
             }
           });
       https.start();
@@ -107,7 +111,7 @@ public final class AdmissionServer implements WebhookServer {
         }
       };
     } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException("this JDK has no TLS", impossible);
+      throw new IllegalStateException("this JDK does not support TLS", impossible);
     }
   }
 
@@ -118,20 +122,20 @@ public final class AdmissionServer implements WebhookServer {
 
   @Override
   public Optional<String> unreadiness() {
-    return keeper.unreadiness();
+    return reloader.unreadiness();
   }
 
   @Override
   public synchronized void close() {
-    keeper.close();
+    reloader.close();
     if (server != null) {
-      server.stop(LAST_ANSWERS_SECONDS);
+      server.stop(SHUTDOWN_SECONDS);
       server = null;
     }
     if (threads != null) {
       threads.shutdownNow();
       threads = null;
     }
-    judges.close();
+    reviewExecutor.close();
   }
 }

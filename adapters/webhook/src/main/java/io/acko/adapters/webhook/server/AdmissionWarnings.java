@@ -6,26 +6,26 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Findings as warnings, which travel in HTTP headers: the API wants at most 120 characters in each,
- * no line breaks, and cuts what is beyond 4096 bytes in all. So a long one becomes several lines,
- * and what does not fit any more is counted.
+ * Formats findings as admission warnings. Kubernetes recommends at most 120 characters per warning
+ * and drops warnings beyond 4096 bytes in total. Long findings are wrapped, and those that do not
+ * fit are counted.
  */
 public final class AdmissionWarnings {
   static final int LINE = 120;
   static final int TOTAL_BYTES = 4096;
 
-  private static final String GOES_ON = "… ";
+  private static final String CONTINUATION = "… ";
 
   private AdmissionWarnings() {}
 
   public static List<String> of(List<Finding> warnings) {
     List<String> lines = new ArrayList<>();
     int bytes = 0;
-    for (int told = 0; told < warnings.size(); told++) {
-      List<String> next = wrapped(warnings.get(told).text());
+    for (int shown = 0; shown < warnings.size(); shown++) {
+      List<String> next = wrapped(warnings.get(shown).text());
       int more = next.stream().mapToInt(AdmissionWarnings::bytes).sum();
       if (bytes + more + reserve(warnings.size()) > TOTAL_BYTES) {
-        lines.add(rest(warnings.size() - told));
+        lines.add(rest(warnings.size() - shown));
         return lines;
       }
       bytes += more;
@@ -39,28 +39,30 @@ public final class AdmissionWarnings {
     String rest = text.replaceAll("[\\p{Cntrl}\\s]+", " ").strip();
     while (rest.length() > room(lines)) {
       int end = end(rest, room(lines));
-      lines.add(beginning(lines) + rest.substring(0, end).stripTrailing());
+      lines.add(prefix(lines) + rest.substring(0, end).stripTrailing());
       rest = rest.substring(end).stripLeading();
     }
     if (!rest.isEmpty()) {
-      lines.add(beginning(lines) + rest);
+      lines.add(prefix(lines) + rest);
     }
     return lines;
   }
 
-  /** After the last word that fits; within a word that alone is longer than a line. */
+  /**
+   * Returns the index at which to wrap: a space if there is a suitable one, else the line limit.
+   */
   private static int end(String text, int room) {
     int space = text.lastIndexOf(' ', room);
     int end = space > room / 2 ? space : room;
     return Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end;
   }
 
-  private static String beginning(List<String> before) {
-    return before.isEmpty() ? "" : GOES_ON;
+  private static String prefix(List<String> before) {
+    return before.isEmpty() ? "" : CONTINUATION;
   }
 
   private static int room(List<String> before) {
-    return LINE - beginning(before).length();
+    return LINE - prefix(before).length();
   }
 
   private static int reserve(int count) {

@@ -6,23 +6,29 @@ import java.io.InputStream;
 import java.util.concurrent.Semaphore;
 
 /**
- * Reads bodies into a room that all requests share, so that no number of them can fill the heap.
+ * Reads request bodies within a shared memory budget, so that they cannot exhaust the heap.
  *
- * <p>Room is taken as bytes arrive: whoever announces much and sends nothing takes nothing.
+ * <p>Memory is reserved as bytes arrive, so a large Content-Length alone reserves nothing.
  */
 final class BodyReader {
-  /** More than the API server stores of one object, twice, since an update carries old and new. */
+  /**
+   * The maximum body size. An update contains both the old and the new object.
+   */
   static final int LONGEST = 4 * 1024 * 1024;
 
-  private static final int ROOM = 8 * LONGEST;
+  private static final int BUDGET_BYTES = 8 * LONGEST;
   private static final int BLOCK = 64 * 1024;
 
-  /** What is read of too long a body, so that its sender hears the answer and not a reset. */
+  /**
+   * How much of a rejected body is drained, so that the client gets the response and not a reset.
+   */
   private static final long DISCARDED = 16L * 1024 * 1024;
 
-  private final Semaphore room = new Semaphore(ROOM / BLOCK);
+  private final Semaphore budget = new Semaphore(BUDGET_BYTES / BLOCK);
 
-  /** Reads to the end; whoever gets bytes has to {@link #release} them. */
+  /**
+   * Reads the whole body. The caller must {@link #release} a complete one.
+   */
   RequestBody read(InputStream from) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     byte[] block = new byte[BLOCK];
@@ -34,7 +40,7 @@ final class BodyReader {
           discard(from, block);
           return new RequestBody.TooLong();
         }
-        if (!room.tryAcquire()) {
+        if (!budget.tryAcquire()) {
           discard(from, block);
           return new RequestBody.NoRoom();
         }
@@ -45,14 +51,16 @@ final class BodyReader {
       return new RequestBody.Whole(bytes.toByteArray());
     } finally {
       if (!kept) {
-        room.release(taken);
+        budget.release(taken);
       }
     }
   }
 
-  /** Gives the room of a body back. */
+  /**
+   * Returns a body's memory to the budget.
+   */
   void release(RequestBody.Whole body) {
-    room.release(blocks(body.bytes().length));
+    budget.release(blocks(body.bytes().length));
   }
 
   private static int blocks(int length) {

@@ -3,7 +3,9 @@ package io.acko.adapters.webhook.server;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** The webhook that is switched off. */
+/**
+ * A no-op server, for when the webhook is disabled.
+ */
 public final class DisabledWebhook implements WebhookServer {
   @Override
   public void start() {}

@@ -1,9 +1,13 @@
 package io.acko.adapters.webhook.server;
 
-/** What was read of a request's body. */
+/**
+ * The result of reading a request body.
+ */
 sealed interface RequestBody {
 
-  /** All of it. */
+  /**
+   * The complete body.
+   */
   final class Whole implements RequestBody {
     private final byte[] bytes;
 
@@ -11,15 +15,21 @@ sealed interface RequestBody {
       this.bytes = bytes;
     }
 
-    /** Not a copy: nobody changes it, and it may be large. */
+    /**
+     * Returns the array without copying it. Do not modify it.
+     */
     byte[] bytes() {
       return bytes;
     }
   }
 
-  /** It is longer than any review. */
+  /**
+   * The body exceeds the size limit.
+   */
   record TooLong() implements RequestBody {}
 
-  /** Others' bodies take all the room there is. */
+  /**
+   * Other requests have used up the memory budget.
+   */
   record NoRoom() implements RequestBody {}
 }

@@ -11,57 +11,56 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * Has a few reviews judged at once, each within its time, so that the API server always hears why
- * before it gives up by itself.
+ * Runs admission reviews with a concurrency limit and a timeout, so that the API server gets an
+ * error before its own timeout.
  *
- * <p>They run on threads of the machine: one that computes without end would keep a virtual
- * thread's carrier, and with it every answer that says so.
+ * <p>It uses platform threads. An endless computation on a virtual thread would block its carrier,
+ * and with it the timeout responses.
  */
 final class ReviewExecutor implements AutoCloseable {
   /**
-   * The tree of the longest review takes some forty megabytes. More at once would not be faster on
-   * the few cores that an operator has.
+   * The largest review takes about 40 MB when parsed, and the operator has few cores.
    */
-  private static final int AT_ONCE = 4;
+  private static final int MAX_CONCURRENT = 4;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(5);
 
   private final ExecutorService threads =
-      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("judge-", 0).factory());
-  private final Semaphore free = new Semaphore(AT_ONCE);
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("review-", 0).factory());
+  private final Semaphore free = new Semaphore(MAX_CONCURRENT);
   private final Duration limit;
 
   /**
-   * @param limit for one judgement, once it has begun
+   * Creates the executor.
+   * @param limit the timeout of one review, from when it starts
    */
   ReviewExecutor(Duration limit) {
     this.limit = limit;
   }
 
   /**
-   * What a judgement answers, or a refusal that may be tried again.
-   *
-   * @param afterwards run once, when the judgement has really ended or was never begun
+   * Runs a review. Returns HTTP 429 if it cannot start or does not finish in time.
+   * @param afterwards runs once, when the review has ended or was not started
    */
-  HttpReply judge(Supplier<HttpReply> judgement, Runnable afterwards) {
+  HttpReply judge(Supplier<HttpReply> review, Runnable afterwards) {
     try {
-      if (free.tryAcquire(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-        return await(begin(judgement, afterwards));
+      if (free.tryAcquire(QUEUE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        return await(begin(review, afterwards));
       }
       afterwards.run();
-      return HttpReply.refusal(429, "too many reviews at once; try again");
-    } catch (InterruptedException ending) {
+      return HttpReply.refusal(429, "too many concurrent requests; try again");
+    } catch (InterruptedException shuttingDown) {
       Thread.currentThread().interrupt();
       afterwards.run();
-      return ending();
+      return shuttingDown();
     }
   }
 
-  private Future<HttpReply> begin(Supplier<HttpReply> judgement, Runnable afterwards) {
+  private Future<HttpReply> begin(Supplier<HttpReply> review, Runnable afterwards) {
     return threads.submit(
         () -> {
           try {
-            return judgement.get();
+            return review.get();
           } finally {
             free.release();
             afterwards.run();
@@ -69,23 +68,23 @@ final class ReviewExecutor implements AutoCloseable {
         });
   }
 
-  private HttpReply await(Future<HttpReply> judgement) {
+  private HttpReply await(Future<HttpReply> review) {
     try {
-      return judgement.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      return review.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException slow) {
-      judgement.cancel(true);
+      review.cancel(true);
       return HttpReply.refusal(
-          429, "this review was not judged within " + limit.toSeconds() + " s; try again");
-    } catch (InterruptedException ending) {
+          429, "the review did not finish within " + limit.toSeconds() + " s; try again");
+    } catch (InterruptedException shuttingDown) {
       Thread.currentThread().interrupt();
-      return ending();
-    } catch (ExecutionException mistake) {
-      throw new IllegalStateException(mistake.getCause());
+      return shuttingDown();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException(e.getCause());
     }
   }
 
-  private static HttpReply ending() {
-    return HttpReply.refusal(429, "this server is about to end; try again");
+  private static HttpReply shuttingDown() {
+    return HttpReply.refusal(429, "the server is shutting down; try again");
   }
 
   @Override

@@ -9,25 +9,28 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One path of the server: takes a request apart, has it reviewed, and sends the answer. */
+/**
+ * Handles one webhook path: checks the HTTP request, parses the review and sends the response.
+ */
 final class ReviewHandler implements HttpHandler {
   private static final Logger LOG = LoggerFactory.getLogger(ReviewHandler.class);
   private static final int NO_BODY = -1;
 
   private final WebhookPath target;
-  private final AdmissionHandler reviewer;
+  private final AdmissionHandler handler;
   private final BodyReader bodies;
-  private final ReviewExecutor judges;
+  private final ReviewExecutor executor;
 
   /**
-   * @param judges those of all paths
+   * Creates the handler.
+   * @param executor the executor that all paths share
    */
   ReviewHandler(
-      WebhookPath target, AdmissionHandler reviewer, BodyReader bodies, ReviewExecutor judges) {
+      WebhookPath target, AdmissionHandler handler, BodyReader bodies, ReviewExecutor executor) {
     this.target = target;
-    this.reviewer = reviewer;
+    this.handler = handler;
     this.bodies = bodies;
-    this.judges = judges;
+    this.executor = executor;
   }
 
   @Override
@@ -35,7 +38,7 @@ final class ReviewHandler implements HttpHandler {
     try (exchange) {
       send(exchange, reply(exchange));
     } catch (IOException gone) {
-      LOG.debug("a connection ended before its answer: {}", gone.toString());
+      LOG.debug("Connection closed before the response was sent: {}", gone.toString());
     }
   }
 
@@ -52,21 +55,21 @@ final class ReviewHandler implements HttpHandler {
 
   private HttpReply reply(HttpExchange exchange) throws IOException {
     if (!exchange.getRequestURI().getPath().equals(target.path())) {
-      return HttpReply.refusal(404, "reviews go to " + target.path());
+      return HttpReply.refusal(404, "unknown webhook path; use " + target.path());
     }
     if (!exchange.getRequestMethod().equals("POST")) {
       exchange.getResponseHeaders().set("Allow", "POST");
-      return HttpReply.refusal(405, "reviews are sent by POST");
+      return HttpReply.refusal(405, "the method must be POST");
     }
     if (!isJson(exchange.getRequestHeaders().getFirst("Content-Type"))) {
-      return HttpReply.refusal(415, "reviews are sent as application/json");
+      return HttpReply.refusal(415, "the content type must be application/json");
     }
     return switch (bodies.read(exchange.getRequestBody())) {
       case RequestBody.Whole whole ->
-          judges.judge(() -> reviewed(whole.bytes()), () -> bodies.release(whole));
+          executor.judge(() -> reviewed(whole.bytes()), () -> bodies.release(whole));
       case RequestBody.TooLong _ ->
-          HttpReply.refusal(413, "a review has at most " + BodyReader.LONGEST + " bytes");
-      case RequestBody.NoRoom _ -> HttpReply.refusal(429, "too many reviews at once; try again");
+          HttpReply.refusal(413, "the request body exceeds " + BodyReader.LONGEST + " bytes");
+      case RequestBody.NoRoom _ -> HttpReply.refusal(429, "too many concurrent requests; try again");
     };
   }
 
@@ -84,14 +87,14 @@ final class ReviewHandler implements HttpHandler {
         .orElseGet(
             () ->
                 HttpReply.refusal(
-                    400, "this is not a JSON object of at most " + ReviewJson.DEEPEST + " levels"));
+                    400, "the body must be a JSON object of at most " + ReviewJson.DEEPEST + " levels"));
   }
 
   private HttpReply answered(ReviewRequest.Parsed reading) {
     return switch (reading) {
       case ReviewRequest.Parsed.Found(ReviewRequest review) ->
           HttpReply.review(
-              AdmissionResponses.review(review.uid(), reviewer.answer(target, review)));
+              AdmissionResponses.review(review.uid(), handler.answer(target, review)));
       case ReviewRequest.Parsed.Misshapen(String why) -> HttpReply.refusal(400, why);
     };
   }

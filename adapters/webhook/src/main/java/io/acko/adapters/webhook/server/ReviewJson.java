@@ -9,9 +9,13 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads JSON from strangers: what is too deep, too long a number or no JSON at all is nothing. */
+/**
+ * Parses untrusted JSON with limits on nesting depth and number length.
+ */
 final class ReviewJson {
-  /** Pod specs are the deepest real documents, with about twenty levels. */
+  /**
+   * The deepest real documents are pod specs, with about twenty levels.
+   */
   static final int DEEPEST = 100;
 
   private static final JsonMapper READER =
@@ -26,7 +30,9 @@ final class ReviewJson {
 
   private ReviewJson() {}
 
-  /** The object that the bytes are, if they are one. */
+  /**
+   * Returns the JSON object, or empty if the input is invalid or exceeds a limit.
+   */
   static Optional<JsonObject> read(byte[] bytes) {
     try {
       return JsonConverter.read(READER.readTree(bytes)) instanceof JsonObject map

@@ -5,14 +5,12 @@ import io.acko.domain.json.JsonValue;
 import java.util.Optional;
 
 /**
- * A request of the API server, with all the parts that matter here; what else it carries, or a
- * later version of it may carry, is not looked at.
- *
- * @param uid what the answer has to repeat
- * @param kind what is changed, or for a subresource what the request carries
- * @param subresource empty for the resource itself
- * @param object as it would be stored; absent for a deletion
- * @param before as it is stored; absent for a creation
+ * The relevant fields of an AdmissionReview request. Unknown fields are ignored.
+ * @param uid the ID that the response must repeat
+ * @param kind the kind of the object in the request, such as {@code Scale} for that subresource
+ * @param subresource empty for the main resource
+ * @param object the new object; empty for a deletion
+ * @param before the stored object; empty for a creation
  */
 public record ReviewRequest(
     String uid,
@@ -28,7 +26,9 @@ public record ReviewRequest(
   static final String API_VERSION = "admission.k8s.io/v1";
   static final String KIND = "AdmissionReview";
 
-  /** What a document is taken for. */
+  /**
+   * The result of parsing a request body.
+   */
   sealed interface Parsed {
     record Found(ReviewRequest review) implements Parsed {}
 
@@ -40,7 +40,7 @@ public record ReviewRequest(
     String kind = document.text("kind").orElse("");
     if (!version.equals(API_VERSION) || !kind.equals(KIND)) {
       return new Parsed.Misshapen(
-          "this is not an " + KIND + " of " + API_VERSION + ", the one version that is spoken");
+          "the body is not an " + KIND + " of " + API_VERSION + ", the only supported version");
     }
     JsonObject request = document.map("request");
     Optional<String> uid = request.text("uid").filter(text -> !text.isBlank());

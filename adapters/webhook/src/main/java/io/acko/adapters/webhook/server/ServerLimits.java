@@ -4,22 +4,25 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * How long and how much a connection may send.
+ * Time and size limits for HTTP connections.
  *
- * <p>The JDK's server takes these limits from system properties, once, when its first class is
- * used; so they have to be set before any server of this process is made.
+ * <p>The JDK's server reads them from system properties once, at class initialization, so they
+ * must be set before any server in this process is created.
  */
 public final class ServerLimits {
-  /** Whoever has not sent a whole request by then is cut off; API servers wait ten seconds. */
+  /**
+   * The time limit for receiving a request. It equals the API server's webhook timeout.
+   */
   static final Duration REQUEST = Duration.ofSeconds(10);
 
-  /** Less than the ten seconds that API servers wait, so that they hear why. */
+  /**
+   * Less than the API server's 10-second timeout, so that it receives the error message.
+   */
   static final Duration JUDGEMENT = Duration.ofSeconds(8);
 
   /**
-   * Longer than the API server keeps an idle connection (a minute and a half), so that it is the
-   * one to close it: a request that meets a closing connection would be lost, and with it a user's
-   * edit.
+   * Longer than the API server's 90-second idle timeout, so that the client closes first. A
+   * request on a closing connection would fail the user's edit.
    */
   private static final Duration IDLE = Duration.ofMinutes(2);
 
@@ -29,7 +32,9 @@ public final class ServerLimits {
 
   private ServerLimits() {}
 
-  /** Sets what nobody else has set. */
+  /**
+   * Sets the properties that are not already set.
+   */
   public static void apply() {
     Map.of(
             "sun.net.httpserver.maxReqTime",

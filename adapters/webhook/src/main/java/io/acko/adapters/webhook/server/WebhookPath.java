@@ -3,18 +3,29 @@ package io.acko.adapters.webhook.server;
 import io.acko.domain.admission.rules.ResourceKind;
 import java.util.Locale;
 
-/** What is asked at one path. The paths are the peer's, so its configurations lead here too. */
+/**
+ * A webhook endpoint. The paths are the same as ACKO's, so its webhook configurations keep
+ * working.
+ */
 record WebhookPath(Task task, ResourceKind kind) {
 
-  /** What is wanted of a review. */
+  /**
+   * The type of webhook.
+   */
   enum Task {
-    /** A patch with the defaults. */
+    /**
+     * Applies defaults.
+     */
     MUTATE,
-    /** A judgement. */
+    /**
+     * Allows or denies the request.
+     */
     VALIDATE
   }
 
-  /** Such as {@code /validate-acko-io-v1alpha1-aerospikecluster}. */
+  /**
+   * Returns the path, such as {@code /validate-acko-io-v1alpha1-aerospikecluster}.
+   */
   String path() {
     return "/"
         + task.name().toLowerCase(Locale.ROOT)

@@ -3,19 +3,29 @@ package io.acko.adapters.webhook.server;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** The admission server's life: started once, closed once. */
+/**
+ * The lifecycle of the admission server. Start it once and close it once.
+ */
 public interface WebhookServer extends AutoCloseable {
 
-  /** Begins to listen and to look after its certificate; does nothing when it is switched off. */
+  /**
+   * Starts listening and reloading certificates. Does nothing if the webhook is disabled.
+   */
   void start();
 
-  /** The port it listens on; empty before the start and when it is switched off. */
+  /**
+   * Returns the listening port, or empty if the server is not running.
+   */
   OptionalInt port();
 
-  /** Why the API server should not be sent here yet, if so. */
+  /**
+   * Returns why the server is not ready, or empty if it is.
+   */
   Optional<String> unreadiness();
 
-  /** Answers what has been asked, and takes nothing new. */
+  /**
+   * Completes running requests and accepts no new ones.
+   */
   @Override
   void close();
 }
