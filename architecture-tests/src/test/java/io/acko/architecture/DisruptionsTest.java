@@ -30,6 +30,8 @@ class DisruptionsTest {
         .areNotAssignableTo(Step.Apply.class)
         .and()
         .areNotAssignableTo(Step.SendInfoCommands.class)
+        .and()
+        .areNotAssignableTo(Step.SetReadinessGate.class)
         .should(
             new ArchCondition<JavaClass>("have a precondition that is always there") {
               @Override

@@ -7,9 +7,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.spec.ClusterKey;
 
-/**
- * Adds the unwatched resources (Nodes, PVs, Prometheus objects) that a reconcile needs.
- */
+/** Adds the unwatched resources (Nodes, PVs, Prometheus objects) that a reconcile needs. */
 public final class EnrichingObserver implements ClusterObserver {
   private final ClusterObserver clusters;
   private final UnwatchedResourceReader unwatched;

@@ -10,9 +10,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.spec.ClusterKey;
 
-/**
- * Fills the unset fields of a cluster's spec from its template.
- */
+/** Fills the unset fields of a cluster's spec from its template. */
 public final class TemplateResolvingObserver implements ClusterObserver {
   private static final ReadResult<JsonObject> NONE = new ReadResult.NotFound<>();
 
@@ -34,9 +32,7 @@ public final class TemplateResolvingObserver implements ClusterObserver {
         .map(cluster -> cluster.withResource(completed(cluster.resource())));
   }
 
-  /**
-   * Returns the resource with its template applied, as a reconcile sees it.
-   */
+  /** Returns the resource with its template applied, as a reconcile sees it. */
   public ClusterResource completed(ClusterResource resource) {
     TemplateResolver resolver = resource.templateChoice();
     ReadResult<JsonObject> live =

@@ -10,10 +10,11 @@ import java.util.Optional;
 
 /**
  * The effect that a proposed spec would have on a cluster.
+ *
  * @param seen the observed cluster with its stored spec; empty if it would be created
  * @param next the first reconcile after the change
  * @param then the second reconcile, assuming that the API server accepted every step of the first;
- * empty if it cannot be predicted
+ *     empty if it cannot be predicted
  * @param rejection why the operator would reject the spec
  */
 public record ChangePreview(
@@ -32,9 +33,7 @@ public record ChangePreview(
     dangers = List.copyOf(dangers);
   }
 
-  /**
-   * Returns whether the proposed spec enables dynamic configuration updates.
-   */
+  /** Returns whether the proposed spec enables dynamic configuration updates. */
   public boolean isDynamic() {
     return PodImpactAnalyzer.isDynamic(wanted);
   }

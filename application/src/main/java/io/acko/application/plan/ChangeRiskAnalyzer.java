@@ -64,16 +64,23 @@ public final class ChangeRiskAnalyzer {
           new ChangeRisk(
               ChangeRisk.Type.SERVICE,
               String.join(", ", stopped),
-              "stop at the same time: the cluster is unavailable until " + "spec.lifecycle.hibernated is removed and all pods are ready"));
+              "stop at the same time: the cluster is unavailable until "
+                  + "spec.lifecycle.hibernated is removed and all pods are ready"));
       now.stream()
           .filter(data -> !data.survives())
-          .forEach(data -> addDataRisk(data, "is not stored on a PVC: all its data is lost when the cluster hibernates"));
+          .forEach(
+              data ->
+                  addDataRisk(
+                      data,
+                      "is not stored on a PVC: all its data is lost when the cluster hibernates"));
     }
   }
 
   private void removals(NamespaceStorage data, List<String> removed) {
     if (!removed.isEmpty()) {
-      addDataRisk(data, "has replication factor 1: the records on " + String.join(", ", removed) + " are lost");
+      addDataRisk(
+          data,
+          "has replication factor 1: the records on " + String.join(", ", removed) + " are lost");
     }
   }
 
@@ -83,7 +90,8 @@ public final class ChangeRiskAnalyzer {
           data,
           data.survives()
               ? "has replication factor 1: a pod's records are unavailable while it restarts"
-              : "has replication factor 1 and no persistent storage: each restart permanently" + " loses that pod's records");
+              : "has replication factor 1 and no persistent storage: each restart permanently"
+                  + " loses that pod's records");
     }
   }
 
@@ -100,9 +108,7 @@ public final class ChangeRiskAnalyzer {
     found.add(new ChangeRisk(ChangeRisk.Type.RECORDS, "namespace " + data.namespace(), what));
   }
 
-  /**
-   * Returns the distinct namespace storage settings of all racks.
-   */
+  /** Returns the distinct namespace storage settings of all racks. */
   private List<NamespaceStorage> storageOf(ClusterSpec spec) {
     List<NamespaceStorage> all = new ArrayList<>();
     for (Rack rack : spec.racks()) {

@@ -13,29 +13,24 @@ import java.util.TreeMap;
 
 /**
  * The configuration change for the pods of one rack that currently run the same configuration.
+ *
  * @param running their configuration and its difference from the desired one; empty if it matches
- * neither the stored spec nor the last applied spec
+ *     neither the stored spec nor the last applied spec
  */
 public record ConfigChangeImpact(int rack, List<String> pods, Optional<Running> running) {
   public ConfigChangeImpact {
     pods = List.copyOf(pods);
   }
 
-  /**
-   * A running configuration and the changes that lead to the desired one.
-   */
+  /** A running configuration and the changes that lead to the desired one. */
   public record Running(ServerConfig config, ConfigChangeSet change) {}
 
-  /**
-   * Returns the changes, if the running configuration is known.
-   */
+  /** Returns the changes, if the running configuration is known. */
   public Optional<ConfigChangeSet> change() {
     return running.map(Running::change);
   }
 
-  /**
-   * Groups the pods that do not run the desired configuration by rack and configuration hash.
-   */
+  /** Groups the pods that do not run the desired configuration by rack and configuration hash. */
   public static List<ConfigChangeImpact> of(
       ClusterResource stored, ClusterSpec desired, List<ObservedPod> pods) {
     List<ConfigChangeImpact> all = new ArrayList<>();

@@ -18,6 +18,7 @@ import java.util.Optional;
 
 /**
  * How an Aerospike namespace stores its data, according to the configuration and the volumes.
+ *
  * @param copies the effective replication factor, which is at most the cluster size
  * @param survives whether the data survives a pod restart
  */
@@ -32,9 +33,7 @@ record NamespaceStorage(String namespace, int copies, boolean survives) {
         .toList();
   }
 
-  /**
-   * Returns whether this is the same namespace as {@code before}, with fewer replicas.
-   */
+  /** Returns whether this is the same namespace as {@code before}, with fewer replicas. */
   boolean hasFewerCopiesThan(NamespaceStorage before) {
     return before.namespace().equals(namespace) && copies < before.copies();
   }
@@ -64,9 +63,7 @@ record NamespaceStorage(String namespace, int copies, boolean survives) {
     return text.matches("\\d{1,4}") ? Integer.parseInt(text) : 1;
   }
 
-  /**
-   * Returns whether there are devices or files, and each of them or its shadow is on a PVC.
-   */
+  /** Returns whether there are devices or files, and each of them or its shadow is on a PVC. */
   private static boolean survives(ConfBlock namespace, ClusterSpec spec, Rack rack) {
     List<List<String>> locations =
         namespace.block("storage-engine").stream()
@@ -81,9 +78,7 @@ record NamespaceStorage(String namespace, int copies, boolean survives) {
             .allMatch(paths -> paths.stream().anyMatch(path -> isOnPvc(path, spec, rack)));
   }
 
-  /**
-   * The volume with the longest matching mount path decides.
-   */
+  /** The volume with the longest matching mount path decides. */
   private static boolean isOnPvc(String path, ClusterSpec spec, Rack rack) {
     return spec.storageOf(rack).volumes().stream()
         .filter(volume -> containsPath(volume, path))

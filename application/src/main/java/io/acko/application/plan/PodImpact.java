@@ -4,6 +4,7 @@ import java.util.List;
 
 /**
  * The final effect of a change on one pod.
+ *
  * @param why the reasons, one clause each
  */
 public record PodImpact(String pod, int rack, Action fate, List<String> why) {
@@ -11,33 +12,19 @@ public record PodImpact(String pod, int rack, Action fate, List<String> why) {
     why = List.copyOf(why);
   }
 
-  /**
-   * What happens to the pod, from least to most disruptive.
-   */
+  /** What happens to the pod, from least to most disruptive. */
   public enum Action {
-    /**
-     * The pod is not affected.
-     */
+    /** The pod is not affected. */
     STAYS,
-    /**
-     * The pod is created.
-     */
+    /** The pod is created. */
     MADE,
-    /**
-     * The Aerospike node is reconfigured without a restart.
-     */
+    /** The Aerospike node is reconfigured without a restart. */
     LIVE,
-    /**
-     * The pod stops for hibernation and keeps its PVCs.
-     */
+    /** The pod stops for hibernation and keeps its PVCs. */
     SLEEPS,
-    /**
-     * The pod is recreated.
-     */
+    /** The pod is recreated. */
     RESTART,
-    /**
-     * The pod is removed, with its replicas of the data.
-     */
+    /** The pod is removed, with its replicas of the data. */
     REMOVED
   }
 }

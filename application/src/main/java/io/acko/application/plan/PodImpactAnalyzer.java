@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Determines the effect of a change on each pod by comparing the current and desired manifests.
- */
+/** Determines the effect of a change on each pod by comparing the current and desired manifests. */
 public final class PodImpactAnalyzer {
   private final ObservedCluster observed;
   private final ClusterSpec desired;
@@ -29,9 +27,10 @@ public final class PodImpactAnalyzer {
 
   /**
    * Creates the analyzer.
+   *
    * @param observed the cluster with its stored spec
    * @param before the stored spec as this operator version renders it, so that an operator upgrade
-   * does not count as a spec change
+   *     does not count as a spec change
    * @param after the rendered desired spec
    * @param operation the on-demand operation in the desired spec
    */
@@ -51,9 +50,7 @@ public final class PodImpactAnalyzer {
     this.operation = operation;
   }
 
-  /**
-   * Returns the impact on every desired pod, followed by the pods that are removed.
-   */
+  /** Returns the impact on every desired pod, followed by the pods that are removed. */
   public List<PodImpact> all() {
     return desired.lifecycle().isHibernated()
         ? observed.pods().stream().map(PodImpactAnalyzer::hibernated).toList()
@@ -104,13 +101,13 @@ public final class PodImpactAnalyzer {
         configuration.stream().filter(one -> one.pods().contains(pod.name())).findFirst();
     config.ifPresent(one -> why.add(reason(one)));
     PodImpact.Action action =
-        restart ? PodImpact.Action.RESTART : config.map(this::action).orElse(PodImpact.Action.STAYS);
+        restart
+            ? PodImpact.Action.RESTART
+            : config.map(this::action).orElse(PodImpact.Action.STAYS);
     return new PodImpact(pod.name(), rack.id(), action, why);
   }
 
-  /**
-   * Returns why the pod's template is outdated, or empty if it is up to date.
-   */
+  /** Returns why the pod's template is outdated, or empty if it is up to date. */
   private Optional<String> template(ObservedPod pod, ObjectRef set) {
     if (!pod.revision().image().isEmpty() && !pod.revision().image().equals(desired.image())) {
       return Optional.of("image " + pod.revision().image() + " → " + desired.image());
@@ -118,7 +115,8 @@ public final class PodImpactAnalyzer {
     if (!before.podSpecHash(set).equals(after.podSpecHash(set))) {
       return Optional.of("its pod template changes");
     }
-    return observed.object(set)
+    return observed
+        .object(set)
         .flatMap(object -> RenderedManifests.podSpecHash(object.body()))
         .filter(hash -> !hash.equals(pod.revision().podSpecHash()))
         .map(_ -> "its pod template is older than that of its StatefulSet");
@@ -148,7 +146,8 @@ public final class PodImpactAnalyzer {
       case DYNAMIC ->
           isDynamic(desired)
               ? "its configuration is applied dynamically"
-              : "its configuration could be applied dynamically, but " + "spec.enableDynamicConfigUpdate is not true";
+              : "its configuration could be applied dynamically, but "
+                  + "spec.enableDynamicConfigUpdate is not true";
       case RESTART -> "its configuration change requires a restart";
       case NEW_VOLUME_OR_WIPE -> "its configuration change discards stored data";
       case FORBIDDEN -> "its configuration change is not possible with a rolling restart";

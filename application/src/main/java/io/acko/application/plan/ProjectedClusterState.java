@@ -25,9 +25,7 @@ import java.util.TreeSet;
 public final class ProjectedClusterState {
   private ProjectedClusterState() {}
 
-  /**
-   * Returns the state after the steps, or empty if a step affects pods or Aerospike nodes.
-   */
+  /** Returns the state after the steps, or empty if a step affects pods or Aerospike nodes. */
   public static Optional<ObservedCluster> after(ObservedCluster before, ReconcilePlan plan) {
     ObservedCluster cluster = before;
     for (Step step : plan.steps()) {
@@ -77,7 +75,8 @@ public final class ProjectedClusterState {
 
   private static ObservedCluster with(
       ObservedCluster cluster, TreeMap<ObjectRef, ObservedObject> objects) {
-    return ObservedCluster.of(cluster.resource(), objects, cluster.pods(), cluster.kubernetes().seenUpTo())
+    return ObservedCluster.of(
+            cluster.resource(), objects, cluster.pods(), cluster.kubernetes().seenUpTo())
         .withNodes(cluster.aerospike().nodes())
         .withUnserved(cluster.kubernetes().unserved());
   }

@@ -29,14 +29,13 @@ import java.util.Optional;
 
 /**
  * The objects that the first reconcile of a cluster would apply, in order.
+ *
  * @param awaited what that reconcile would wait for before applying more
  * @param rejection why the spec is invalid; there are no objects in that case
  */
 public record RenderedManifests(
     List<Manifest> objects, List<WaitReason> awaited, Optional<Failure> rejection) {
-  /**
-   * A placeholder for the cluster's UID in owner references.
-   */
+  /** A placeholder for the cluster's UID in owner references. */
   public static final Uid NOT_CREATED_YET = new Uid("00000000-0000-0000-0000-000000000000");
 
   public RenderedManifests {
@@ -44,9 +43,7 @@ public record RenderedManifests(
     awaited = List.copyOf(awaited);
   }
 
-  /**
-   * Renders a cluster that does not exist yet.
-   */
+  /** Renders a cluster that does not exist yet. */
   public static RenderedManifests of(
       Reconciler reconciler,
       ClusterKey key,
@@ -60,11 +57,8 @@ public record RenderedManifests(
     return of(reconciler, created, now);
   }
 
-  /**
-   * Renders the resource as if it were new. Ignores {@code spec.paused}.
-   */
-  public static RenderedManifests of(
-      Reconciler reconciler, ClusterResource resource, Instant now) {
+  /** Renders the resource as if it were new. Ignores {@code spec.paused}. */
+  public static RenderedManifests of(Reconciler reconciler, ClusterResource resource, Instant now) {
     ClusterSpec spec = ClusterSpec.read(resource.written().without("paused"));
     ClusterResource running = fresh(resource.key(), resource.uid(), spec).with(resource.template());
     ReconcileDecision decision = reconciler.decide(bare(running), now);
@@ -83,9 +77,7 @@ public record RenderedManifests(
     };
   }
 
-  /**
-   * Returns the pod spec hash in the pod template of a StatefulSet.
-   */
+  /** Returns the pod spec hash in the pod template of a StatefulSet. */
   Optional<String> podSpecHash(ObjectRef statefulSet) {
     return objects.stream()
         .filter(manifest -> manifest.ref().equals(statefulSet))
@@ -94,14 +86,13 @@ public record RenderedManifests(
   }
 
   public static Optional<String> podSpecHash(JsonObject statefulSet) {
-    return statefulSet.map("spec")
+    return statefulSet
+        .map("spec")
         .map("template")
         .text("metadata", "annotations", ObjectNames.POD_SPEC_HASH);
   }
 
-  /**
-   * Returns a newly created resource without a status.
-   */
+  /** Returns a newly created resource without a status. */
   public static ClusterResource fresh(ClusterKey key, Uid uid, ClusterSpec spec) {
     return new ClusterResource(
         key,

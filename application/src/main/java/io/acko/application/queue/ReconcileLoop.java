@@ -21,9 +21,7 @@ import java.util.TreeMap;
  * others.
  */
 public final class ReconcileLoop {
-  /**
-   * The longest timer. It bounds the delay after the wall clock jumps forward.
-   */
+  /** The longest timer. It bounds the delay after the wall clock jumps forward. */
   static final Duration CLOCK_WATCH = Duration.ofMinutes(1);
 
   private final ReconcileCluster reconcile;
@@ -56,46 +54,34 @@ public final class ReconcileLoop {
     this.listener = listener;
   }
 
-  /**
-   * Enqueues a cluster that was added or has changed.
-   */
+  /** Enqueues a cluster that was added or has changed. */
   public synchronized void changed(ClusterKey key) {
     queue.changed(key, time.now());
     dispatch();
   }
 
-  /**
-   * Enqueues a cluster without the debounce delay, after this replica has become the leader.
-   */
+  /** Enqueues a cluster without the debounce delay, after this replica has become the leader. */
   public synchronized void takeUp(ClusterKey key) {
     queue.dueAtOnce(key, time.now());
     dispatch();
   }
 
-  /**
-   * Starts no further reconciles. Running ones complete.
-   */
+  /** Starts no further reconciles. Running ones complete. */
   public synchronized void stop() {
     stopped = true;
   }
 
-  /**
-   * Returns a snapshot of the queue.
-   */
+  /** Returns a snapshot of the queue. */
   public synchronized WorkQueueState queueState() {
     return queue.state(time.now());
   }
 
-  /**
-   * Returns the state that the cluster's previous reconcile left.
-   */
+  /** Returns the state that the cluster's previous reconcile left. */
   public synchronized ReconcileMemory memoryOf(ClusterKey key) {
     return memories.getOrDefault(key, ReconcileMemory.EMPTY);
   }
 
-  /**
-   * Handles the result of a reconcile and requeues the cluster.
-   */
+  /** Handles the result of a reconcile and requeues the cluster. */
   public void ended(ClusterKey key, ReconcileRunResult end) {
     boolean gone =
         end.finish().report().decision().isEmpty() && end.finish().requeue().at().isEmpty();

@@ -18,21 +18,15 @@ import java.util.stream.Stream;
  * <p>Not thread-safe: {@link ReconcileLoop} synchronizes access.
  */
 public final class WorkQueue {
-  /**
-   * How long a change waits for related changes.
-   */
+  /** How long a change waits for related changes. */
   static final Duration GATHERING = Duration.ofMillis(100);
 
-  /**
-   * A larger backward step of the clock is treated as a clock adjustment.
-   */
+  /** A larger backward step of the clock is treated as a clock adjustment. */
   static final Duration BACKWARDS = Duration.ofSeconds(5);
 
   private final Map<ClusterKey, Entry> entries = new TreeMap<>();
 
-  /**
-   * Sorted by due time, because the first entry is needed after every reconcile.
-   */
+  /** Sorted by due time, because the first entry is needed after every reconcile. */
   private final TreeSet<DueTime> dueTimes =
       new TreeSet<>(Comparator.comparing(DueTime::at).thenComparing(DueTime::key));
 
@@ -41,6 +35,7 @@ public final class WorkQueue {
 
   /**
    * Creates an empty queue.
+   *
    * @param spacing the minimum interval between two change-triggered reconciles of a cluster
    */
   public WorkQueue(Duration spacing) {
@@ -49,9 +44,7 @@ public final class WorkQueue {
 
   private record DueTime(Instant at, ClusterKey key) {}
 
-  /**
-   * The state of one cluster. It has no due time while it is being reconciled.
-   */
+  /** The state of one cluster. It has no due time while it is being reconciled. */
   private record Entry(Optional<Instant> due, boolean running, boolean dirty, Instant started) {
     Entry dueAt(Instant time) {
       boolean sooner = due.filter(now -> !now.isAfter(time)).isPresent();
@@ -64,9 +57,7 @@ public final class WorkQueue {
     }
   }
 
-  /**
-   * Enqueues a cluster that has changed.
-   */
+  /** Enqueues a cluster that has changed. */
   public void changed(ClusterKey key, Instant now) {
     adjustForClock(now);
     Entry entry = entries.getOrDefault(key, new Entry(Optional.empty(), false, false, Instant.MIN));
@@ -77,9 +68,7 @@ public final class WorkQueue {
             : entry.dueAt(afterChange(entry, now)));
   }
 
-  /**
-   * Enqueues a cluster without the debounce delay.
-   */
+  /** Enqueues a cluster without the debounce delay. */
   public void dueAtOnce(ClusterKey key, Instant now) {
     changed(key, now);
     Optional.ofNullable(entries.get(key))
@@ -87,19 +76,16 @@ public final class WorkQueue {
         .ifPresent(entry -> put(key, entry.dueAt(now)));
   }
 
-  /**
-   * Returns the most overdue cluster and marks it as running until {@link #finished}.
-   */
+  /** Returns the most overdue cluster and marks it as running until {@link #finished}. */
   public Optional<ClusterKey> take(Instant now) {
     adjustForClock(now);
-    Optional<ClusterKey> next = first().filter(dueTime -> !dueTime.at().isAfter(now)).map(DueTime::key);
+    Optional<ClusterKey> next =
+        first().filter(dueTime -> !dueTime.at().isAfter(now)).map(DueTime::key);
     next.ifPresent(key -> put(key, new Entry(Optional.empty(), true, false, now)));
     return next;
   }
 
-  /**
-   * Requeues a cluster after its reconcile; earlier if it changed in the meantime.
-   */
+  /** Requeues a cluster after its reconcile; earlier if it changed in the meantime. */
   public void finished(ClusterKey key, Requeue requeue, Instant now) {
     adjustForClock(now);
     Entry entry = entries.get(key);
@@ -110,9 +96,7 @@ public final class WorkQueue {
     put(key, entry.dirty() ? idle.dueAt(afterChange(idle, now)) : idle);
   }
 
-  /**
-   * Removes a deleted cluster, unless it has been enqueued again.
-   */
+  /** Removes a deleted cluster, unless it has been enqueued again. */
   public void forget(ClusterKey key) {
     Entry entry = entries.get(key);
     if (entry != null && !entry.running() && entry.due().isEmpty()) {
@@ -120,9 +104,7 @@ public final class WorkQueue {
     }
   }
 
-  /**
-   * Returns the earliest due time.
-   */
+  /** Returns the earliest due time. */
   public Optional<Instant> nextDue() {
     return first().map(DueTime::at);
   }
@@ -138,9 +120,7 @@ public final class WorkQueue {
     entry.due().ifPresent(at -> dueTimes.add(new DueTime(at, key)));
   }
 
-  /**
-   * Returns a snapshot for metrics.
-   */
+  /** Returns a snapshot for metrics. */
   public WorkQueueState state(Instant now) {
     return new WorkQueueState(
         entries.size(),
@@ -162,9 +142,7 @@ public final class WorkQueue {
         .orElse(Duration.ZERO);
   }
 
-  /**
-   * Returns the number of known clusters.
-   */
+  /** Returns the number of known clusters. */
   public int size() {
     return entries.size();
   }

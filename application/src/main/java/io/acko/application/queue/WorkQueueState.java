@@ -4,6 +4,7 @@ import java.time.Duration;
 
 /**
  * A snapshot of the work queue.
+ *
  * @param clusters the number of known clusters
  * @param waiting the number of reconciles that are due but not started
  * @param running the number of running reconciles

@@ -21,9 +21,7 @@ import java.util.List;
  */
 public sealed interface PortRequest {
 
-  /**
-   * Returns the request that executes a step.
-   */
+  /** Returns the request that executes a step. */
   static PortRequest of(ClusterResource owner, Step step) {
     return switch (step) {
       case Step.OnObject write -> new Write(owner, write);
@@ -31,9 +29,7 @@ public sealed interface PortRequest {
     };
   }
 
-  /**
-   * Returns the call type for the reconcile report.
-   */
+  /** Returns the call type for the reconcile report. */
   default Question question() {
     return switch (this) {
       case Observe _ -> Question.OBSERVE;
@@ -48,54 +44,34 @@ public sealed interface PortRequest {
     };
   }
 
-  /**
-   * Reads the informer caches. The response is {@link PortResponse.Sighted}.
-   */
+  /** Reads the informer caches. The response is {@link PortResponse.Sighted}. */
   record Observe() implements PortRequest {}
 
-  /**
-   * Reads the state of the Aerospike nodes. The response is {@link PortResponse.Probed}.
-   */
+  /** Reads the state of the Aerospike nodes. The response is {@link PortResponse.Probed}. */
   record Probe(List<AerospikeEndpoint> nodes, Duration within) implements PortRequest {}
 
-  /**
-   * Reads the runtime configuration. The response is {@link PortResponse.Consulted}.
-   */
+  /** Reads the runtime configuration. The response is {@link PortResponse.Consulted}. */
   record Consult(GetConfigQuery inquiry, Duration within) implements PortRequest {}
 
-  /**
-   * Runs a server-side dry run. The response is {@link PortResponse.Rehearsed}.
-   */
+  /** Runs a server-side dry run. The response is {@link PortResponse.Rehearsed}. */
   record Rehearse(ClusterResource owner, List<Step.Apply> steps) implements PortRequest {}
 
-  /**
-   * Reads resource versions without a cache. The response is {@link PortResponse.Rechecked}.
-   */
+  /** Reads resource versions without a cache. The response is {@link PortResponse.Rechecked}. */
   record Recheck(ObservedResourceVersions seen) implements PortRequest {}
 
-  /**
-   * Executes a step against the API server. The response is {@link PortResponse.Ran}.
-   */
+  /** Executes a step against the API server. The response is {@link PortResponse.Ran}. */
   record Write(ClusterResource owner, Step.OnObject step) implements PortRequest {}
 
-  /**
-   * Sends commands to Aerospike nodes. The response is {@link PortResponse.Ran}.
-   */
+  /** Sends commands to Aerospike nodes. The response is {@link PortResponse.Ran}. */
   record Instruct(Step.SendInfoCommands step, Duration within) implements PortRequest {}
 
-  /**
-   * Records an Event. The response is {@link PortResponse.Told}.
-   */
+  /** Records an Event. The response is {@link PortResponse.Told}. */
   record Tell(ClusterResource about, ClusterEvent notice) implements PortRequest {}
 
-  /**
-   * Updates the status. The response is {@link PortResponse.Ran}.
-   */
+  /** Updates the status. The response is {@link PortResponse.Ran}. */
   record Publish(ClusterResource resource, ResourceVersion version, ClusterStatus status)
       implements PortRequest {}
 
-  /**
-   * Ends the reconcile. There is no response.
-   */
+  /** Ends the reconcile. There is no response. */
   record Finish(Requeue requeue, ReconcileReport report) implements PortRequest {}
 }

@@ -12,9 +12,7 @@ import io.acko.domain.spec.ObjectRef;
 import java.util.List;
 import java.util.SortedMap;
 
-/**
- * The response to a {@link PortRequest}.
- */
+/** The response to a {@link PortRequest}. */
 public sealed interface PortResponse {
   record Sighted(ReadResult<ObservedCluster> sighting) implements PortResponse {}
 
@@ -22,14 +20,10 @@ public sealed interface PortResponse {
 
   record Consulted(ObservedRuntimeConfig settings) implements PortResponse {}
 
-  /**
-   * The objects that the dry run rejected, in plan order.
-   */
+  /** The objects that the dry run rejected, in plan order. */
   record Rehearsed(List<Refusal> refusals) implements PortResponse {}
 
-  /**
-   * Why the dry run rejected an object.
-   */
+  /** Why the dry run rejected an object. */
   record Refusal(ObjectRef object, Failure failure) {}
 
   record Rechecked(Latest latest) implements PortResponse {}

@@ -138,7 +138,8 @@ public final class ReconcileRun {
           "the cache does not show the last write of " + unseen.get());
     } else if (backoff.retryAfter().isPresent()) {
       finish(
-          Requeue.at(backoff.retryAfter().get().until()), "waiting for the API server's Retry-After deadline");
+          Requeue.at(backoff.retryAfter().get().until()),
+          "waiting for the API server's Retry-After deadline");
     } else {
       readNodes(cluster);
     }

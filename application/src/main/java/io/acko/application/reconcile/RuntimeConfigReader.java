@@ -17,9 +17,7 @@ import java.util.TreeMap;
 public final class RuntimeConfigReader {
   private RuntimeConfigReader() {}
 
-  /**
-   * Sends one request per configuration context, each with the given timeout.
-   */
+  /** Sends one request per configuration context, each with the given timeout. */
   public static ObservedRuntimeConfig read(
       AerospikeCommander commander, GetConfigQuery query, Duration timeout) {
     SortedMap<String, SortedMap<String, Reading<String>>> all = new TreeMap<>();
@@ -28,7 +26,8 @@ public final class RuntimeConfigReader {
     for (ConfigContext context : contexts) {
       List<DynamicSetting> settings =
           query.settings().stream().filter(setting -> setting.context().equals(context)).toList();
-      Map<String, Reading<InfoFields>> responses = commander.settings(query.nodes(), context, timeout);
+      Map<String, Reading<InfoFields>> responses =
+          commander.settings(query.nodes(), context, timeout);
       responses.forEach(
           (pod, fields) -> {
             SortedMap<String, Reading<String>> values =

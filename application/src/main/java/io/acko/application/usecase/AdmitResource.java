@@ -29,9 +29,7 @@ public final class AdmitResource {
     this.clusters = clusters;
   }
 
-  /**
-   * Validates a request.
-   */
+  /** Validates a request. */
   public AdmissionResult judge(AdmissionRequest request) {
     return SpecValidator.judge(withTemplates(request));
   }
@@ -41,9 +39,7 @@ public final class AdmitResource {
     return SpecDefaulter.complete(withTemplates(request));
   }
 
-  /**
-   * Validates an update of the scale subresource.
-   */
+  /** Validates an update of the scale subresource. */
   public AdmissionResult scale(ClusterKey key, int size) {
     return switch (clusters.observe(key)) {
       case ReadResult.Found(var cluster) -> judge(AdmissionRequest.scale(cluster.resource(), size));

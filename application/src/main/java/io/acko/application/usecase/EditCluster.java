@@ -30,9 +30,7 @@ public final class EditCluster {
     this.editor = editor;
   }
 
-  /**
-   * Applies the edit to the stored resource.
-   */
+  /** Applies the edit to the stored resource. */
   public EditResult ask(ClusterKey key, SpecEdit edit) {
     for (int i = 0; i < MAX_ATTEMPTS; i++) {
       Optional<EditResult> now = attempt(key, edit);
@@ -43,9 +41,7 @@ public final class EditCluster {
     return new EditResult.Refused("was modified concurrently", "try again");
   }
 
-  /**
-   * Returns empty after a conflict.
-   */
+  /** Returns empty after a conflict. */
   private Optional<EditResult> attempt(ClusterKey key, SpecEdit edit) {
     return switch (reader.stored(key)) {
       case ReadResult.Unknown<JsonObject>(String why) ->
@@ -58,7 +54,8 @@ public final class EditCluster {
     };
   }
 
-  private Optional<EditResult> applyIntent(ClusterKey key, JsonObject stored, SpecEdit.Intent intent) {
+  private Optional<EditResult> applyIntent(
+      ClusterKey key, JsonObject stored, SpecEdit.Intent intent) {
     return switch (intent) {
       case SpecEdit.Keep(String why) -> Optional.of(new EditResult.Already(why));
       case SpecEdit.Refuse(String why, String fix) -> Optional.of(new EditResult.Refused(why, fix));

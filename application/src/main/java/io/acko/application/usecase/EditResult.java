@@ -1,22 +1,17 @@
 package io.acko.application.usecase;
 
-/**
- * The result of a {@link SpecEdit}.
- */
+/** The result of a {@link SpecEdit}. */
 public sealed interface EditResult {
 
-  /**
-   * The spec was updated. The operator acts on it asynchronously.
-   */
+  /** The spec was updated. The operator acts on it asynchronously. */
   record Done(String told) implements EditResult {}
 
-  /**
-   * The spec was already in the requested state.
-   */
+  /** The spec was already in the requested state. */
   record Already(String why) implements EditResult {}
 
   /**
    * The edit was rejected or failed.
+   *
    * @param fix what the user can do about it
    */
   record Refused(String why, String fix) implements EditResult {}

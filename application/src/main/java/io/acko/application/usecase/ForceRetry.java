@@ -6,8 +6,8 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 
 /**
- * Use case: requests an immediate reconcile despite an open circuit breaker. It sets an
- * annotation, so the request reaches whichever replica is the leader.
+ * Use case: requests an immediate reconcile despite an open circuit breaker. It sets an annotation,
+ * so the request reaches whichever replica is the leader.
  */
 public final class ForceRetry {
   private final ClusterAnnotator annotator;

@@ -4,9 +4,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterSpec;
 
-/**
- * Pauses reconciliation by setting {@code spec.paused}.
- */
+/** Pauses reconciliation by setting {@code spec.paused}. */
 public record PauseEdit() implements SpecEdit {
   private static final String PAUSED = "paused";
 

@@ -30,13 +30,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Use case: previews the effect of a spec on a cluster, without changing anything.
- */
+/** Use case: previews the effect of a spec on a cluster, without changing anything. */
 public final class PlanCluster {
-  /**
-   * The timeout for all Aerospike nodes together.
-   */
+  /** The timeout for all Aerospike nodes together. */
   private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
 
   private final Reconciler reconciler;
@@ -47,6 +43,7 @@ public final class PlanCluster {
 
   /**
    * Creates the use case.
+   *
    * @param commander used only to read the runtime configuration
    */
   public PlanCluster(
@@ -63,9 +60,7 @@ public final class PlanCluster {
     this.time = time;
   }
 
-  /**
-   * Returns what would happen if this spec replaced the stored one.
-   */
+  /** Returns what would happen if this spec replaced the stored one. */
   public PreviewResult plan(ClusterKey key, ClusterSpec desiredSpec) {
     return switch (clusters.observe(key)) {
       case ReadResult.Unknown(String why) -> new PreviewResult.Unavailable(why);
@@ -79,7 +74,8 @@ public final class PlanCluster {
   private ChangePreview creation(ClusterKey key, ClusterSpec desiredSpec) {
     Instant now = time.now();
     ClusterResource created =
-        clusters.completed(RenderedManifests.fresh(key, RenderedManifests.NOT_CREATED_YET, desiredSpec));
+        clusters.completed(
+            RenderedManifests.fresh(key, RenderedManifests.NOT_CREATED_YET, desiredSpec));
     ObservedCluster nothing = RenderedManifests.bare(created);
     RenderedManifests after = RenderedManifests.of(reconciler, created, now);
     return new ChangePreview(
@@ -104,7 +100,8 @@ public final class PlanCluster {
     ObservedCluster observed = withNodeInfo.withResource(stored);
     ReconcileDecision next = reconciler.decide(withNodeInfo, now);
     RenderedManifests after = RenderedManifests.of(reconciler, desired, now);
-    List<ConfigChangeImpact> configuration = ConfigChangeImpact.of(stored, desiredSpec, observed.pods());
+    List<ConfigChangeImpact> configuration =
+        ConfigChangeImpact.of(stored, desiredSpec, observed.pods());
     List<PodImpact> pods =
         new PodImpactAnalyzer(
                 observed,
@@ -135,10 +132,9 @@ public final class PlanCluster {
             .map(projected -> reconciler.decide(withRuntimeConfig(projected), now));
   }
 
-  /**
-   * Returns the state with the status that follows if every step succeeds.
-   */
-  private ObservedCluster withStatusAfter(ObservedCluster projected, ReconcileDecision next, Instant now) {
+  /** Returns the state with the status that follows if every step succeeds. */
+  private ObservedCluster withStatusAfter(
+      ObservedCluster projected, ReconcileDecision next, Instant now) {
     StepOutcome done = new StepOutcome.Done(projected.resource().version());
     List<StepOutcome> outcomes = Collections.nCopies(next.plan().steps().size(), done);
     return reconciler
@@ -150,13 +146,17 @@ public final class PlanCluster {
 
   private ObservedCluster withNodeInfo(ObservedCluster cluster, Instant now) {
     List<AerospikeEndpoint> nodes = reconciler.inquiry(cluster, now);
-    return nodes.isEmpty() ? cluster : withRuntimeConfig(cluster.withNodes(infoReader.ask(nodes, NODE_TIMEOUT)));
+    return nodes.isEmpty()
+        ? cluster
+        : withRuntimeConfig(cluster.withNodes(infoReader.ask(nodes, NODE_TIMEOUT)));
   }
 
   private ObservedCluster withRuntimeConfig(ObservedCluster cluster) {
     return reconciler
         .settingsInquiry(cluster)
-        .map(inquiry -> cluster.withSettings(RuntimeConfigReader.read(commander, inquiry, NODE_TIMEOUT)))
+        .map(
+            inquiry ->
+                cluster.withSettings(RuntimeConfigReader.read(commander, inquiry, NODE_TIMEOUT)))
         .orElse(cluster);
   }
 

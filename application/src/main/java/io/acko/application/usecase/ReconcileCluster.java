@@ -30,9 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * Use case: reconciles one cluster by performing the requests of a {@link ReconcileRun}.
- */
+/** Use case: reconciles one cluster by performing the requests of a {@link ReconcileRun}. */
 public final class ReconcileCluster {
   private static final StepOutcome NOT_LEADER =
       new StepOutcome.Conflict("this replica is no longer the leader");
@@ -71,9 +69,7 @@ public final class ReconcileCluster {
     this.time = time;
   }
 
-  /**
-   * Starts a reconcile that the caller drives request by request, as the simulator does.
-   */
+  /** Starts a reconcile that the caller drives request by request, as the simulator does. */
   public ReconcileRun begin(ClusterKey key, ReconcileMemory memory) {
     return new ReconcileRun(key, reconciler, memory, time.now());
   }
@@ -101,9 +97,7 @@ public final class ReconcileCluster {
     }
   }
 
-  /**
-   * Performs one request through the ports.
-   */
+  /** Performs one request through the ports. */
   public PortResponse perform(ClusterKey key, PortRequest request) {
     return switch (request) {
       case PortRequest.Observe _ -> new PortResponse.Sighted(observer.observe(key));
@@ -143,16 +137,12 @@ public final class ReconcileCluster {
     return rejections;
   }
 
-  /**
-   * Skips the write if this replica may have lost the Lease.
-   */
+  /** Skips the write if this replica may have lost the Lease. */
   private PortResponse fenced(Supplier<StepOutcome> write) {
     return new PortResponse.Ran(leader.holds() ? write.get() : NOT_LEADER);
   }
 
-  /**
-   * Sends the commands in order. Stops if a node fails or the Lease is lost.
-   */
+  /** Sends the commands in order. Stops if a node fails or the Lease is lost. */
   private StepOutcome sendCommands(Step.SendInfoCommands step, Duration timeout) {
     for (AdminCommand order : step.orders()) {
       if (!leader.holds()) {

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 
 /**
  * Requests a rolling restart through {@code spec.operations}.
+ *
  * @param id the operation ID; must be new, because each ID runs only once
  * @param pods the pods to restart; empty for all
  */
@@ -36,7 +37,8 @@ public record RestartEdit(String id, List<String> pods) implements SpecEdit {
           "has no pod " + String.join(", ", unknownPods) + " in its status",
           "specify one of " + names(stored) + ", or omit the names to restart all pods");
     }
-    return new Change(stored.map("spec").with(OPERATIONS, JsonArray.of(operation())), message(stored));
+    return new Change(
+        stored.map("spec").with(OPERATIONS, JsonArray.of(operation())), message(stored));
   }
 
   private JsonObject operation() {

@@ -2,9 +2,7 @@ package io.acko.application.usecase;
 
 import io.acko.domain.json.JsonObject;
 
-/**
- * Resumes reconciliation by removing {@code spec.paused}.
- */
+/** Resumes reconciliation by removing {@code spec.paused}. */
 public record ResumeEdit() implements SpecEdit {
 
   @Override

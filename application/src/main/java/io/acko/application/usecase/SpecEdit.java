@@ -2,34 +2,28 @@ package io.acko.application.usecase;
 
 import io.acko.domain.json.JsonObject;
 
-/**
- * A change to a cluster's spec that a user requests, as a pure function of the stored resource.
- */
+/** A change to a cluster's spec that a user requests, as a pure function of the stored resource. */
 public sealed interface SpecEdit permits PauseEdit, ResumeEdit, RestartEdit {
 
-  /**
-   * Computes the edit for the complete stored resource.
-   */
+  /** Computes the edit for the complete stored resource. */
   Intent on(JsonObject stored);
 
-  /**
-   * What to do with the stored resource.
-   */
+  /** What to do with the stored resource. */
   sealed interface Intent {}
 
   /**
    * Replace the spec.
+   *
    * @param told a message for the user that describes what happens next
    */
   record Change(JsonObject spec, String told) implements Intent {}
 
-  /**
-   * The spec is already in the requested state.
-   */
+  /** The spec is already in the requested state. */
   record Keep(String why) implements Intent {}
 
   /**
    * The edit is not possible now.
+   *
    * @param fix what the user can do instead
    */
   record Refuse(String why, String fix) implements Intent {}

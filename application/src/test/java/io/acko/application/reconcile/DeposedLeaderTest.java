@@ -36,7 +36,7 @@ class DeposedLeaderTest {
             .perform(Clusters.KEY, new PortRequest.Instruct(step, Duration.ofSeconds(1)));
 
     assertThat(servers.told()).containsExactly(orders.getFirst());
-    assertThat(answer).asString().contains("does not lead any more");
+    assertThat(answer).asString().contains("no longer the leader");
   }
 
   private record Idle() implements ResourceWriter {

@@ -60,7 +60,7 @@ class StaleCacheGuardTest {
     pass(announced(Duration.ofSeconds(6)));
 
     assertThat(taken()).isFalse();
-    assertThat(remark).contains("came too late");
+    assertThat(remark).contains("too slowly");
   }
 
   /** B017 and its kind: a cache that is behind, and a person who was a moment quicker. */
@@ -78,7 +78,7 @@ class StaleCacheGuardTest {
 
     assertThat(taken()).isFalse();
     assertThat(asked).noneMatch(PortRequest.Publish.class::isInstance);
-    assertThat(remark).contains("the view of", "is old");
+    assertThat(remark).contains("the cached", "is outdated");
   }
 
   @Test
@@ -99,7 +99,7 @@ class StaleCacheGuardTest {
     pass(world.wantingOnly(TestCluster.changed(world.spec())).view());
 
     assertThat(asked).noneMatch(PortRequest.Write.class::isInstance);
-    assertThat(remark).contains("is old");
+    assertThat(remark).contains("is outdated");
   }
 
   /** A write that timed out may have given the same place to another rack. */
@@ -139,7 +139,7 @@ class StaleCacheGuardTest {
     pass(view);
 
     assertThat(asked).noneMatch(PortRequest.Write.class::isInstance);
-    assertThat(remark).contains("PersistentVolumeClaim", "is old");
+    assertThat(remark).contains("PersistentVolumeClaim", "is outdated");
   }
 
   @Test
@@ -188,7 +188,7 @@ class StaleCacheGuardTest {
 
     assertThat(asked).noneMatch(PortRequest.Probe.class::isInstance);
     assertThat(taken()).isFalse();
-    assertThat(remark).contains("came too late");
+    assertThat(remark).contains("too slowly");
   }
 
   private ObservedCluster announced(Duration before) {

@@ -67,7 +67,7 @@ class EditClusterTest {
     }
 
     assertThat(tested.ask(KEY, new PauseEdit()))
-        .isEqualTo(new EditResult.Refused("keeps changing", "try again in a moment"));
+        .isEqualTo(new EditResult.Refused("was modified concurrently", "try again"));
     assertThat(desk.seen.size()).isLessThan(20);
   }
 

@@ -95,7 +95,7 @@ class PlanClusterTest {
     assertThat(preview.pods())
         .extracting(PodImpact::fate)
         .containsExactly(Action.STAYS, Action.RESTART, Action.STAYS);
-    assertThat(preview.pods().get(1).why()).containsExactly("operation one asks for it");
+    assertThat(preview.pods().get(1).why()).containsExactly("operation one requests a restart");
   }
 
   @Test
@@ -124,7 +124,7 @@ class PlanClusterTest {
         .containsExactly("demo-0-1", "demo-0-2");
     assertThat(preview.dangers())
         .singleElement()
-        .satisfies(danger -> assertThat(danger.what()).contains("will have one copy"));
+        .satisfies(danger -> assertThat(danger.what()).contains("drops to replication factor 1"));
   }
 
   @Test
@@ -134,7 +134,8 @@ class PlanClusterTest {
     for (ClusterSpec wanted : List.of(spec(3, single), dynamic(spec(3, single)))) {
       assertThat(preview(running(3, 3), wanted).dangers())
           .singleElement()
-          .satisfies(danger -> assertThat(danger.what()).contains("one copy", "for good"));
+          .satisfies(
+              danger -> assertThat(danger.what()).contains("replication factor 1", "permanently"));
     }
   }
 
@@ -155,7 +156,7 @@ class PlanClusterTest {
 
     assertThat(preview(running(spec(3, single), 3, 3), spec(2, single)).dangers())
         .singleElement()
-        .satisfies(danger -> assertThat(danger.what()).contains("demo-0-2 go too"));
+        .satisfies(danger -> assertThat(danger.what()).contains("demo-0-2 are lost"));
   }
 
   @Test
@@ -196,7 +197,7 @@ class PlanClusterTest {
     assertThat(preview.pods()).extracting(PodImpact::fate).containsOnly(Action.RESTART);
     assertThat(preview.dangers())
         .singleElement()
-        .satisfies(danger -> assertThat(danger.what()).contains("for good"));
+        .satisfies(danger -> assertThat(danger.what()).contains("permanently"));
   }
 
   @Test
@@ -206,8 +207,8 @@ class PlanClusterTest {
     ChangePreview lost = preview(running(onAFile("emptyDir"), 3, 3), image(onAFile("emptyDir")));
 
     assertThat(kept.pods()).extracting(PodImpact::fate).containsOnly(Action.RESTART);
-    assertThat(kept.dangers()).singleElement().asString().contains("cannot be read while");
-    assertThat(lost.dangers()).singleElement().asString().contains("for good");
+    assertThat(kept.dangers()).singleElement().asString().contains("unavailable while");
+    assertThat(lost.dangers()).singleElement().asString().contains("permanently");
   }
 
   @Test
@@ -223,7 +224,7 @@ class PlanClusterTest {
             danger -> {
               assertThat(danger.harm()).isEqualTo(ChangeRisk.Type.SERVICE);
               assertThat(danger.where()).contains("demo-0-0", "demo-0-1", "demo-0-2");
-              assertThat(danger.what()).contains("nobody can read or write");
+              assertThat(danger.what()).contains("the cluster is unavailable");
             });
     assertThat(lost.dangers())
         .extracting(ChangeRisk::harm)

@@ -78,7 +78,7 @@ class CommandsOnTheApiServerTest {
 
       assertOutput(runAsAdmin(rig, controlPlane, "pause", NAME), 0, "is paused");
       rig.awaitPhase(NAME, "Paused");
-      assertOutput(runAsAdmin(rig, controlPlane, "pause", NAME), 0, "is paused already");
+      assertOutput(runAsAdmin(rig, controlPlane, "pause", NAME), 0, "is already paused");
       assertOutput(runAsAdmin(rig, controlPlane, "resume", NAME), 0, "is resumed");
       rig.awaitPhase(NAME, "Completed");
       assertOutput(runAsAdmin(rig, controlPlane, "resume", NAME), 0, "is not paused");
@@ -95,7 +95,7 @@ class CommandsOnTheApiServerTest {
       assertThat(String.valueOf(rig.cluster(NAME).<Object>get("spec", "operations")))
           .contains("kind=PodRestart", "id=cli-", "podList=[memory-3-0-1]");
       assertOutput(
-          runAsAdmin(rig, controlPlane, "restart", NAME), 1, "another operation is not done");
+          runAsAdmin(rig, controlPlane, "restart", NAME), 1, "has an operation in progress");
 
       forces(rig, controlPlane);
     }

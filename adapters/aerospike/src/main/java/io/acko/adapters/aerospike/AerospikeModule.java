@@ -8,9 +8,7 @@ import io.acko.adapters.aerospike.info.InfoProtocolReader;
 import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 
-/**
- * Binds the ports that query and command Aerospike nodes.
- */
+/** Binds the ports that query and command Aerospike nodes. */
 public final class AerospikeModule extends AbstractModule {
 
   @Provides

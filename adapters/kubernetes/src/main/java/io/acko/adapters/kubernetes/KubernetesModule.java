@@ -84,7 +84,8 @@ public final class KubernetesModule extends AbstractModule {
     return new KubernetesSession(
         KubernetesClients.create(
             settings.kubeconfig(), settings.version(), settings.requestTimeout(), metrics),
-        KubernetesClients.create(settings.kubeconfig(), settings.version(), LEASE_REQUEST, metrics));
+        KubernetesClients.create(
+            settings.kubeconfig(), settings.version(), LEASE_REQUEST, metrics));
   }
 
   @Provides

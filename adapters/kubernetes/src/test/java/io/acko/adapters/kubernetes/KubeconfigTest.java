@@ -23,7 +23,7 @@ class KubeconfigTest {
             () ->
                 KubernetesClients.create(
                     Optional.of(file), "test", Duration.ofSeconds(1), new RequestMetrics()))
-        .withMessage(file + " is not a kubeconfig that can be read")
+        .withMessage(file + " is not a valid kubeconfig")
         .withNoCause();
   }
 }

@@ -2,13 +2,9 @@ package io.acko.adapters.webhook;
 
 import java.util.Optional;
 
-/**
- * Creates or rotates the webhook's certificates once, for the install command.
- */
+/** Creates or rotates the webhook's certificates once, for the install command. */
 public interface WebhookKeys {
 
-  /**
-   * Performs any step that is due, and returns the error if there is one.
-   */
+  /** Performs any step that is due, and returns the error if there is one. */
   Optional<String> look();
 }

@@ -24,9 +24,7 @@ import io.acko.application.port.runtime.TimeSource;
 import io.acko.application.usecase.AdmitResource;
 import java.util.Optional;
 
-/**
- * Binds the admission webhook server and its certificate management.
- */
+/** Binds the admission webhook server and its certificate management. */
 public final class WebhookModule extends AbstractModule {
   private final WebhookSettings settings;
 

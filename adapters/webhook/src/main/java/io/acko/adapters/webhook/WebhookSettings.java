@@ -8,6 +8,7 @@ import java.util.Optional;
 
 /**
  * The settings of the admission webhook.
+ *
  * @param certificates the source of the TLS certificates
  * @param port the listening port; 0 for any free port
  * @param service the name of the webhook's Service
@@ -17,29 +18,20 @@ import java.util.Optional;
 public record WebhookSettings(
     Certificates certificates, int port, String service, String namespace, Optional<URI> url) {
 
-  /**
-   * The interval between certificate reloads.
-   */
+  /** The interval between certificate reloads. */
   static final Duration INTERVAL = Duration.ofSeconds(10);
 
-  /**
-   * The source of the TLS certificates.
-   */
+  /** The source of the TLS certificates. */
   public sealed interface Certificates {}
 
-  /**
-   * The webhook is disabled.
-   */
+  /** The webhook is disabled. */
   public record Off() implements Certificates {}
 
-  /**
-   * The operator issues and rotates the certificates.
-   */
+  /** The operator issues and rotates the certificates. */
   public record SelfManaged() implements Certificates {}
 
   /**
-   * An external issuer provides {@code tls.crt}, {@code tls.key} and {@code ca.crt} in a
-   * directory.
+   * An external issuer provides {@code tls.crt}, {@code tls.key} and {@code ca.crt} in a directory.
    */
   public record External(Path directory) implements Certificates {}
 

@@ -4,9 +4,7 @@ import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 
-/**
- * Sets the force-reconcile annotation on behalf of a user.
- */
+/** Sets the force-reconcile annotation on behalf of a user. */
 public interface ClusterAnnotator {
 
   /** Annotates the resource as {@code kubectl annotate} would. */

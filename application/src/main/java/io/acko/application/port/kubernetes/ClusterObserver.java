@@ -4,9 +4,7 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
 
-/**
- * Reads an AerospikeCluster and its Kubernetes objects. Does not query the Aerospike nodes.
- */
+/** Reads an AerospikeCluster and its Kubernetes objects. Does not query the Aerospike nodes. */
 public interface ClusterObserver {
 
   /**

@@ -9,23 +9,18 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Reads an AerospikeCluster and its Events from the API server, without a cache.
- */
+/** Reads an AerospikeCluster and its Events from the API server, without a cache. */
 public interface ClusterReader {
 
-  /**
-   * Returns the complete resource, or an unknown result if the request fails. Never throws.
-   */
+  /** Returns the complete resource, or an unknown result if the request fails. Never throws. */
   ReadResult<JsonObject> stored(ClusterKey key);
 
-  /**
-   * Returns the cluster's Events, oldest first. Never throws.
-   */
+  /** Returns the cluster's Events, oldest first. Never throws. */
   Reading<List<Event>> events(ClusterKey key);
 
   /**
    * A Kubernetes Event.
+   *
    * @param at when it last occurred, if known
    */
   record Event(

@@ -3,13 +3,9 @@ package io.acko.application.port.kubernetes;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.ClusterEvent;
 
-/**
- * Records Kubernetes Events for a cluster.
- */
+/** Records Kubernetes Events for a cluster. */
 public interface EventRecorder {
 
-  /**
-   * Records an event, unless one with the same deduplication key exists. Never throws.
-   */
+  /** Records an event, unless one with the same deduplication key exists. Never throws. */
   void tell(ClusterResource about, ClusterEvent event);
 }

@@ -4,31 +4,24 @@ import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.ObservedResourceVersions;
 import io.acko.domain.spec.ClusterKey;
 
-/**
- * Reads resource versions without a cache, to verify the observed state before a disruption.
- */
+/** Reads resource versions without a cache, to verify the observed state before a disruption. */
 public interface LiveVersionReader {
 
   /**
-   * Returns the current versions of a cluster, its StatefulSets and its pods, or no versions if
-   * the cluster does not exist. Never throws.
+   * Returns the current versions of a cluster, its StatefulSets and its pods, or no versions if the
+   * cluster does not exist. Never throws.
+   *
    * @param seen the cached versions; a StatefulSet listed here is found even if its labels have
-   * changed
+   *     changed
    */
   Latest of(ClusterKey key, ObservedResourceVersions seen);
 
-  /**
-   * The result of the read.
-   */
+  /** The result of the read. */
   sealed interface Latest {}
 
-  /**
-   * The versions were read.
-   */
+  /** The versions were read. */
   record Stored(ObservedResourceVersions versions) implements Latest {}
 
-  /**
-   * The request failed.
-   */
+  /** The request failed. */
   record Unread(Failure why) implements Latest {}
 }

@@ -6,21 +6,21 @@ import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
 import java.util.Optional;
 
-/**
- * Executes plan steps against the API server.
- */
+/** Executes plan steps against the API server. */
 public interface ResourceWriter {
 
   /**
    * Executes a step once, without retries. Never throws.
+   *
    * @param owner the cluster that the step belongs to
-   * @return {@link StepOutcome.Conflict} if a precondition fails, {@link StepOutcome.Deferred} if
-   * a PDB blocks an eviction, and {@link StepOutcome.Failed} for any other error
+   * @return {@link StepOutcome.Conflict} if a precondition fails, {@link StepOutcome.Deferred} if a
+   *     PDB blocks an eviction, and {@link StepOutcome.Failed} for any other error
    */
   StepOutcome write(ClusterResource owner, Step.OnObject step);
 
   /**
    * Checks an apply with a server-side dry run.
+   *
    * @return the rejection, or empty if the apply would be accepted or the result is unknown
    */
   Optional<Failure> rehearse(ClusterResource owner, Step.Apply step);

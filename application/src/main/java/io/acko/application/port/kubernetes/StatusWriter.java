@@ -10,6 +10,7 @@ public interface StatusWriter {
 
   /**
    * Replaces the status if the resource still has the given version.
+   *
    * @param version the resource version after this reconcile's own writes
    * @return {@link StepOutcome.Unchanged} if the stored status was already equal
    */

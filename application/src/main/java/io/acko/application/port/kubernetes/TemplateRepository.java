@@ -3,13 +3,9 @@ package io.acko.application.port.kubernetes;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 
-/**
- * Looks up AerospikeClusterTemplates by name.
- */
+/** Looks up AerospikeClusterTemplates by name. */
 public interface TemplateRepository {
 
-  /**
-   * Returns the complete template, or an unknown result if it cannot be read yet. Never throws.
-   */
+  /** Returns the complete template, or an unknown result if it cannot be read yet. Never throws. */
   ReadResult<JsonObject> template(String name);
 }

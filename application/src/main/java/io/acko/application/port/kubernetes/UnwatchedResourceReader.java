@@ -4,13 +4,9 @@ import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.spec.ClusterKey;
 
-/**
- * Reads resources that have no informer: Nodes, PVs and Prometheus Operator objects.
- */
+/** Reads resources that have no informer: Nodes, PVs and Prometheus Operator objects. */
 public interface UnwatchedResourceReader {
 
-  /**
-   * Reads the requested resources. Never throws: a failed read is reported as unknown.
-   */
+  /** Reads the requested resources. Never throws: a failed read is reported as unknown. */
   UnwatchedResources survey(ClusterKey cluster, UnwatchedResourceQuery query);
 }

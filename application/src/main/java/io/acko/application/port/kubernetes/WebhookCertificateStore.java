@@ -15,29 +15,25 @@ import java.util.SortedMap;
  */
 public interface WebhookCertificateStore {
 
-  /**
-   * Returns the stored keys and certificates.
-   */
+  /** Returns the stored keys and certificates. */
   ReadResult<Keys> keys();
 
-  /**
-   * Saves the keys, unless the stored ones have changed since they were read.
-   */
+  /** Saves the keys, unless the stored ones have changed since they were read. */
   StepOutcome keep(Keys keys);
 
-  /**
-   * Returns the installed webhook configurations, which may be none.
-   */
+  /** Returns the installed webhook configurations, which may be none. */
   Reading<List<Registration>> registrations();
 
   /**
    * Replaces the CA bundle of a configuration, unless it has changed since it was read.
+   *
    * @param bundle concatenated PEM certificates
    */
   StepOutcome trust(Registration registration, String bundle);
 
   /**
    * The contents of the certificate Secret.
+   *
    * @param entries PEM data by name, including private keys
    * @param seen the UID and version that were read; empty if the Secret does not exist yet
    */
@@ -46,9 +42,7 @@ public interface WebhookCertificateStore {
       entries = ImmutableSortedMap.copyOf(entries);
     }
 
-    /**
-     * Omits the values, so that private keys are never logged.
-     */
+    /** Omits the values, so that private keys are never logged. */
     @Override
     public String toString() {
       return "Keys" + entries.keySet();
@@ -57,6 +51,7 @@ public interface WebhookCertificateStore {
 
   /**
    * A mutating or validating webhook configuration for this webhook.
+   *
    * @param injected whether another controller, such as cert-manager, manages its CA bundle
    * @param bundles the PEM CA bundle of each of its webhooks; an empty string if unset
    */

@@ -13,14 +13,15 @@ import java.util.SortedMap;
 /**
  * Sends admin commands to Aerospike nodes and reads their runtime configuration.
  *
- * <p>Each call goes to all given nodes in parallel, without retries, and ends within the timeout.
- * A command with an {@link InfoCommandOutcome.Unknown} outcome may have been executed. The caller
+ * <p>Each call goes to all given nodes in parallel, without retries, and ends within the timeout. A
+ * command with an {@link InfoCommandOutcome.Unknown} outcome may have been executed. The caller
  * must check that a command is safe.
  */
 public interface AerospikeCommander {
 
   /**
    * Executes a command. Never throws.
+   *
    * @return one outcome per pod
    */
   SortedMap<String, InfoCommandOutcome> order(
@@ -28,8 +29,9 @@ public interface AerospikeCommander {
 
   /**
    * Reads the runtime configuration with {@code get-config}.
+   *
    * @return one reading per pod; unknown if the node returns an error, such as for a missing
-   * namespace
+   *     namespace
    */
   SortedMap<String, Reading<InfoFields>> settings(
       List<AerospikeEndpoint> nodes, ConfigContext context, Duration timeout);

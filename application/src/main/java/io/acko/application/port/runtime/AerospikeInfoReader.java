@@ -7,17 +7,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 
-/**
- * Reads the state of Aerospike nodes with info commands.
- */
+/** Reads the state of Aerospike nodes with info commands. */
 public interface AerospikeInfoReader {
 
   /**
    * Queries all nodes in parallel. Never throws.
+   *
    * @param nodes the nodes that should form one cluster; their number is the size for {@code
-   * cluster-stable}
+   *     cluster-stable}
    * @param timeout the timeout for all nodes together
    * @return one reading per pod
    */
-  SortedMap<String, Reading<AerospikeNodeInfo>> ask(List<AerospikeEndpoint> nodes, Duration timeout);
+  SortedMap<String, Reading<AerospikeNodeInfo>> ask(
+      List<AerospikeEndpoint> nodes, Duration timeout);
 }

@@ -3,18 +3,15 @@ package io.acko.application.port.runtime;
 import java.time.Instant;
 import java.util.SortedMap;
 
-/**
- * Publishes the validity of the webhook's certificates as metrics.
- */
+/** Publishes the validity of the webhook's certificates as metrics. */
 public interface CertificateMetrics {
 
-  /**
-   * The validity period of a certificate.
-   */
+  /** The validity period of a certificate. */
   record Validity(Instant begin, Instant end) {}
 
   /**
    * Reports the certificates in use. Never throws.
+   *
    * @param validities the validity of each certificate, by its role
    */
   void used(SortedMap<String, Validity> validities);

@@ -1,8 +1,6 @@
 package io.acko.application.port.runtime;
 
-/**
- * Reports whether this operator replica is the leader and may write.
- */
+/** Reports whether this operator replica is the leader and may write. */
 public interface LeaderStatus {
 
   /**

@@ -3,14 +3,10 @@ package io.acko.application.port.runtime;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Instant;
 
-/**
- * Runs reconciles and timers for the work queue.
- */
+/** Runs reconciles and timers for the work queue. */
 public interface ReconcileExecutor {
 
-  /**
-   * Runs a reconcile asynchronously. Reconciles of different clusters run in parallel.
-   */
+  /** Runs a reconcile asynchronously. Reconciles of different clusters run in parallel. */
   void start(ClusterKey key, Runnable reconcile);
 
   /** Calls {@code wake} at or soon after {@code at}; a later call replaces an earlier one. */

@@ -10,23 +10,18 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Receives the result of each reconcile, for logs, metrics and traces.
- */
+/** Receives the result of each reconcile, for logs, metrics and traces. */
 public interface ReconcileListener {
 
-  /**
-   * Called after each reconcile. Must not throw.
-   */
+  /** Called after each reconcile. Must not throw. */
   void passed(ReconcileReport report);
 
-  /**
-   * Called when a cluster was deleted or has left the shard, to release its state.
-   */
+  /** Called when a cluster was deleted or has left the shard, to release its state. */
   void forgotten(ClusterKey key);
 
   /**
    * What one reconcile did.
+   *
    * @param decision empty if the reconcile ended before planning
    * @param steps the executed steps with their outcomes
    * @param settlement empty if the reconcile ended before its outcomes were evaluated
@@ -51,47 +46,27 @@ public interface ReconcileListener {
     /** A step and its outcome. */
     public record StepRun(Step step, StepOutcome outcome) {}
 
-    /**
-     * The start and end time of one port call.
-     */
+    /** The start and end time of one port call. */
     public record CallTime(Question question, Instant asked, Instant answered) {}
 
-    /**
-     * The type of a port call.
-     */
+    /** The type of a port call. */
     public enum Question {
-      /**
-       * Reads the informer caches.
-       */
+      /** Reads the informer caches. */
       OBSERVE,
-      /**
-       * Reads the state of the Aerospike nodes.
-       */
+      /** Reads the state of the Aerospike nodes. */
       PROBE,
-      /**
-       * Reads the runtime configuration of the Aerospike nodes.
-       */
+      /** Reads the runtime configuration of the Aerospike nodes. */
       CONSULT,
 
-      /**
-       * Runs the server-side dry run.
-       */
+      /** Runs the server-side dry run. */
       REHEARSE,
-      /**
-       * Compares cached and live resource versions.
-       */
+      /** Compares cached and live resource versions. */
       RECHECK,
-      /**
-       * Executes a step. These calls are in the same order as the report's steps.
-       */
+      /** Executes a step. These calls are in the same order as the report's steps. */
       STEP,
-      /**
-       * Records an Event.
-       */
+      /** Records an Event. */
       TELL,
-      /**
-       * Updates the status.
-       */
+      /** Updates the status. */
       PUBLISH
     }
   }

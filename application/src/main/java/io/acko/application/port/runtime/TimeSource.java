@@ -2,9 +2,7 @@ package io.acko.application.port.runtime;
 
 import java.time.Instant;
 
-/**
- * The wall clock.
- */
+/** The wall clock. */
 public interface TimeSource {
   Instant now();
 }

@@ -9,9 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 
-/**
- * Converts an exception to the reason why an Aerospike node's state is unknown.
- */
+/** Converts an exception to the reason why an Aerospike node's state is unknown. */
 final class AerospikeFailureMapper {
 
   private static final int MAX_LENGTH = 200;
@@ -32,9 +30,7 @@ final class AerospikeFailureMapper {
     };
   }
 
-  /**
-   * Unwraps the exceptions of the Aerospike client and the executor, which may be nested.
-   */
+  /** Unwraps the exceptions of the Aerospike client and the executor, which may be nested. */
   private static Throwable innermost(Throwable thrown) {
     Throwable cause = thrown.getCause();
     boolean wrapper = thrown instanceof ExecutionException || thrown instanceof AerospikeException;

@@ -3,9 +3,7 @@ package io.acko.adapters.aerospike.info;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 
-/**
- * A deadline on the monotonic clock.
- */
+/** A deadline on the monotonic clock. */
 final class Deadline {
 
   private final long end;
@@ -18,9 +16,7 @@ final class Deadline {
     return new Deadline(timeout);
   }
 
-  /**
-   * Returns the remaining milliseconds, or throws if less than one remains.
-   */
+  /** Returns the remaining milliseconds, or throws if less than one remains. */
   int millisLeft() throws SocketTimeoutException {
     long millis = nanosLeft() / 1_000_000;
     if (millis <= 0) {

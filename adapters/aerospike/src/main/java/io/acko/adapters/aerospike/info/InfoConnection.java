@@ -8,9 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 
-/**
- * A connection to one Aerospike node. All its requests share one deadline.
- */
+/** A connection to one Aerospike node. All its requests share one deadline. */
 final class InfoConnection implements Closeable {
   private final Connection connection;
   private final InputStream input;
@@ -24,9 +22,7 @@ final class InfoConnection implements Closeable {
     return new InfoConnection(new Connection(address, deadline.millisLeft()), deadline);
   }
 
-  /**
-   * Sends a request, without retries, and reads the responses.
-   */
+  /** Sends a request, without retries, and reads the responses. */
   InfoResponses ask(InfoRequest request) throws IOException {
     String body = request.body();
     if (body.isEmpty()) {
@@ -42,9 +38,7 @@ final class InfoConnection implements Closeable {
     connection.close();
   }
 
-  /**
-   * Limits each read to the remaining time, so that a slow sender cannot extend the deadline.
-   */
+  /** Limits each read to the remaining time, so that a slow sender cannot extend the deadline. */
   private static final class DeadlineInputStream extends InputStream {
     private final Connection connection;
     private final Deadline deadline;

@@ -18,16 +18,12 @@ final class InfoFrame {
   private static final long KIND = 0xffff_0000_0000_0000L;
   private static final int HEADER_BYTES = 8;
 
-  /**
-   * The maximum body size in bytes. Real responses have at most a few hundred kilobytes.
-   */
+  /** The maximum body size in bytes. Real responses have at most a few hundred kilobytes. */
   static final int LONGEST = 4 * 1024 * 1024;
 
   private InfoFrame() {}
 
-  /**
-   * Encodes a request or response.
-   */
+  /** Encodes a request or response. */
   static byte[] of(String body) {
     byte[] bytes = body.getBytes(UTF_8);
     return ByteBuffer.allocate(HEADER_BYTES + bytes.length)
@@ -36,9 +32,7 @@ final class InfoFrame {
         .array();
   }
 
-  /**
-   * Reads the body of the next frame.
-   */
+  /** Reads the body of the next frame. */
   static String read(InputStream in) throws IOException {
     long header = ByteBuffer.wrap(exactly(HEADER_BYTES, in)).getLong();
     long length = header & ~KIND;
@@ -55,7 +49,8 @@ final class InfoFrame {
   private static byte[] exactly(int length, InputStream in) throws IOException {
     byte[] bytes = in.readNBytes(length);
     if (bytes.length < length) {
-      throw new EOFException("the response ends after " + bytes.length + " of " + length + " bytes");
+      throw new EOFException(
+          "the response ends after " + bytes.length + " of " + length + " bytes");
     }
     return bytes;
   }

@@ -16,9 +16,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * Sends commands over the info protocol, one request per command.
- */
+/** Sends commands over the info protocol, one request per command. */
 public final class InfoProtocolCommander implements AerospikeCommander {
 
   @Override

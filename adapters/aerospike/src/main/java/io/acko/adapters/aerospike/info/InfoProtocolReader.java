@@ -10,9 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 
-/**
- * Reads the state of Aerospike nodes over the info protocol.
- */
+/** Reads the state of Aerospike nodes over the info protocol. */
 public final class InfoProtocolReader implements AerospikeInfoReader {
 
   @Override

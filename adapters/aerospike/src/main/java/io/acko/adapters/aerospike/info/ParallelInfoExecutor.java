@@ -21,18 +21,14 @@ import java.util.concurrent.TimeUnit;
  */
 final class ParallelInfoExecutor {
 
-  /**
-   * The requests to send to one node.
-   */
+  /** The requests to send to one node. */
   interface NodeQuery<T> {
     T ask(InfoConnection server) throws Exception;
   }
 
   private ParallelInfoExecutor() {}
 
-  /**
-   * Returns one reading per pod. Never throws.
-   */
+  /** Returns one reading per pod. Never throws. */
   static <T> SortedMap<String, Reading<T>> ask(
       List<AerospikeEndpoint> nodes, Duration timeout, NodeQuery<T> query) {
     Deadline deadline = Deadline.in(timeout);

@@ -3,9 +3,7 @@ package io.acko.adapters.aerospike.info;
 import java.io.IOException;
 import java.io.Serial;
 
-/**
- * Thrown when a response is not a valid info protocol frame.
- */
+/** Thrown when a response is not a valid info protocol frame. */
 final class UnusableAnswerException extends IOException {
 
   @Serial private static final long serialVersionUID = 1L;

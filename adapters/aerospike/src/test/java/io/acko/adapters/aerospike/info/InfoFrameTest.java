@@ -104,7 +104,7 @@ class InfoFrameTest {
   void anotherVersionOrTypeIsNoAnswer(int version, int type) {
     assertThatThrownBy(() -> InfoFrame.read(of(header(version, type, 0))))
         .isInstanceOf(UnusableAnswerException.class)
-        .hasMessage("the answer is not of the info protocol");
+        .hasMessage("the response is not an info protocol frame");
   }
 
   /** There is nothing behind the header: whoever allocated or read first would end otherwise. */

@@ -67,9 +67,9 @@ class InfoProtocolCommanderTest {
     servers.start("A1");
     AerospikeEndpoint node = servers.addresses().getFirst();
     servers.behave("A1", new ServerBehaviour.Mute());
-    assertThat(change(node)).isEqualTo(new Unknown("no answer within 700 ms"));
+    assertThat(change(node)).isEqualTo(new Unknown("no response within 700 ms"));
     servers.behave("A1", new ServerBehaviour.Garbage());
-    assertThat(change(node)).isEqualTo(new Unknown("the answer is not of the info protocol"));
+    assertThat(change(node)).isEqualTo(new Unknown("the response is not an info protocol frame"));
     servers.behave("A1", new ServerBehaviour.Failing("ERROR:25:enterprise only"));
     assertThat(change(node))
         .isEqualTo(new Refused(InfoErrorCode.ENTERPRISE_ONLY, "enterprise only"));

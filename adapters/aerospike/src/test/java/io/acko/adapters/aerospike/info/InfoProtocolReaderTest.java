@@ -78,8 +78,8 @@ class InfoProtocolReaderTest {
     long start = System.nanoTime();
     Map<String, Reading<AerospikeNodeInfo>> readings = ask();
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(WITHIN.multipliedBy(2));
-    assertThat(why(readings.get("pod-A1"))).isEqualTo("no answer within 700 ms");
-    assertThat(why(readings.get("pod-A2"))).isEqualTo("no answer within 700 ms");
+    assertThat(why(readings.get("pod-A1"))).isEqualTo("no response within 700 ms");
+    assertThat(why(readings.get("pod-A2"))).isEqualTo("no response within 700 ms");
     assertThat(readings.get("pod-A3").known()).isPresent();
   }
 
@@ -95,7 +95,7 @@ class InfoProtocolReaderTest {
                   new AerospikeEndpoint("slow", host.getHostAddress(), dripping.getLocalPort())),
               WITHIN);
       assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(WITHIN.multipliedBy(2));
-      assertThat(why(readings.get("slow"))).isEqualTo("no answer within 700 ms");
+      assertThat(why(readings.get("slow"))).isEqualTo("no response within 700 ms");
     }
   }
 
@@ -123,7 +123,7 @@ class InfoProtocolReaderTest {
     var readings =
         probe.ask(List.of(new AerospikeEndpoint("lost", "no.such.invalid", 3000)), WITHIN);
     assertThat(why(readings.get("lost")))
-        .containsAnyOf("unknown host", "no usable answer", "no answer within");
+        .containsAnyOf("unknown host", "invalid response", "no response within");
   }
 
   @Test
@@ -138,7 +138,7 @@ class InfoProtocolReaderTest {
   @Test
   void garbageIsRefusedBeforeMemoryIsSpentOnIt() throws IOException {
     servers.behave("A1", new ServerBehaviour.Garbage());
-    assertThat(why(ask().get("pod-A1"))).isEqualTo("the answer is not of the info protocol");
+    assertThat(why(ask().get("pod-A1"))).isEqualTo("the response is not an info protocol frame");
   }
 
   @ParameterizedTest
@@ -203,6 +203,6 @@ class InfoProtocolReaderTest {
     Map<String, Reading<AerospikeNodeInfo>> readings = ask();
     assertThat(Thread.interrupted()).isTrue();
     assertThat(readings).hasSize(3);
-    assertThat(why(readings.get("pod-A1"))).isEqualTo("interrupted while asking");
+    assertThat(why(readings.get("pod-A1"))).isEqualTo("interrupted");
   }
 }

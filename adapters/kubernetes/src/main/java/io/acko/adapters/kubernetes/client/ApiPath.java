@@ -7,18 +7,14 @@ import io.acko.domain.spec.ObjectRef;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/**
- * The URL path of a Kubernetes resource or collection.
- */
+/** The URL path of a Kubernetes resource or collection. */
 public record ApiPath(String text) {
 
   public static ApiPath of(ClusterKey key) {
     return of(key, new ObjectNames(key).self());
   }
 
-  /**
-   * Returns the path of an object in the cluster's namespace.
-   */
+  /** Returns the path of an object in the cluster's namespace. */
   public static ApiPath of(ClusterKey key, ObjectRef ref) {
     return collection(key.namespace(), ref.kind().apiVersion(), ref.kind().plural())
         .below(ref.name());
@@ -32,16 +28,12 @@ public record ApiPath(String text) {
     return new ApiPath(root(apiVersion) + "/namespaces/" + encoded(namespace) + "/" + plural);
   }
 
-  /**
-   * Returns the path of a cluster-scoped object.
-   */
+  /** Returns the path of a cluster-scoped object. */
   public static ApiPath ofNoNamespace(String apiVersion, String plural, String name) {
     return new ApiPath(root(apiVersion) + "/" + plural).below(name);
   }
 
-  /**
-   * The core API group has its own prefix.
-   */
+  /** The core API group has its own prefix. */
   private static String root(String apiVersion) {
     return (apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion;
   }

@@ -6,23 +6,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The result of one request to the API server.
- */
+/** The result of one request to the API server. */
 public sealed interface ApiResponse {
 
-  /**
-   * A 2xx response. The body is the object or a Status.
-   */
+  /** A 2xx response. The body is the object or a Status. */
   record Accepted(JsonObject body) implements ApiResponse {
     public Optional<ResourceVersion> version() {
       return body.text("metadata", "resourceVersion").map(ResourceVersion::new);
     }
   }
 
-  /**
-   * An error response from the API server or a proxy.
-   */
+  /** An error response from the API server or a proxy. */
   record Rejected(int code, Optional<Duration> waiting, JsonObject status) implements ApiResponse {
 
     public String reason() {
@@ -41,16 +35,12 @@ public sealed interface ApiResponse {
       return causes().stream().anyMatch(cause -> cause.text("reason").equals(Optional.of(reason)));
     }
 
-    /**
-     * Returns whether the body is a Kubernetes Status, rather than a proxy's error page.
-     */
+    /** Returns whether the body is a Kubernetes Status, rather than a proxy's error page. */
     public boolean isStatus() {
       return status.text("kind").equals(Optional.of("Status"));
     }
 
-    /**
-     * Returns the Retry-After delay from the header or the body.
-     */
+    /** Returns the Retry-After delay from the header or the body. */
     Optional<Duration> retryAfter() {
       return waiting.or(
           () ->
@@ -62,8 +52,6 @@ public sealed interface ApiResponse {
     }
   }
 
-  /**
-   * No response arrived. The request may have been applied.
-   */
+  /** No response arrived. The request may have been applied. */
   record Unanswered(Throwable cause) implements ApiResponse {}
 }

@@ -29,23 +29,17 @@ public final class ConcurrencyLimiter {
     this.leadership = leadership;
   }
 
-  /**
-   * Returns an unlimited instance, for Lease requests, which must never wait.
-   */
+  /** Returns an unlimited instance, for Lease requests, which must never wait. */
   static ConcurrencyLimiter none() {
     return new ConcurrencyLimiter(Integer.MAX_VALUE, () -> true);
   }
 
-  /**
-   * Returns a limiter with the same permits that sends only while this replica is the leader.
-   */
+  /** Returns a limiter with the same permits that sends only while this replica is the leader. */
   public ConcurrencyLimiter forLeader() {
     return new ConcurrencyLimiter(permits, leadership, true);
   }
 
-  /**
-   * Waits for a permit, then sends the request with the remaining timeout.
-   */
+  /** Waits for a permit, then sends the request with the remaining timeout. */
   ApiResponse inTurn(Duration timeout, Function<Duration, ApiResponse> request) {
     boolean requiresLease = leaderOnly || leadership.holds();
     long begin = System.nanoTime();

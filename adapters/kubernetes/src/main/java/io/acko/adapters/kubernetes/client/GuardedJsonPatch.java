@@ -7,24 +7,18 @@ import io.acko.domain.plan.WritePrecondition;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Builds a JSON Patch that starts with {@code test} operations as preconditions.
- */
+/** Builds a JSON Patch that starts with {@code test} operations as preconditions. */
 public final class GuardedJsonPatch {
   private final List<JsonValue> operations = new ArrayList<>();
 
   private GuardedJsonPatch() {}
 
-  /**
-   * Starts a patch that requires the same UID.
-   */
+  /** Starts a patch that requires the same UID. */
   public static GuardedJsonPatch ofObject(WritePrecondition seen) {
     return new GuardedJsonPatch().test("/metadata/uid", JsonValue.of(seen.uid().text()));
   }
 
-  /**
-   * Starts a patch that requires the same UID and resource version.
-   */
+  /** Starts a patch that requires the same UID and resource version. */
   public static GuardedJsonPatch ofVersion(WritePrecondition seen) {
     return ofObject(seen).test("/metadata/resourceVersion", JsonValue.of(seen.version().text()));
   }
@@ -33,9 +27,7 @@ public final class GuardedJsonPatch {
     return operation("test", path, value);
   }
 
-  /**
-   * Adds or replaces a field.
-   */
+  /** Adds or replaces a field. */
   public GuardedJsonPatch add(String path, JsonValue value) {
     return operation("add", path, value);
   }
@@ -49,9 +41,7 @@ public final class GuardedJsonPatch {
     return new JsonArray(operations);
   }
 
-  /**
-   * Escapes a key for use in a JSON Pointer.
-   */
+  /** Escapes a key for use in a JSON Pointer. */
   public static String escaped(String key) {
     return key.replace("~", "~0").replace("/", "~1");
   }

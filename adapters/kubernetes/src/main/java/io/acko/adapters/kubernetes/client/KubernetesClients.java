@@ -10,22 +10,21 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * Creates Kubernetes clients with timeouts and without automatic retries.
- */
+/** Creates Kubernetes clients with timeouts and without automatic retries. */
 public final class KubernetesClients {
   private static final String FALLBACK_HOST = "kubernetes.default.svc";
 
   private KubernetesClients() {}
 
-  /**
-   * Creates a client that counts its requests.
-   */
+  /** Creates a client that counts its requests. */
   public static KubernetesClient create(
       Optional<Path> kubeconfig, String version, Duration timeout, RequestMetrics metrics) {
     int millis = Math.toIntExact(timeout.toMillis());
     // The default is KUBECONFIG or ~/.kube/config, then the pod's service account.
-    Config found = kubeconfig.map(KubernetesClients::read).orElseGet(() -> requireConfigured(autoConfigured()));
+    Config found =
+        kubeconfig
+            .map(KubernetesClients::read)
+            .orElseGet(() -> requireConfigured(autoConfigured()));
     Config config =
         new ConfigBuilder(found)
             .withUserAgent("acko/" + version)
@@ -40,16 +39,13 @@ public final class KubernetesClients {
         .build();
   }
 
-  /**
-   * Returns whether a kubeconfig or an in-cluster configuration is available.
-   */
+  /** Returns whether a kubeconfig or an in-cluster configuration is available. */
   static boolean leadsSomewhere(Optional<Path> kubeconfig) {
     return kubeconfig.isPresent() || !isFallback(autoConfigured());
   }
 
   private static Config autoConfigured() {
-    return load(
-        () -> Config.autoConfigure(null), "the file in KUBECONFIG or ~/.kube/config");
+    return load(() -> Config.autoConfigure(null), "the file in KUBECONFIG or ~/.kube/config");
   }
 
   /** Drops the parser's exception, because it quotes the line, which may contain a token. */
@@ -70,13 +66,12 @@ public final class KubernetesClients {
     return load(() -> Config.fromKubeconfig(file.toFile()), file.toString());
   }
 
-  /**
-   * Without any configuration, the client library falls back to the in-cluster address.
-   */
+  /** Without any configuration, the client library falls back to the in-cluster address. */
   private static Config requireConfigured(Config found) {
     if (isFallback(found)) {
       throw new IllegalStateException(
-          "no API server is configured: not running in a pod, and no KUBECONFIG or " + "~/.kube/config was found; specify a file with --kubeconfig");
+          "no API server is configured: not running in a pod, and no KUBECONFIG or "
+              + "~/.kube/config was found; specify a file with --kubeconfig");
     }
     return found;
   }

@@ -29,23 +29,17 @@ public final class KubernetesFailureMapper {
           "admission webhook \".*\" denied the request|ValidatingAdmissionPolicy '.*denied request",
           Pattern.DOTALL);
 
-  /**
-   * Messages of 400 and 500 responses that indicate a malformed body.
-   */
+  /** Messages of 400 and 500 responses that indicate a malformed body. */
   private static final Pattern MALFORMED =
       Pattern.compile(
           "strict decoding error|failed to create typed patch object|error decoding|unable to decode"
               + "|cannot unmarshal|cannot be handled as|does not match the expected"
               + "|etcdserver: request is too large|trying to send message larger than max");
 
-  /**
-   * A 403 with this text is permanent: the storage class does not support volume expansion.
-   */
+  /** A 403 with this text is permanent: the storage class does not support volume expansion. */
   private static final String NOT_RESIZABLE = "pvc can be resized";
 
-  /**
-   * The retry delay after a PDB has blocked an eviction.
-   */
+  /** The retry delay after a PDB has blocked an eviction. */
   private static final Duration EVICTION_RETRY = Duration.ofSeconds(30);
 
   /** Sends a write request and maps its response to an outcome. Never throws. */
@@ -71,7 +65,8 @@ public final class KubernetesFailureMapper {
       case 401 -> rejected(FailureReason.UNAUTHORIZED, response);
       case 403 -> forbidden(response);
       case 404 -> rejected(FailureReason.NOT_FOUND, response);
-      case 408, 504 -> failed(new Failure.NoResponse(FailureReason.TIMEOUT, truncate(response.message())));
+      case 408, 504 ->
+          failed(new Failure.NoResponse(FailureReason.TIMEOUT, truncate(response.message())));
       case 409 -> conflict(response);
       case 422 -> invalid(response);
       case 429 -> tooMany(response);
@@ -83,9 +78,7 @@ public final class KubernetesFailureMapper {
     return failed(failure(unanswered.cause()));
   }
 
-  /**
-   * Classifies an exception. The request may have been applied.
-   */
+  /** Classifies an exception. The request may have been applied. */
   public Failure failure(Throwable thrown) {
     Throwable cause = thrown;
     for (int depth = 0; depth < 10; depth++) {
@@ -104,16 +97,16 @@ public final class KubernetesFailureMapper {
     return new Failure.Unexpected(text(thrown));
   }
 
-  /**
-   * Returns the outcome for an object or field that has another owner or field manager.
-   */
+  /** Returns the outcome for an object or field that has another owner or field manager. */
   public static StepOutcome conflictingOwner(String message) {
     return failed(new Failure.Rejected(FailureReason.CONFLICTING_OWNER, truncate(message)));
   }
 
   private static StepOutcome badRequest(Rejected response) {
     boolean invalidBody = response.code() == 413 || MALFORMED.matcher(response.message()).find();
-    return invalidBody ? rejected(FailureReason.REFUSED_BY_API_SERVER, response) : unexpected(response);
+    return invalidBody
+        ? rejected(FailureReason.REFUSED_BY_API_SERVER, response)
+        : unexpected(response);
   }
 
   private static StepOutcome forbidden(Rejected response) {
@@ -124,7 +117,8 @@ public final class KubernetesFailureMapper {
       return rejected(FailureReason.REFUSED_BY_API_SERVER, response);
     }
     boolean quota =
-        response.message().contains("exceeded quota") || response.message().contains("failed quota");
+        response.message().contains("exceeded quota")
+            || response.message().contains("failed quota");
     return rejected(quota ? FailureReason.QUOTA_EXCEEDED : FailureReason.FORBIDDEN, response);
   }
 
@@ -135,8 +129,8 @@ public final class KubernetesFailureMapper {
   }
 
   /**
-   * A 422 is permanent, except for two failed preconditions: a UID mismatch is reported as a
-   * change of an immutable field, and a failed JSON Patch test has no causes.
+   * A 422 is permanent, except for two failed preconditions: a UID mismatch is reported as a change
+   * of an immutable field, and a failed JSON Patch test has no causes.
    */
   private static StepOutcome invalid(Rejected response) {
     if (!response.isStatus()) {
@@ -148,13 +142,15 @@ public final class KubernetesFailureMapper {
                 cause ->
                     cause.text("field").equals(Optional.of("metadata.uid"))
                         && cause.text("message").orElse("").contains("immutable"));
-    boolean failedTest = response.causes().isEmpty() && response.status().text("details", "name").isEmpty();
+    boolean failedTest =
+        response.causes().isEmpty() && response.status().text("details", "name").isEmpty();
     return otherUid || failedTest
         ? new StepOutcome.Conflict(truncate(response.message()))
         : failed(
             new Failure.Rejected(
                 FailureReason.REFUSED_BY_API_SERVER,
-                truncate(response.causes().isEmpty() ? response.message() : causes(response).strip())));
+                truncate(
+                    response.causes().isEmpty() ? response.message() : causes(response).strip())));
   }
 
   private static StepOutcome tooMany(Rejected response) {
@@ -177,7 +173,8 @@ public final class KubernetesFailureMapper {
   }
 
   private static StepOutcome unexpected(Rejected response) {
-    return failed(new Failure.Unexpected(truncate("HTTP " + response.code() + ": " + response.message())));
+    return failed(
+        new Failure.Unexpected(truncate("HTTP " + response.code() + ": " + response.message())));
   }
 
   private static StepOutcome rejected(FailureReason reason, Rejected response) {
@@ -209,6 +206,8 @@ public final class KubernetesFailureMapper {
   }
 
   private static String truncate(String message) {
-    return message.length() <= MAX_MESSAGE_LENGTH ? message : message.substring(0, MAX_MESSAGE_LENGTH - 1) + "…";
+    return message.length() <= MAX_MESSAGE_LENGTH
+        ? message
+        : message.substring(0, MAX_MESSAGE_LENGTH - 1) + "…";
   }
 }

@@ -2,9 +2,7 @@ package io.acko.adapters.kubernetes.client;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
-/**
- * Owns the connections to the API server.
- */
+/** Owns the connections to the API server. */
 public final class KubernetesSession implements AutoCloseable {
   private final KubernetesClient client;
   private final KubernetesClient leaseClient;
@@ -18,16 +16,12 @@ public final class KubernetesSession implements AutoCloseable {
     return client;
   }
 
-  /**
-   * Returns a separate client, so that Lease renewals do not queue behind lists and watches.
-   */
+  /** Returns a separate client, so that Lease renewals do not queue behind lists and watches. */
   public KubernetesClient leaseClient() {
     return leaseClient;
   }
 
-  /**
-   * Returns the namespace of the current kubeconfig context, as kubectl does.
-   */
+  /** Returns the namespace of the current kubeconfig context, as kubectl does. */
   public String namespace() {
     String configured = client.getConfiguration().getNamespace();
     return configured == null || configured.isBlank() ? "default" : configured;

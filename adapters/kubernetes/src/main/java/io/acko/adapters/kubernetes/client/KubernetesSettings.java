@@ -9,13 +9,14 @@ import java.util.Set;
 
 /**
  * The settings of the Kubernetes adapter.
+ *
  * @param kubeconfig if empty, {@code KUBECONFIG} or the pod's service account is used
  * @param namespaces the namespaces to watch; empty for all
  * @param selector selects the clusters to reconcile
  * @param lease the leader election settings
  * @param requestTimeout the timeout of all requests except those for the Lease
  * @param requestsInFlight the maximum number of concurrent requests, excluding the Lease and
- * watches
+ *     watches
  * @param fieldManager the field manager name for writes
  * @param version the operator version, for the user agent
  * @param webhook the names of the webhook's objects
@@ -31,9 +32,7 @@ public record KubernetesSettings(
     String version,
     WebhookObjects webhook) {
 
-  /**
-   * The default field manager name.
-   */
+  /** The default field manager name. */
   public static final String FIELD_MANAGER = "acko";
 
   private static final int DEFAULT_IN_FLIGHT = 64;
@@ -42,16 +41,12 @@ public record KubernetesSettings(
     namespaces = Set.copyOf(namespaces);
   }
 
-  /**
-   * Returns whether a kubeconfig or an in-cluster configuration is available.
-   */
+  /** Returns whether a kubeconfig or an in-cluster configuration is available. */
   public static boolean leadsSomewhere(Optional<Path> kubeconfig) {
     return KubernetesClients.leadsSomewhere(kubeconfig);
   }
 
-  /**
-   * Returns the defaults: all namespaces and a request timeout of 10 seconds.
-   */
+  /** Returns the defaults: all namespaces and a request timeout of 10 seconds. */
   public static KubernetesSettings usual(
       Optional<Path> kubeconfig, LeaseSettings lease, String version) {
     return new KubernetesSettings(
@@ -66,9 +61,7 @@ public record KubernetesSettings(
         WebhookObjects.of(lease.namespace(), WebhookObjects.NAME));
   }
 
-  /**
-   * Returns a copy with a different request timeout.
-   */
+  /** Returns a copy with a different request timeout. */
   public KubernetesSettings within(Duration timeout) {
     return new KubernetesSettings(
         kubeconfig,
@@ -84,15 +77,14 @@ public record KubernetesSettings(
 
   /**
    * The names of the webhook's objects.
+   *
    * @param namespace the namespace of the Secret
    * @param secret the Secret for self-managed certificates
    */
   public record WebhookObjects(
       String namespace, String secret, String mutating, String validating) {
 
-    /**
-     * The name prefix in ACKO's Helm chart. Using it replaces ACKO's webhook configurations.
-     */
+    /** The name prefix in ACKO's Helm chart. Using it replaces ACKO's webhook configurations. */
     public static final String NAME = "aerospike-ce-kubernetes-operator";
 
     /**
@@ -111,10 +103,11 @@ public record KubernetesSettings(
 
   /**
    * The leader election settings.
+   *
    * @param identity unique to this process; must change on restart
    * @param duration how long other replicas wait for a renewal before taking over
    * @param renewDeadline how long the leader may write after its last renewal; must be less than
-   * {@code duration} to rule out two leaders
+   *     {@code duration} to rule out two leaders
    * @param retryPeriod the interval between attempts to acquire or renew the Lease
    */
   public record LeaseSettings(
@@ -125,9 +118,7 @@ public record KubernetesSettings(
       Duration renewDeadline,
       Duration retryPeriod) {
 
-    /**
-     * ACKO uses the same Lease name, so the two operators are never active at the same time.
-     */
+    /** ACKO uses the same Lease name, so the two operators are never active at the same time. */
     public static final String NAME = "ed3f4371.aerospike.com";
 
     public LeaseSettings {
@@ -136,7 +127,10 @@ public record KubernetesSettings(
       }
       if (renewDeadline.compareTo(duration) >= 0) {
         throw new IllegalArgumentException(
-            "the renew deadline " + renewDeadline + " must be less than the lease duration " + duration);
+            "the renew deadline "
+                + renewDeadline
+                + " must be less than the lease duration "
+                + duration);
       }
       if (retryPeriod.compareTo(renewDeadline) >= 0 || !retryPeriod.isPositive()) {
         throw new IllegalArgumentException(
@@ -144,9 +138,7 @@ public record KubernetesSettings(
       }
     }
 
-    /**
-     * Returns the defaults: duration 15 s, renew deadline 10 s, retry period 2 s.
-     */
+    /** Returns the defaults: duration 15 s, renew deadline 10 s, retry period 2 s. */
     public static LeaseSettings usual(String namespace, String identity) {
       return new LeaseSettings(
           namespace,

@@ -8,9 +8,10 @@ import java.util.Locale;
 /**
  * The verb and resource of an API request, for metric labels. It has no object name, to keep
  * cardinality low.
+ *
  * @param verb the RBAC verb, or {@code dry-run}
  * @param resource the resource and subresource, such as {@code pods/status}; for other paths the
- * first segment, such as {@code version}
+ *     first segment, such as {@code version}
  */
 record RequestKind(String verb, String resource) {
 
@@ -26,9 +27,7 @@ record RequestKind(String verb, String resource) {
     return new RequestKind(verb(method, uri, named), resource);
   }
 
-  /**
-   * Strips {@code /api/v1} or {@code /apis/GROUP/VERSION}. Other paths have no resource.
-   */
+  /** Strips {@code /api/v1} or {@code /apis/GROUP/VERSION}. Other paths have no resource. */
   private static List<String> belowVersion(List<String> path) {
     int above =
         switch (path.isEmpty() ? "" : path.getFirst()) {

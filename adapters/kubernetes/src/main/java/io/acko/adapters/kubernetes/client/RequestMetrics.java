@@ -10,27 +10,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/**
- * Counts API server requests by verb, resource and status code.
- */
+/** Counts API server requests by verb, resource and status code. */
 public final class RequestMetrics {
-  /**
-   * The status code label of a request without a response.
-   */
+  /** The status code label of a request without a response. */
   private static final String UNANSWERED = "none";
 
   private final ConcurrentMap<Row, LongAdder> counts = new ConcurrentHashMap<>();
 
   private record Row(RequestKind kind, String code) {}
 
-  /**
-   * Receives the counters.
-   */
+  /** Receives the counters. */
   @FunctionalInterface
   public interface Teller {
 
     /**
      * Receives one counter.
+     *
      * @param verb the RBAC verb
      * @param resource the resource and subresource
      * @param code the HTTP status code, or {@code none} if there was no response
@@ -38,9 +33,7 @@ public final class RequestMetrics {
     void tell(String verb, String resource, String code, long count);
   }
 
-  /**
-   * Passes every counter to the consumer.
-   */
+  /** Passes every counter to the consumer. */
   public void each(Teller consumer) {
     counts.forEach(
         (row, count) ->

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeoutException;
 /**
  * Sends single requests to the API server and returns the raw response.
  *
- * <p>The typed fabric8 operations are not used for writes: they add reads and retries, drop
- * unknown fields and hide the Retry-After header.
+ * <p>The typed fabric8 operations are not used for writes: they add reads and retries, drop unknown
+ * fields and hide the Retry-After header.
  *
  * <p>Informers do not use this class, so the {@link ConcurrencyLimiter} never delays a cache.
  */
@@ -42,17 +42,13 @@ public final class RestClient {
     this.address = master.endsWith("/") ? master.substring(0, master.length() - 1) : master;
   }
 
-  /**
-   * The media type of a request body.
-   */
+  /** The media type of a request body. */
   public enum ContentType {
     JSON("application/json"),
     APPLY("application/apply-patch+yaml"),
     JSON_PATCH("application/json-patch+json"),
     MERGE_PATCH("application/merge-patch+json"),
-    /**
-     * Merges lists by their merge key, such as conditions by type.
-     */
+    /** Merges lists by their merge key, such as conditions by type. */
     STRATEGIC_PATCH("application/strategic-merge-patch+json");
 
     private final String mediaType;
@@ -62,9 +58,7 @@ public final class RestClient {
     }
   }
 
-  /**
-   * Returns a client that sends only while this replica is the leader.
-   */
+  /** Returns a client that sends only while this replica is the leader. */
   public RestClient forLeader() {
     return new RestClient(client, timeout, limit.forLeader());
   }

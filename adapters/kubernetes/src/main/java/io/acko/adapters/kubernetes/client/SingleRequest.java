@@ -8,9 +8,7 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 
-/**
- * Sends uncached GET requests and converts errors to messages for the user.
- */
+/** Sends uncached GET requests and converts errors to messages for the user. */
 public final class SingleRequest {
   private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
@@ -23,15 +21,14 @@ public final class SingleRequest {
     this.mapper = mapper;
   }
 
-  /**
-   * Reads an AerospikeCluster.
-   */
+  /** Reads an AerospikeCluster. */
   public ReadResult<JsonObject> cluster(ClusterKey key) {
     return object(ApiPath.of(key), "AerospikeClusters");
   }
 
   /**
    * Reads an object.
+   *
    * @param kinds the plural kind, for the message if its CRD is not installed
    */
   public ReadResult<JsonObject> object(ApiPath path, String kinds) {
@@ -49,9 +46,7 @@ public final class SingleRequest {
     };
   }
 
-  /**
-   * Reads a list.
-   */
+  /** Reads a list. */
   public Reading<JsonObject> list(ApiPath path) {
     return switch (get(path)) {
       case Accepted(JsonObject body) -> new Reading.Known<>(body);
@@ -64,16 +59,15 @@ public final class SingleRequest {
   public ReadResult<JsonObject> listOfKind(ApiPath path, boolean optional) {
     return switch (get(path)) {
       case Accepted(JsonObject body) -> new ReadResult.Found<>(body);
-      case Rejected rejected when optional && (rejected.code() == NOT_FOUND || rejected.code() == FORBIDDEN) ->
+      case Rejected rejected
+          when optional && (rejected.code() == NOT_FOUND || rejected.code() == FORBIDDEN) ->
           new ReadResult.NotFound<>();
       case Rejected rejected -> new ReadResult.Unknown<>(describe(rejected));
       case Unanswered unanswered -> new ReadResult.Unknown<>(describe(unanswered));
     };
   }
 
-  /**
-   * Removes the managed fields, which are about half of an object's size.
-   */
+  /** Removes the managed fields, which are about half of an object's size. */
   public static JsonObject stripped(JsonObject object) {
     return object.with("metadata", object.map("metadata").without("managedFields"));
   }
@@ -92,7 +86,9 @@ public final class SingleRequest {
 
   private static String describe(Rejected rejected) {
     String message = rejected.message();
-    return rejected.code() == FORBIDDEN ? message + "; grant the RBAC permission to read it" : message;
+    return rejected.code() == FORBIDDEN
+        ? message + "; grant the RBAC permission to read it"
+        : message;
   }
 
   private String describe(Unanswered unanswered) {

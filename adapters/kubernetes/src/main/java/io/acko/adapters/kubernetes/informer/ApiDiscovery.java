@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Tracks which optional kinds the API server serves.
  *
- * <p>A kind is unserved if its CRD is missing or RBAC forbids listing it. That is not an error,
- * and the kind is checked again periodically. Any other error leaves the state unchanged.
+ * <p>A kind is unserved if its CRD is missing or RBAC forbids listing it. That is not an error, and
+ * the kind is checked again periodically. Any other error leaves the state unchanged.
  */
 final class ApiDiscovery {
   private static final int FORBIDDEN = 403;
@@ -32,9 +32,7 @@ final class ApiDiscovery {
     return !kind.mayBeUnserved() || servedByKind.getOrDefault(kind, false);
   }
 
-  /**
-   * Returns true only if the kind is known to be unserved.
-   */
+  /** Returns true only if the kind is known to be unserved. */
   boolean isUnserved(ObjectKind kind) {
     return kind.mayBeUnserved() && !servedByKind.getOrDefault(kind, true);
   }
@@ -43,9 +41,7 @@ final class ApiDiscovery {
     return Arrays.stream(ObjectKind.values()).filter(this::isUnserved).collect(Collectors.toSet());
   }
 
-  /**
-   * Checks a kind, and returns whether the result differs from an earlier one.
-   */
+  /** Checks a kind, and returns whether the result differs from an earlier one. */
   boolean ask(ObjectKind kind) {
     try {
       factory.glanceAt(kind);

@@ -10,19 +10,15 @@ import java.util.TreeMap;
 /**
  * Detects that the informer cache of one kind has stopped receiving updates.
  *
- * <p>An idle watch looks the same as a dead one, and bookmarks are not guaranteed. An idle cache
- * is therefore compared with a list. It is stale if two consecutive lists differ from it in an
- * object whose cached version has not changed.
+ * <p>An idle watch looks the same as a dead one, and bookmarks are not guaranteed. An idle cache is
+ * therefore compared with a list. It is stale if two consecutive lists differ from it in an object
+ * whose cached version has not changed.
  */
 final class CacheStalenessDetector {
-  /**
-   * How long a watch may be idle before the cache is compared with a list.
-   */
+  /** How long a watch may be idle before the cache is compared with a list. */
   static final Duration QUIET = Duration.ofMinutes(5);
 
-  /**
-   * The interval between lists. A watch event normally arrives in less than a second.
-   */
+  /** The interval between lists. A watch event normally arrives in less than a second. */
   static final Duration AGAIN = Duration.ofMinutes(1);
 
   private Instant verifiedAt;
@@ -35,9 +31,7 @@ final class CacheStalenessDetector {
     verifiedAt = begin;
   }
 
-  /**
-   * Records the informer's last synced resource version.
-   */
+  /** Records the informer's last synced resource version. */
   synchronized void at(String seen, Instant now) {
     if (!seen.equals(version)) {
       version = seen;
@@ -50,9 +44,7 @@ final class CacheStalenessDetector {
         && (compared.equals(Instant.MIN) || !now.isBefore(compared.plus(AGAIN)));
   }
 
-  /**
-   * Compares the listed resource versions, by object name, with those cached after the list.
-   */
+  /** Compares the listed resource versions, by object name, with those cached after the list. */
   synchronized void compare(
       SortedMap<String, String> listed, SortedMap<String, String> cached, Instant now) {
     compared = now;
@@ -84,17 +76,13 @@ final class CacheStalenessDetector {
     behind = Optional.empty();
   }
 
-  /**
-   * Returns the time since the cache was last known to be up to date.
-   */
+  /** Returns the time since the cache was last known to be up to date. */
   synchronized Duration age(Instant now) {
     Duration age = Duration.between(verifiedAt, now);
     return age.isNegative() ? Duration.ZERO : age;
   }
 
-  /**
-   * Returns an object whose cached version is known to be stale.
-   */
+  /** Returns an object whose cached version is known to be stale. */
   synchronized Optional<String> behind() {
     return behind;
   }

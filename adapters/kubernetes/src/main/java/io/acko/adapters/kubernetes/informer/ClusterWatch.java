@@ -7,14 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/**
- * The lifecycle and health of the informers. Start it once, before the first observation.
- */
+/** The lifecycle and health of the informers. Start it once, before the first observation. */
 public interface ClusterWatch extends AutoCloseable {
 
-  /**
-   * Starts the informers. Returns immediately, even if the API server is down.
-   */
+  /** Starts the informers. Returns immediately, even if the API server is down. */
   void start(ChangeListener listener);
 
   /**
@@ -23,14 +19,10 @@ public interface ClusterWatch extends AutoCloseable {
    */
   boolean synced();
 
-  /**
-   * Returns whether every informer currently has an open watch.
-   */
+  /** Returns whether every informer currently has an open watch. */
   boolean following();
 
-  /**
-   * Returns, by kind, the time since the cache was last known to be up to date.
-   */
+  /** Returns, by kind, the time since the cache was last known to be up to date. */
   SortedMap<String, Duration> ages();
 
   /**
@@ -46,8 +38,7 @@ public interface ClusterWatch extends AutoCloseable {
   boolean isSelected(ClusterKey key);
 
   /**
-   * Returns every selected cluster with only its pods, for display. Not sufficient for a
-   * reconcile.
+   * Returns every selected cluster with only its pods, for display. Not sufficient for a reconcile.
    */
   List<ObservedCluster> clusters();
 

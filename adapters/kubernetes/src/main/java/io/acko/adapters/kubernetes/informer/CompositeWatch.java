@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/**
- * Combines the watches on clusters and templates. A template change enqueues its clusters.
- */
+/** Combines the watches on clusters and templates. A template change enqueues its clusters. */
 public final class CompositeWatch implements ClusterWatch {
   private final InformerClusterWatch clusters;
   private final InformerTemplateRepository templates;

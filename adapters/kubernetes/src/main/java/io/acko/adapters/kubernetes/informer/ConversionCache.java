@@ -21,9 +21,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/**
- * Converts informer objects to domain values, once per resource version.
- */
+/** Converts informer objects to domain values, once per resource version. */
 public final class ConversionCache {
   private final Map<String, Converted> latest = new ConcurrentHashMap<>();
 

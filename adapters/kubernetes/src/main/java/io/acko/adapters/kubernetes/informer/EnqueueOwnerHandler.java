@@ -11,9 +11,7 @@ import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * Maps informer events to the owning cluster. Ignores updates with an unchanged version.
- */
+/** Maps informer events to the owning cluster. Ignores updates with an unchanged version. */
 final class EnqueueOwnerHandler implements ResourceEventHandler<HasMetadata> {
   private final NamespaceInformers caches;
   private final ConversionCache conversions;
@@ -84,9 +82,7 @@ final class EnqueueOwnerHandler implements ResourceEventHandler<HasMetadata> {
         .orElseGet(() -> byLabel(pod));
   }
 
-  /**
-   * A fallback for objects without a known owner. At worst it causes an extra reconcile.
-   */
+  /** A fallback for objects without a known owner. At worst it causes an extra reconcile. */
   private static Optional<ClusterKey> byLabel(ObjectMeta object) {
     return Optional.ofNullable(object.getLabels())
         .map(labels -> labels.get(ObjectNames.INSTANCE_LABEL))

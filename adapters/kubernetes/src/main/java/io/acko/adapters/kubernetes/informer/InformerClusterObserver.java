@@ -65,9 +65,7 @@ public final class InformerClusterObserver implements ClusterObserver {
         .map(resource -> assemble(resource, caches, seenUpTo));
   }
 
-  /**
-   * Returns the cluster with only its pods.
-   */
+  /** Returns the cluster with only its pods. */
   static ObservedCluster glance(
       GenericKubernetesResource cluster, NamespaceInformers caches, ConversionCache conversions) {
     ClusterResource resource = conversions.cluster(cluster);

@@ -18,9 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * The informers of all watched namespaces.
- */
+/** The informers of all watched namespaces. */
 public final class InformerClusterWatch implements ClusterWatch {
   private static final String ALL_NAMESPACES = "";
 
@@ -131,17 +129,13 @@ public final class InformerClusterWatch implements ClusterWatch {
     all().forEach(NamespaceInformers::stop);
   }
 
-  /**
-   * Returns the informers for the cluster's namespace, or empty if it is not watched.
-   */
+  /** Returns the informers for the cluster's namespace, or empty if it is not watched. */
   public Optional<NamespaceInformers> of(ClusterKey key) {
     return Optional.ofNullable(scopes.get(key.namespace()))
         .or(() -> Optional.ofNullable(scopes.get(ALL_NAMESPACES)));
   }
 
-  /**
-   * Returns the clusters that reference a template.
-   */
+  /** Returns the clusters that reference a template. */
   List<ClusterKey> referringTo(String template) {
     return all().stream().flatMap(caches -> caches.referringTo(template)).toList();
   }

@@ -41,9 +41,7 @@ final class InformerFactory {
     this.namespace = namespace;
   }
 
-  /**
-   * Uses the generic type, so that one malformed resource does not break the informer.
-   */
+  /** Uses the generic type, so that one malformed resource does not break the informer. */
   SharedIndexInformer<GenericKubernetesResource> clusters() {
     var clusters = generic(ObjectKind.AEROSPIKE_CLUSTER);
     return namespace
@@ -51,13 +49,12 @@ final class InformerFactory {
         .orElseGet(() -> clusters.inAnyNamespace().withLimit(PAGE).runnableInformer(NO_RESYNC));
   }
 
-  /**
-   * Handles a list or watch error of the cluster informer. Always returns true, to retry.
-   */
+  /** Handles a list or watch error of the cluster informer. Always returns true, to retry. */
   boolean retriesAfter(Throwable failure) {
     if (isForbidden(failure) && !forbidden.getAndSet(true)) {
       LOG.warn(
-          "Listing AerospikeClusters in {} is forbidden; they are not reconciled until " + "RBAC allows it",
+          "Listing AerospikeClusters in {} is forbidden; they are not reconciled until "
+              + "RBAC allows it",
           namespace.map(name -> "the namespace " + name).orElse("all namespaces"));
     }
     return true;
@@ -77,16 +74,12 @@ final class InformerFactory {
     return forbidden.get();
   }
 
-  /**
-   * Returns an informer for the objects with the operator's application label.
-   */
+  /** Returns an informer for the objects with the operator's application label. */
   <T extends HasMetadata> SharedIndexInformer<T> owned(Class<T> type) {
     return owned(client.resources(type));
   }
 
-  /**
-   * Like {@link #owned(Class)}, for a kind without a model class.
-   */
+  /** Like {@link #owned(Class)}, for a kind without a model class. */
   SharedIndexInformer<GenericKubernetesResource> owned(ObjectKind kind) {
     return owned(generic(kind));
   }
@@ -117,9 +110,7 @@ final class InformerFactory {
             .build());
   }
 
-  /**
-   * Lists the resource versions of all objects that this kind's informer selects.
-   */
+  /** Lists the resource versions of all objects that this kind's informer selects. */
   SortedMap<String, String> versions(ObjectKind kind) {
     TreeMap<String, String> versions = new TreeMap<>();
     String next = "";
@@ -133,9 +124,7 @@ final class InformerFactory {
     return versions;
   }
 
-  /**
-   * Lists at most one object. Throws if the API server rejects the request.
-   */
+  /** Lists at most one object. Throws if the API server rejects the request. */
   void glanceAt(ObjectKind kind) {
     page(kind, "", 1);
   }

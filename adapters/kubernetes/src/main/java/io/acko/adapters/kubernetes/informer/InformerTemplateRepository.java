@@ -13,9 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * Reads the cluster-scoped templates from an informer cache.
- */
+/** Reads the cluster-scoped templates from an informer cache. */
 public final class InformerTemplateRepository implements TemplateRepository {
   private static final long PAGE = 500;
   private static final long NO_RESYNC = 0;
@@ -39,6 +37,7 @@ public final class InformerTemplateRepository implements TemplateRepository {
 
   /**
    * Starts the informer.
+   *
    * @param changed receives the name of each added, updated or deleted template
    */
   public void start(Consumer<String> changed) {

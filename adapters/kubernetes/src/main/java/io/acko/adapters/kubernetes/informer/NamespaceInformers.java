@@ -37,9 +37,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One informer per kind, for one namespace or for all namespaces.
- */
+/** One informer per kind, for one namespace or for all namespaces. */
 final class NamespaceInformers {
   private static final String BY_OWNER = "controlling owner";
   private static final String BY_TEMPLATE = "template";
@@ -135,9 +133,7 @@ final class NamespaceInformers {
     return started.contains(kind) && informer != null && informer.isWatching();
   }
 
-  /**
-   * Returns the optional kinds that the API server does not serve.
-   */
+  /** Returns the optional kinds that the API server does not serve. */
   Set<ObjectKind> unserved() {
     return served.unserved();
   }
@@ -181,9 +177,7 @@ final class NamespaceInformers {
     return changed;
   }
 
-  /**
-   * Returns a kind without an open watch.
-   */
+  /** Returns a kind without an open watch. */
   Optional<ObjectKind> unfollowed() {
     return firstThat(informer -> !informer.isWatching());
   }
@@ -197,9 +191,7 @@ final class NamespaceInformers {
         .findFirst();
   }
 
-  /**
-   * Returns, by kind, the time since the cache was last known to be up to date.
-   */
+  /** Returns, by kind, the time since the cache was last known to be up to date. */
   Map<ObjectKind, Duration> ages(Instant now) {
     Map<ObjectKind, Duration> ages = new EnumMap<>(ObjectKind.class);
     detectors.forEach(
@@ -211,9 +203,7 @@ final class NamespaceInformers {
     return ages;
   }
 
-  /**
-   * Returns the kind and name of an object whose cached version is stale.
-   */
+  /** Returns the kind and name of an object whose cached version is stale. */
   Optional<String> behind() {
     return detectors.entrySet().stream()
         .filter(entry -> served.isServed(entry.getKey()))
@@ -223,9 +213,7 @@ final class NamespaceInformers {
         .findFirst();
   }
 
-  /**
-   * Compares each cache that has been idle for long with a list from the API server.
-   */
+  /** Compares each cache that has been idle for long with a list from the API server. */
   void check(Instant now) {
     informers.forEach(
         (kind, informer) -> {
@@ -239,7 +227,8 @@ final class NamespaceInformers {
       ObjectKind kind, SharedIndexInformer<? extends HasMetadata> informer, Instant now) {
     CacheStalenessDetector detector =
         detectors.computeIfAbsent(kind, _ -> new CacheStalenessDetector(now));
-    Optional.ofNullable(informer.lastSyncResourceVersion()).ifPresent(seen -> detector.at(seen, now));
+    Optional.ofNullable(informer.lastSyncResourceVersion())
+        .ifPresent(seen -> detector.at(seen, now));
     if (!informer.hasSynced() || !detector.isDue(now)) {
       return;
     }
@@ -261,9 +250,7 @@ final class NamespaceInformers {
     return object.getMetadata().getResourceVersion();
   }
 
-  /**
-   * Returns the last synced versions. Call this first: objects read later are at least as new.
-   */
+  /** Returns the last synced versions. Call this first: objects read later are at least as new. */
   Map<ObjectKind, ResourceVersion> seenUpTo() {
     Map<ObjectKind, ResourceVersion> seen = new EnumMap<>(ObjectKind.class);
     informers.forEach(
@@ -286,18 +273,14 @@ final class NamespaceInformers {
     return clusters.getIndexer().list().stream();
   }
 
-  /**
-   * Returns the UIDs of all cached objects.
-   */
+  /** Returns the UIDs of all cached objects. */
   Stream<String> uids() {
     return informers.values().stream()
         .flatMap(informer -> informer.getIndexer().list().stream())
         .map(object -> object.getMetadata().getUid());
   }
 
-  /**
-   * Returns the clusters that reference a template.
-   */
+  /** Returns the clusters that reference a template. */
   Stream<ClusterKey> referringTo(String template) {
     return clusters.getIndexer().byIndex(BY_TEMPLATE, template).stream()
         .map(GenericKubernetesResource::getMetadata)
@@ -309,9 +292,7 @@ final class NamespaceInformers {
         statefulSets.getIndexer().getByKey(Cache.namespaceKeyFunc(namespace, name)));
   }
 
-  /**
-   * Returns the objects of a kind that a cluster controls.
-   */
+  /** Returns the objects of a kind that a cluster controls. */
   List<? extends HasMetadata> ownedBy(Uid cluster, ObjectKind kind) {
     SharedIndexInformer<? extends HasMetadata> informer = informers.get(kind);
     return informer == null || !served.isServed(kind)
@@ -319,9 +300,7 @@ final class NamespaceInformers {
         : informer.getIndexer().byIndex(BY_OWNER, cluster.text());
   }
 
-  /**
-   * Returns the PVCs with the cluster's instance label. The caller must verify ownership.
-   */
+  /** Returns the PVCs with the cluster's instance label. The caller must verify ownership. */
   List<PersistentVolumeClaim> claimsOf(ClusterKey cluster) {
     return claims
         .getIndexer()
@@ -336,9 +315,7 @@ final class NamespaceInformers {
         .toList();
   }
 
-  /**
-   * Returns the pods that a cluster's StatefulSets control.
-   */
+  /** Returns the pods that a cluster's StatefulSets control. */
   Stream<Pod> podsOf(Uid cluster) {
     return statefulSets.getIndexer().byIndex(BY_OWNER, cluster.text()).stream()
         .flatMap(set -> pods.getIndexer().byIndex(BY_OWNER, set.getMetadata().getUid()).stream());

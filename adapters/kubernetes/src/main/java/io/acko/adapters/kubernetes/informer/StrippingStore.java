@@ -5,9 +5,7 @@ import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.List;
 
-/**
- * Caches objects without their managed fields, which are about half of their size.
- */
+/** Caches objects without their managed fields, which are about half of their size. */
 final class StrippingStore<T extends HasMetadata> extends BasicItemStore<T> {
   StrippingStore() {
     super(Cache::metaNamespaceKeyFunc);

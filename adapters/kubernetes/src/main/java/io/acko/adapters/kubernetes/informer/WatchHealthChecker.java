@@ -9,9 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Periodically checks the informer caches for staleness.
- */
+/** Periodically checks the informer caches for staleness. */
 final class WatchHealthChecker implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WatchHealthChecker.class);
   private static final Duration INTERVAL = Duration.ofSeconds(20);
@@ -29,18 +27,20 @@ final class WatchHealthChecker implements AutoCloseable {
 
   /**
    * Starts the periodic checks.
+   *
    * @param discover repeats the discovery of optional kinds
    * @param sweep evicts deleted objects from the conversion cache
    */
   void start(Runnable discover, Runnable sweep) {
     var _ =
         thread.scheduleWithFixedDelay(
-            () -> runChecks(discover, sweep), INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+            () -> runChecks(discover, sweep),
+            INTERVAL.toMillis(),
+            INTERVAL.toMillis(),
+            TimeUnit.MILLISECONDS);
   }
 
-  /**
-   * Catches exceptions, which would cancel all later runs.
-   */
+  /** Catches exceptions, which would cancel all later runs. */
   private void runChecks(Runnable discover, Runnable sweep) {
     quietly(sweep);
     quietly(discover);

@@ -11,9 +11,7 @@ import io.acko.domain.json.JsonObject;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads and writes the Lease through the API server.
- */
+/** Reads and writes the Lease through the API server. */
 public final class ApiLeaseStore implements LeaseStore {
   private static final String API_VERSION = "coordination.k8s.io/v1";
 

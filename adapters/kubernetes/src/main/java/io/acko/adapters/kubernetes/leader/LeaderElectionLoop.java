@@ -9,9 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs a {@link LeaseElector} on its own thread and reports leadership changes.
- */
+/** Runs a {@link LeaseElector} on its own thread and reports leadership changes. */
 public final class LeaderElectionLoop implements LeaderStatus, LeaderElection {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderElectionLoop.class);
   private static final Duration LAST_ATTEMPT = Duration.ofSeconds(5);
@@ -71,7 +69,8 @@ public final class LeaderElectionLoop implements LeaderStatus, LeaderElection {
       switch (elector.attempt()) {
         case ElectionState.Leading _ -> onLeading(onStarted);
         case ElectionState.Following(String holder) -> info("The Lease is held by " + holder);
-        case ElectionState.Doubtful(String why) -> warn("Cannot acquire or renew the Lease: " + why);
+        case ElectionState.Doubtful(String why) ->
+            warn("Cannot acquire or renew the Lease: " + why);
         case ElectionState.Lost(String holder) -> onLeaseLost(holder, onLost);
       }
     } catch (RuntimeException e) {

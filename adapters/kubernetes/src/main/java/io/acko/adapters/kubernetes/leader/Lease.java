@@ -12,6 +12,7 @@ import java.time.format.DateTimeFormatter;
 
 /**
  * The state of the leader election Lease.
+ *
  * @param holder the leader's identity; empty if the Lease was released
  * @param renewed kept as text, because clocks of different hosts are never compared
  * @param transitions how often the holder has changed
@@ -38,9 +39,7 @@ record Lease(
         number(spec, "leaseTransitions"));
   }
 
-  /**
-   * Returns a Lease to be created.
-   */
+  /** Returns a Lease to be created. */
   static Lease first(String holder, Duration duration, Instant now) {
     return new Lease(
         new ResourceVersion(""), holder, duration, MICROS.format(now), MICROS.format(now), 0);
@@ -63,9 +62,7 @@ record Lease(
     return new Lease(version, holder, time, acquired, MICROS.format(now), transitions);
   }
 
-  /**
-   * Returns the Lease without a holder, so that any replica can acquire it immediately.
-   */
+  /** Returns the Lease without a holder, so that any replica can acquire it immediately. */
   Lease released(Instant now) {
     return new Lease(version, "", Duration.ofSeconds(1), acquired, MICROS.format(now), transitions);
   }

@@ -40,19 +40,13 @@ public final class LeaseElector implements LeaderStatus {
     this.time = time;
   }
 
-  /**
-   * This replica's Lease, and the monotonic time just before its last renewal was sent.
-   */
+  /** This replica's Lease, and the monotonic time just before its last renewal was sent. */
   private record HeldLease(Lease lease, long renewed) {}
 
-  /**
-   * Another replica's Lease, and when it was first seen in this state.
-   */
+  /** Another replica's Lease, and when it was first seen in this state. */
   private record ObservedLease(Lease lease, long since) {}
 
-  /**
-   * The result of an attempt.
-   */
+  /** The result of an attempt. */
   sealed interface ElectionState {
     record Leading() implements ElectionState {}
 
@@ -81,9 +75,7 @@ public final class LeaseElector implements LeaderStatus {
     return !ended && now != null && nanos.getAsLong() - now.renewed < age.toNanos();
   }
 
-  /**
-   * Tries once to renew or acquire the Lease. {@link ElectionState.Lost} is final.
-   */
+  /** Tries once to renew or acquire the Lease. {@link ElectionState.Lost} is final. */
   synchronized ElectionState attempt() {
     if (ended) {
       return new ElectionState.Lost("");
@@ -92,9 +84,7 @@ public final class LeaseElector implements LeaderStatus {
     return held == null ? tryToTake() : renew(held);
   }
 
-  /**
-   * Stops local writes first, then releases the Lease.
-   */
+  /** Stops local writes first, then releases the Lease. */
   void release() {
     ended = true;
     releaseLease();
@@ -108,9 +98,7 @@ public final class LeaseElector implements LeaderStatus {
     }
   }
 
-  /**
-   * Handles an interrupted renewal that was applied although its response was lost.
-   */
+  /** Handles an interrupted renewal that was applied although its response was lost. */
   private void releaseAfterLostResponse() {
     if (store.read() instanceof Present(Lease lease) && lease.isHeldBy(settings.identity())) {
       store.replace(lease.released(time.now()));
@@ -127,9 +115,7 @@ public final class LeaseElector implements LeaderStatus {
     };
   }
 
-  /**
-   * Handles a rejected renewal: either an earlier response was lost, or the Lease is.
-   */
+  /** Handles a rejected renewal: either an earlier response was lost, or the Lease is. */
   private ElectionState reread(HeldLease held) {
     return switch (store.read()) {
       case Present(Lease lease) when lease.isHeldBy(settings.identity()) -> {
@@ -177,9 +163,7 @@ public final class LeaseElector implements LeaderStatus {
     return now - seen.since >= wait.toNanos();
   }
 
-  /**
-   * A 404 for a create means that the namespace does not exist.
-   */
+  /** A 404 for a create means that the namespace does not exist. */
   private ElectionState created(Answer answer, long sent) {
     return answer instanceof Absent
         ? new ElectionState.Doubtful(

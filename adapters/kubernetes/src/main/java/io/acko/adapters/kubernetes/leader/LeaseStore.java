@@ -1,8 +1,6 @@
 package io.acko.adapters.kubernetes.leader;
 
-/**
- * Stores the Lease. A write fails if the Lease has changed since it was read.
- */
+/** Stores the Lease. A write fails if the Lease has changed since it was read. */
 public interface LeaseStore {
 
   Answer read();
@@ -11,28 +9,18 @@ public interface LeaseStore {
 
   Answer replace(Lease lease);
 
-  /**
-   * The result of a request.
-   */
+  /** The result of a request. */
   sealed interface Answer {}
 
-  /**
-   * The current Lease.
-   */
+  /** The current Lease. */
   record Present(Lease lease) implements Answer {}
 
-  /**
-   * The Lease does not exist.
-   */
+  /** The Lease does not exist. */
   record Absent() implements Answer {}
 
-  /**
-   * Another replica wrote first.
-   */
+  /** Another replica wrote first. */
   record Raced() implements Answer {}
 
-  /**
-   * The request failed, and the state of the Lease is unknown.
-   */
+  /** The request failed, and the state of the Lease is unknown. */
   record Unknown(String why) implements Answer {}
 }

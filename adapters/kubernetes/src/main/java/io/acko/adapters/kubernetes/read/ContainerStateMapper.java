@@ -10,9 +10,7 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import java.time.Instant;
 import java.util.Optional;
 
-/**
- * Derives the state of a pod's Aerospike server container.
- */
+/** Derives the state of a pod's Aerospike server container. */
 final class ContainerStateMapper {
   private ContainerStateMapper() {}
 
@@ -58,8 +56,8 @@ final class ContainerStateMapper {
 
   /**
    * Returns whether the kubelet has stopped reporting. Kubernetes then keeps the last container
-   * statuses and only sets Ready to False, although all containers and readiness gates are ready.
-   * A gate that became true later does not count, because the kubelet may not have seen it yet.
+   * statuses and only sets Ready to False, although all containers and readiness gates are ready. A
+   * gate that became true later does not count, because the kubelet may not have seen it yet.
    */
   private static boolean isKubeletUnreachable(Pod pod, PodStatus status) {
     Optional<PodCondition> ready = PodMapper.condition(pod, "Ready");
@@ -71,7 +69,11 @@ final class ContainerStateMapper {
                     gate ->
                         PodMapper.condition(pod, gate.getConditionType())
                             .filter(PodMapper::isTrue)
-                            .filter(passed -> ready.filter(notReady -> isEarlier(passed, notReady)).isPresent())
+                            .filter(
+                                passed ->
+                                    ready
+                                        .filter(notReady -> isEarlier(passed, notReady))
+                                        .isPresent())
                             .isPresent());
     return "Unknown".equals(status.getPhase())
         || "NodeLost".equals(status.getReason())
@@ -79,9 +81,7 @@ final class ContainerStateMapper {
         || (unready && complete);
   }
 
-  /**
-   * Compares transition times. Returns true if one is missing.
-   */
+  /** Compares transition times. Returns true if one is missing. */
   private static boolean isEarlier(PodCondition one, PodCondition other) {
     Optional<Instant> first = PodMapper.time(one.getLastTransitionTime());
     Optional<Instant> second = PodMapper.time(other.getLastTransitionTime());

@@ -7,9 +7,7 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Finds the owner reference with {@code controller: true}.
- */
+/** Finds the owner reference with {@code controller: true}. */
 public final class ControllingOwner {
   private ControllingOwner() {}
 
@@ -19,9 +17,7 @@ public final class ControllingOwner {
         .findFirst();
   }
 
-  /**
-   * Returns the key for an informer index by controller UID.
-   */
+  /** Returns the key for an informer index by controller UID. */
   public static List<String> indexKey(HasMetadata object) {
     return of(object).map(OwnerReference::getUid).stream().toList();
   }
@@ -30,9 +26,7 @@ public final class ControllingOwner {
     return reference(object).flatMap(owner -> owner.text("uid")).map(Uid::new);
   }
 
-  /**
-   * Describes the owner, such as {@code StatefulSet/db}.
-   */
+  /** Describes the owner, such as {@code StatefulSet/db}. */
   public static String text(JsonObject object) {
     return reference(object)
         .map(owner -> owner.text("kind").orElse("") + "/" + owner.text("name").orElse(""))

@@ -17,9 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Reads a cluster and its Events with one request each.
- */
+/** Reads a cluster and its Events with one request each. */
 public final class KubernetesClusterReader implements ClusterReader {
   private final SingleRequest reader;
 

@@ -23,16 +23,15 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Reads without a {@code resourceVersion} parameter, so that the API server returns the most
- * recent data.
+ * Reads without a {@code resourceVersion} parameter, so that the API server returns the most recent
+ * data.
  */
 public final class KubernetesLiveVersionReader implements LiveVersionReader {
   private static final int NOT_FOUND = 404;
 
-  /**
-   * The label selector that the informers use.
-   */
-  private static final String APPLICATION_SELECTOR = ObjectNames.NAME_LABEL + "=" + ObjectNames.APPLICATION;
+  /** The label selector that the informers use. */
+  private static final String APPLICATION_SELECTOR =
+      ObjectNames.NAME_LABEL + "=" + ObjectNames.APPLICATION;
 
   private final RestClient api;
   private final KubernetesFailureMapper mapper;
@@ -64,12 +63,11 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
       ClusterKey key, ObservedResourceVersions seen, Function<List<JsonObject>, Latest> then) {
     List<ObjectRef> known =
         seen.all().keySet().stream().filter(ref -> ref.kind() == ObjectKind.STATEFUL_SET).toList();
-    return listed(named(key, ObjectKind.STATEFUL_SET), sets -> withRelabeled(key, known, sets, then));
+    return listed(
+        named(key, ObjectKind.STATEFUL_SET), sets -> withRelabeled(key, known, sets, then));
   }
 
-  /**
-   * Reads by name any StatefulSet whose label was changed. It still belongs to the cluster.
-   */
+  /** Reads by name any StatefulSet whose label was changed. It still belongs to the cluster. */
   private Latest withRelabeled(
       ClusterKey key,
       List<ObjectRef> known,

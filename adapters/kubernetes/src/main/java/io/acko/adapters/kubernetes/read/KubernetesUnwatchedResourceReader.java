@@ -26,23 +26,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 
-/**
- * Reads resources that have no informer directly from the API server.
- */
+/** Reads resources that have no informer directly from the API server. */
 public final class KubernetesUnwatchedResourceReader implements UnwatchedResourceReader {
   private static final int NOT_FOUND = 404;
 
-  /**
-   * A Node with its images and managed fields is about 100 kB.
-   */
+  /** A Node with its images and managed fields is about 100 kB. */
   private static final String PAGE = "50";
 
   private final RestClient api;
   private final SingleRequest reader;
 
-  /**
-   * Limits memory use: one failed Kubernetes node makes many clusters list Nodes at once.
-   */
+  /** Limits memory use: one failed Kubernetes node makes many clusters list Nodes at once. */
   private final Semaphore listings = new Semaphore(2, true);
 
   public KubernetesUnwatchedResourceReader(RestClient api, SingleRequest reader) {
@@ -147,9 +141,7 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
             .anyMatch(condition -> condition.text("status").equals(Optional.of("True")));
   }
 
-  /**
-   * Returns the Kubernetes nodes that can access a PV, or empty if it has no node affinity.
-   */
+  /** Returns the Kubernetes nodes that can access a PV, or empty if it has no node affinity. */
   private Optional<Reading<SortedSet<String>>> reach(
       String volume, Reading<List<JsonObject>> nodes) {
     ApiPath path = new ApiPath("/api/v1/persistentvolumes").below(volume);

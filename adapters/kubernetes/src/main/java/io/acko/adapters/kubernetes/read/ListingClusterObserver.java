@@ -61,9 +61,7 @@ public final class ListingClusterObserver implements ClusterObserver {
         .map(cluster -> assemble(resource(cluster), lists));
   }
 
-  /**
-   * Selects the same objects as the informers.
-   */
+  /** Selects the same objects as the informers. */
   private static ApiPath path(ClusterKey key, ObjectKind kind) {
     ApiPath all = ApiPath.collection(key.namespace(), kind.apiVersion(), kind.plural());
     return kind == ObjectKind.AEROSPIKE_CLUSTER
@@ -117,9 +115,7 @@ public final class ListingClusterObserver implements ClusterObserver {
         .toList();
   }
 
-  /**
-   * List items omit {@code apiVersion} and {@code kind}.
-   */
+  /** List items omit {@code apiVersion} and {@code kind}. */
   private static List<JsonObject> items(Map<ObjectKind, JsonObject> lists, ObjectKind kind) {
     return lists.getOrDefault(kind, JsonObject.EMPTY).list("items").maps().stream()
         .map(item -> item.with("apiVersion", JsonValue.of(kind.apiVersion())))

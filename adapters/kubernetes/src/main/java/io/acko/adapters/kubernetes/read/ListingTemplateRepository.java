@@ -6,9 +6,7 @@ import io.acko.application.port.kubernetes.TemplateRepository;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 
-/**
- * Reads each template from the API server on demand, for the CLI.
- */
+/** Reads each template from the API server on demand, for the CLI. */
 public final class ListingTemplateRepository implements TemplateRepository {
   private final SingleRequest reader;
 

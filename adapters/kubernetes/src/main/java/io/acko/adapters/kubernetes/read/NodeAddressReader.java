@@ -22,9 +22,7 @@ public final class NodeAddressReader {
     this.reader = reader;
   }
 
-  /**
-   * Returns the Kubernetes node addresses for each waiting pod, by pod name.
-   */
+  /** Returns the Kubernetes node addresses for each waiting pod, by pod name. */
   public SortedMap<String, Reading<KubernetesNodeAddresses>> hosts(List<ObservedPod> pods) {
     TreeMap<String, Reading<KubernetesNodeAddresses>> hosts = new TreeMap<>();
     for (ObservedPod pod : pods) {
@@ -43,7 +41,8 @@ public final class NodeAddressReader {
     return switch (reader.object(ApiPath.ofNoNamespace("v1", "nodes", name), "Nodes")) {
       case ReadResult.Found(JsonObject node) ->
           new Reading.Known<>(KubernetesNodeAddresses.read(node));
-      case ReadResult.NotFound<JsonObject> _ -> new Reading.Unknown<>("Kubernetes node " + name + " does not exist");
+      case ReadResult.NotFound<JsonObject> _ ->
+          new Reading.Unknown<>("Kubernetes node " + name + " does not exist");
       case ReadResult.Unknown<JsonObject>(String why) ->
           new Reading.Unknown<>("Kubernetes node " + name + ": " + why);
     };

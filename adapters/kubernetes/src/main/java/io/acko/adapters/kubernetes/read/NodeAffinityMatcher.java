@@ -53,9 +53,7 @@ record NodeAffinityMatcher(List<JsonObject> terms) {
         .allMatch(one -> satisfies(one, values.apply(one.text("key").orElse(""))));
   }
 
-  /**
-   * An unknown operator matches nothing.
-   */
+  /** An unknown operator matches nothing. */
   private static boolean satisfies(JsonObject requirement, Optional<String> value) {
     List<String> operands = requirement.list("values").texts();
     return switch (requirement.text("operator").orElse("")) {

@@ -24,9 +24,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Converts a Pod to an {@link ObservedPod}. Tolerates missing fields.
- */
+/** Converts a Pod to an {@link ObservedPod}. Tolerates missing fields. */
 public final class PodMapper {
   private static final int SERVICE_PORT = 3000;
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{16}");
@@ -95,9 +93,7 @@ public final class PodMapper {
             .anyMatch(volume -> ObjectNames.ADVERTISED_VOLUME.equals(volume.getName()));
   }
 
-  /**
-   * Empty unless the pod has a volume init ID annotation.
-   */
+  /** Empty unless the pod has a volume init ID annotation. */
   private static Optional<ObservedVolumeInit> volumes(Pod pod) {
     Map<String, String> annotations = pod.getMetadata().getAnnotations();
     return Optional.of(text(annotations, ObjectNames.CLAIM_MARK))
@@ -117,7 +113,8 @@ public final class PodMapper {
         .orElse("");
   }
 
-  private static Optional<ContainerStateTerminated> successfulTermination(Pod pod, String initContainer) {
+  private static Optional<ContainerStateTerminated> successfulTermination(
+      Pod pod, String initContainer) {
     return Stream.ofNullable(pod.getStatus())
         .flatMap(status -> status.getInitContainerStatuses().stream())
         .filter(container -> initContainer.equals(container.getName()))
@@ -153,9 +150,7 @@ public final class PodMapper {
     return "True".equals(condition.getStatus());
   }
 
-  /**
-   * Returns the container ID of the Aerospike server, which changes at each start.
-   */
+  /** Returns the container ID of the Aerospike server, which changes at each start. */
   private static Optional<String> containerRunId(Pod pod) {
     return pod.getStatus() == null
         ? Optional.empty()

@@ -13,13 +13,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Summarizes in one line why a pod is not running, such as {@code CrashLoopBackOff: …}.
- */
+/** Summarizes in one line why a pod is not running, such as {@code CrashLoopBackOff: …}. */
 final class PodProblemSummary {
-  /**
-   * Waiting reasons of a normal startup.
-   */
+  /** Waiting reasons of a normal startup. */
   private static final Set<String> HARMLESS = Set.of("ContainerCreating", "PodInitializing");
 
   private static final int LENGTH = 256;
@@ -57,9 +53,7 @@ final class PodProblemSummary {
                     .map(end -> terminated(container, end)));
   }
 
-  /**
-   * Prefers the last termination message, which is more useful than the back-off message.
-   */
+  /** Prefers the last termination message, which is more useful than the back-off message. */
   private static String waiting(ContainerStatus container, ContainerStateWaiting waiting) {
     Optional<ContainerStateTerminated> last =
         Optional.ofNullable(container.getLastState()).map(ContainerState::getTerminated);
@@ -77,8 +71,8 @@ final class PodProblemSummary {
   }
 
   /**
-   * Returns the log line with the cause. Aerospike 8.1.2 logs two shutdown lines after the
-   * CRITICAL one.
+   * Returns the log line with the cause. Aerospike 8.1.2 logs two shutdown lines after the CRITICAL
+   * one.
    */
   private static Optional<String> causeLine(ContainerStateTerminated end) {
     List<String> lines =

@@ -31,9 +31,7 @@ public final class ApiWebhookInstaller implements WebhookInstaller {
   private static final List<String> PLURALS =
       List.of("mutatingwebhookconfigurations", "validatingwebhookconfigurations");
 
-  /**
-   * The cert-manager CA injection annotations.
-   */
+  /** The cert-manager CA injection annotations. */
   private static final List<String> INJECTIONS =
       List.of(
           "cert-manager.io/inject-ca-from",
@@ -65,9 +63,7 @@ public final class ApiWebhookInstaller implements WebhookInstaller {
     return List.copyOf(errors);
   }
 
-  /**
-   * Returns the Status message, or the root cause, which the client's own message omits.
-   */
+  /** Returns the Status message, or the root cause, which the client's own message omits. */
   private static String why(KubernetesClientException e) {
     return Optional.ofNullable(e.getStatus())
         .map(Status::getMessage)

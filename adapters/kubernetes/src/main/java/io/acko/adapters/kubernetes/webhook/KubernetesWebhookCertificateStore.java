@@ -150,9 +150,7 @@ public final class KubernetesWebhookCertificateStore implements WebhookCertifica
     return ApiPath.collection(names.namespace(), "v1", "secrets");
   }
 
-  /**
-   * The name determines whether the configuration is mutating or validating.
-   */
+  /** The name determines whether the configuration is mutating or validating. */
   private ApiPath configuration(String name) {
     return new ApiPath(
             "/apis/admissionregistration.k8s.io/v1/"

@@ -14,14 +14,12 @@ import java.util.stream.Stream;
 /**
  * Transfers ACKO's managed fields to this operator before its first apply to an object.
  *
- * <p>Server-side apply removes only fields that the same field manager applied earlier. Fields
- * from ACKO's updates would remain: a sidecar that is no longer in the spec, or an old port that
- * the API server rejects as a duplicate (ADR 0035).
+ * <p>Server-side apply removes only fields that the same field manager applied earlier. Fields from
+ * ACKO's updates would remain: a sidecar that is no longer in the spec, or an old port that the API
+ * server rejects as a duplicate (ADR 0035).
  */
 final class FieldManagerMigration {
-  /**
-   * ACKO's field manager name, which defaults to the name of its binary.
-   */
+  /** ACKO's field manager name, which defaults to the name of its binary. */
   private static final JsonValue ACKO_MANAGER = JsonValue.of("manager");
 
   private final JsonObject metadata;
@@ -32,9 +30,7 @@ final class FieldManagerMigration {
     this.manager = JsonValue.of(fieldManager);
   }
 
-  /**
-   * Returns the JSON Patch, or empty if no migration is needed.
-   */
+  /** Returns the JSON Patch, or empty if no migration is needed. */
   Optional<JsonArray> handover() {
     List<JsonObject> ackoEntries = entries().filter(FieldManagerMigration::isAckoEntry).toList();
     return ackoEntries.isEmpty() || entries().anyMatch(this::isOwn)

@@ -10,9 +10,7 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 
-/**
- * Annotates the resource with a merge patch. This is a user action and needs no leadership.
- */
+/** Annotates the resource with a merge patch. This is a user action and needs no leadership. */
 public final class KubernetesClusterAnnotator implements ClusterAnnotator {
   private final RestClient api;
   private final KubernetesFailureMapper mapper;

@@ -11,9 +11,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.spec.ClusterKey;
 
-/**
- * Replaces the spec with a JSON Patch that tests the UID and resource version.
- */
+/** Replaces the spec with a JSON Patch that tests the UID and resource version. */
 public final class KubernetesClusterEditor implements ClusterEditor {
   private final RestClient api;
   private final KubernetesFailureMapper mapper;

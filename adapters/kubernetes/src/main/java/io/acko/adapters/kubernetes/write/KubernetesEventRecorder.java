@@ -31,9 +31,7 @@ public final class KubernetesEventRecorder implements EventRecorder {
   private static final Logger LOG = LoggerFactory.getLogger(KubernetesEventRecorder.class);
   private static final String COMPONENT = "aerospikecluster-controller";
 
-  /**
-   * The API server's limit.
-   */
+  /** The API server's limit. */
   private static final int MESSAGE_BYTES = 1024;
 
   private final RestClient api;
@@ -59,7 +57,8 @@ public final class KubernetesEventRecorder implements EventRecorder {
     }
   }
 
-  private static void handleResponse(ClusterResource about, ClusterEvent clusterEvent, ApiResponse answer) {
+  private static void handleResponse(
+      ClusterResource about, ClusterEvent clusterEvent, ApiResponse answer) {
     switch (answer) {
       case Accepted _ -> {}
       case Rejected duplicate when duplicate.reason().equals("AlreadyExists") -> {}
@@ -104,7 +103,9 @@ public final class KubernetesEventRecorder implements EventRecorder {
   }
 
   private static String name(ClusterResource about, ClusterEvent clusterEvent) {
-    return about.key().name() + "." + JsonDigest.of(about.uid().text() + '\n' + clusterEvent.once());
+    return about.key().name()
+        + "."
+        + JsonDigest.of(about.uid().text() + '\n' + clusterEvent.once());
   }
 
   private static String type(ClusterEvent.Severity severity) {
@@ -114,9 +115,7 @@ public final class KubernetesEventRecorder implements EventRecorder {
     };
   }
 
-  /**
-   * Truncates a message to the limit without splitting a UTF-8 character.
-   */
+  /** Truncates a message to the limit without splitting a UTF-8 character. */
   static String cut(String message) {
     byte[] bytes = message.getBytes(StandardCharsets.UTF_8);
     if (bytes.length <= MESSAGE_BYTES) {

@@ -60,7 +60,8 @@ public final class KubernetesResourceWriter implements ResourceWriter {
             expected.isPresent()
                 ? change(owner, step, inVersion(manifest.body(), version), expected.get())
                 : create(owner, step, manifest.body());
-        case Step.PatchMetadata(_, var metadataPatch, var seen) -> patchMetadata(owner, metadataPatch, seen);
+        case Step.PatchMetadata(_, var metadataPatch, var seen) ->
+            patchMetadata(owner, metadataPatch, seen);
         case Step.Delete(var target, var seen, _) -> remove(ApiPath.of(owner.key(), target), seen);
         case Step.Scale(_, _, int replicas, var seen, _) -> scale(owner, step, replicas, seen);
         case Step.RecordConfigHash recordConfigHash -> recordConfigHash(owner, recordConfigHash);
@@ -110,9 +111,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
     return migrationError.orElseGet(() -> written(patchExisting(path, body, expected)));
   }
 
-  /**
-   * Returns the managed fields patch for an object that ACKO created.
-   */
+  /** Returns the managed fields patch for an object that ACKO created. */
   private Optional<JsonArray> handover(ApiPath path) {
     return api.get(path) instanceof Accepted(JsonObject existing)
         ? new FieldManagerMigration(existing, fieldManager).handover()
@@ -127,7 +126,8 @@ public final class KubernetesResourceWriter implements ResourceWriter {
   }
 
   private ApiResponse patchMissing(ApiPath path, JsonObject body) {
-    return api.patch(path, ContentType.APPLY, withMetadata(body, "resourceVersion", MUST_NOT_EXIST));
+    return api.patch(
+        path, ContentType.APPLY, withMetadata(body, "resourceVersion", MUST_NOT_EXIST));
   }
 
   private StepOutcome create(ClusterResource owner, Step step, JsonObject body) {
@@ -137,9 +137,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
         : written(answer);
   }
 
-  /**
-   * Classifies a name collision: a conflict for this cluster's own object, else a failure.
-   */
+  /** Classifies a name collision: a conflict for this cluster's own object, else a failure. */
   private StepOutcome classifyCollision(ClusterResource owner, Step step, Rejected conflict) {
     return switch (api.get(ApiPath.of(owner.key(), step.target()))) {
       case Accepted(JsonObject existing)
@@ -147,7 +145,8 @@ public final class KubernetesResourceWriter implements ResourceWriter {
           hasApplicationLabel(existing)
               ? new StepOutcome.Conflict(step.target() + " already exists")
               : restoreLabel(owner, step, existing);
-      case Accepted(JsonObject existing) when existing.at("metadata", "deletionTimestamp").isPresent() ->
+      case Accepted(JsonObject existing)
+          when existing.at("metadata", "deletionTimestamp").isPresent() ->
           new StepOutcome.Conflict("an earlier " + step.target() + " is still being deleted");
       case Accepted(JsonObject existing) ->
           KubernetesFailureMapper.conflictingOwner(
@@ -158,18 +157,14 @@ public final class KubernetesResourceWriter implements ResourceWriter {
     };
   }
 
-  /**
-   * Returns whether the object has the label that the informers select.
-   */
+  /** Returns whether the object has the label that the informers select. */
   private static boolean hasApplicationLabel(JsonObject existing) {
     return existing
         .text("metadata", "labels", ObjectNames.NAME_LABEL)
         .equals(Optional.of(ObjectNames.APPLICATION));
   }
 
-  /**
-   * Restores only the label that the informers select. The next reconcile then sees the object.
-   */
+  /** Restores only the label that the informers select. The next reconcile then sees the object. */
   private StepOutcome restoreLabel(ClusterResource owner, Step step, JsonObject existing) {
     JsonObject label = JsonObject.ofTexts(Map.of(ObjectNames.NAME_LABEL, ObjectNames.APPLICATION));
     JsonObject metadata =
@@ -184,7 +179,8 @@ public final class KubernetesResourceWriter implements ResourceWriter {
             ContentType.MERGE_PATCH,
             JsonObject.build().put("metadata", metadata).build());
     return answer instanceof Accepted
-        ? new StepOutcome.Conflict(step.target() + " was missing its application label, which is now restored")
+        ? new StepOutcome.Conflict(
+            step.target() + " was missing its application label, which is now restored")
         : written(answer);
   }
 
@@ -222,11 +218,16 @@ public final class KubernetesResourceWriter implements ResourceWriter {
             .build());
   }
 
-  private StepOutcome recordConfigHash(ClusterResource owner, Step.RecordConfigHash recordConfigHash) {
+  private StepOutcome recordConfigHash(
+      ClusterResource owner, Step.RecordConfigHash recordConfigHash) {
     return annotate(
         owner,
         recordConfigHash,
-        Map.of(ObjectNames.CONFIG_HASH, recordConfigHash.configHash(), ObjectNames.CHANGED_IN, recordConfigHash.process()),
+        Map.of(
+            ObjectNames.CONFIG_HASH,
+            recordConfigHash.configHash(),
+            ObjectNames.CHANGED_IN,
+            recordConfigHash.process()),
         recordConfigHash.precondition());
   }
 
@@ -236,10 +237,9 @@ public final class KubernetesResourceWriter implements ResourceWriter {
     return merge(owner, step, JsonObject.EMPTY.with("metadata", metadata));
   }
 
-  /**
-   * Patches one pod condition and keeps the kubelet's conditions.
-   */
-  private StepOutcome setReadinessGate(ClusterResource owner, Step.SetReadinessGate setReadinessGate) {
+  /** Patches one pod condition and keeps the kubelet's conditions. */
+  private StepOutcome setReadinessGate(
+      ClusterResource owner, Step.SetReadinessGate setReadinessGate) {
     JsonObject condition =
         JsonObject.build()
             .put("type", ObjectNames.READINESS_GATE)
@@ -254,13 +254,13 @@ public final class KubernetesResourceWriter implements ResourceWriter {
             .put("status", JsonObject.build().put("conditions", JsonArray.of(condition)).build())
             .build();
     ApiPath path =
-        ApiPath.pod(owner.key(), setReadinessGate.pod()).below("status").with("fieldManager", fieldManager);
+        ApiPath.pod(owner.key(), setReadinessGate.pod())
+            .below("status")
+            .with("fieldManager", fieldManager);
     return unlessGone(setReadinessGate, api.patch(path, ContentType.STRATEGIC_PATCH, patch));
   }
 
-  /**
-   * Returns the metadata that makes a merge patch conditional.
-   */
+  /** Returns the metadata that makes a merge patch conditional. */
   private static JsonObject preconditions(WritePrecondition seen) {
     return JsonObject.build()
         .put("uid", seen.uid().text())
@@ -278,9 +278,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
         : written(answer);
   }
 
-  /**
-   * A pod that is already gone is a conflict, because something else deleted it.
-   */
+  /** A pod that is already gone is a conflict, because something else deleted it. */
   private StepOutcome delete(ClusterResource owner, String pod, WritePrecondition seen) {
     ApiPath path = ApiPath.pod(owner.key(), pod);
     StepOutcome outcome = remove(path, seen);
@@ -308,9 +306,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
     };
   }
 
-  /**
-   * An eviction response has no resource version, but the stale-cache check needs one.
-   */
+  /** An eviction response has no resource version, but the stale-cache check needs one. */
   private ResourceVersion versionAfter(ApiPath pod, WritePrecondition seen) {
     return api.get(pod) instanceof Accepted now
         ? now.version().orElse(seen.version())

@@ -21,9 +21,7 @@ final class MetadataJsonPatch {
 
   private MetadataJsonPatch() {}
 
-  /**
-   * Returns the patch, or empty if the resource is already in the desired state.
-   */
+  /** Returns the patch, or empty if the resource is already in the desired state. */
   static Optional<JsonArray> of(
       ClusterResource owner, MetadataPatch patch, WritePrecondition seen) {
     TreeSet<String> finalizers = new TreeSet<>(owner.finalizers());

@@ -83,7 +83,7 @@ class KubernetesClusterReaderTest extends ClusterReaderContract {
 
       assertThat(records.stored(new ClusterKey(world.namespace(), "any")))
           .isInstanceOfSatisfying(
-              Reading.Unknown.class, unknown -> assertThat(unknown.why()).contains("not answer"));
+              Reading.Unknown.class, unknown -> assertThat(unknown.why()).contains("unreachable"));
     }
   }
 }

@@ -11,9 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Maintains the {@code caBundle} of the webhook configurations.
- */
+/** Maintains the {@code caBundle} of the webhook configurations. */
 final class CaBundleInjector {
   private final WebhookCertificateStore store;
 
@@ -21,23 +19,17 @@ final class CaBundleInjector {
     this.store = store;
   }
 
-  /**
-   * Returns whether every installed webhook trusts the CA.
-   */
+  /** Returns whether every installed webhook trusts the CA. */
   static boolean includes(List<Registration> registrations, X509Certificate authority) {
     return bundles(registrations).allMatch(bundle -> bundle.contains(authority));
   }
 
-  /**
-   * Returns every CA that at least one webhook trusts.
-   */
+  /** Returns every CA that at least one webhook trusts. */
   static List<X509Certificate> all(List<Registration> registrations) {
     return bundles(registrations).flatMap(Collection::stream).distinct().toList();
   }
 
-  /**
-   * Sets the bundles to exactly these CAs, and returns the error if there is one.
-   */
+  /** Sets the bundles to exactly these CAs, and returns the error if there is one. */
   Optional<String> keep(List<Registration> registrations, List<X509Certificate> authorities) {
     Set<X509Certificate> desired = Set.copyOf(authorities);
     Optional<String> error = Optional.empty();

@@ -24,9 +24,7 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/**
- * Issues CA and serving certificates with P-256 keys.
- */
+/** Issues CA and serving certificates with P-256 keys. */
 public final class CertificateIssuer {
   private static final String SIGNATURE = "SHA256withECDSA";
   private static final int SERIAL_BITS = 127;
@@ -38,14 +36,11 @@ public final class CertificateIssuer {
     this.lifetime = lifetime;
   }
 
-  /**
-   * Issues a CA that cannot sign intermediate CAs.
-   */
+  /** Issues a CA that cannot sign intermediate CAs. */
   CertifiedKey authority(Instant now) {
     KeyPair keys = keys();
     // A unique name makes the CAs easy to distinguish during a rotation.
-    X500Name name =
-        new X500Name("CN=acko webhook CA " + Long.toHexString(random.nextLong()));
+    X500Name name = new X500Name("CN=acko webhook CA " + Long.toHexString(random.nextLong()));
     try {
       JcaX509v3CertificateBuilder builder =
           new JcaX509v3CertificateBuilder(
@@ -64,9 +59,7 @@ public final class CertificateIssuer {
     }
   }
 
-  /**
-   * Issues a serving certificate that expires with its CA.
-   */
+  /** Issues a serving certificate that expires with its CA. */
   CertifiedKey serving(CertifiedKey authority, SubjectAltNames names, Instant now) {
     KeyPair keys = keys();
     X509Certificate issuer = authority.certificate();

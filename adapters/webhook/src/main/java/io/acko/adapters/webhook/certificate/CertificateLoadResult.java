@@ -9,6 +9,7 @@ import java.util.TreeMap;
 
 /**
  * The result of loading certificates from a {@link CertificateSource}.
+ *
  * @param identity the certificate to serve; empty to keep the current one
  * @param terms the validity of each certificate in use, by its role
  * @param trouble an error message, if loading or rotation failed

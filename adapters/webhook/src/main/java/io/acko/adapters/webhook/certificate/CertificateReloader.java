@@ -11,15 +11,11 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Periodically loads the certificates and serves the newest valid one.
- */
+/** Periodically loads the certificates and serves the newest valid one. */
 public final class CertificateReloader implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateReloader.class);
 
-  /**
-   * The shorter interval until the first certificate is loaded.
-   */
+  /** The shorter interval until the first certificate is loaded. */
   private static final Duration STARTUP_INTERVAL = Duration.ofSeconds(1);
 
   private final CertificateSource source;
@@ -34,6 +30,7 @@ public final class CertificateReloader implements AutoCloseable {
 
   /**
    * Creates the reloader.
+   *
    * @param interval the time between reloads
    */
   public CertificateReloader(
@@ -53,9 +50,7 @@ public final class CertificateReloader implements AutoCloseable {
     schedule(Duration.ZERO);
   }
 
-  /**
-   * Reloads once, and returns the error if there is one.
-   */
+  /** Reloads once, and returns the error if there is one. */
   public synchronized Optional<String> look() {
     Instant now = time.now();
     CertificateLoadResult result = source.look(now, serving.served());
@@ -65,9 +60,7 @@ public final class CertificateReloader implements AutoCloseable {
     return result.trouble();
   }
 
-  /**
-   * Returns why there is no valid serving certificate, or empty if there is one.
-   */
+  /** Returns why there is no valid serving certificate, or empty if there is one. */
   public Optional<String> unreadiness() {
     Optional<CertifiedKey> served = serving.served();
     if (served.isEmpty()) {
@@ -85,9 +78,7 @@ public final class CertificateReloader implements AutoCloseable {
     thread.shutdownNow();
   }
 
-  /**
-   * Always schedules the next reload, because certificates expire.
-   */
+  /** Always schedules the next reload, because certificates expire. */
   private void run() {
     try {
       look();
@@ -107,7 +98,8 @@ public final class CertificateReloader implements AutoCloseable {
   private void logIfChanged(Optional<String> now) {
     if (!now.equals(trouble)) {
       now.ifPresentOrElse(
-          what -> LOG.warn("Webhook certificate problem: {}", what), () -> LOG.info("Webhook certificates are valid"));
+          what -> LOG.warn("Webhook certificate problem: {}", what),
+          () -> LOG.info("Webhook certificates are valid"));
       trouble = now;
     }
   }

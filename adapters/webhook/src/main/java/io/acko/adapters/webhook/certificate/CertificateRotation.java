@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Plans certificate rotation so that the API server always trusts the certificate of every
- * replica.
+ * Plans certificate rotation so that the API server always trusts the certificate of every replica.
  *
  * <p>A CA is replaced in three steps, each of which is safe on its own: add the new CA to the
  * bundle, serve a certificate that it signed, and remove the old CA. A serving certificate expires
@@ -25,35 +24,24 @@ public final class CertificateRotation {
     this.names = names;
   }
 
-  /**
-   * A rotation step. Each is a separate write.
-   */
+  /** A rotation step. Each is a separate write. */
   enum Step {
     NONE,
-    /**
-     * Issue a CA and a serving certificate, because there is no valid CA.
-     */
+    /** Issue a CA and a serving certificate, because there is no valid CA. */
     BEGIN,
-    /**
-     * Issue the next CA and trust it in addition to the current one.
-     */
+    /** Issue the next CA and trust it in addition to the current one. */
     PREPARE,
-    /**
-     * Start signing with the next CA, which all webhooks now trust.
-     */
+    /** Start signing with the next CA, which all webhooks now trust. */
     PROMOTE,
-    /**
-     * Issue a new serving certificate from the current CA.
-     */
+    /** Issue a new serving certificate from the current CA. */
     REISSUE,
-    /**
-     * Stop trusting the former CAs.
-     */
+    /** Stop trusting the former CAs. */
     RETIRE
   }
 
   /**
    * Returns the step that is due.
+   *
    * @param nextTrusted since when the API server is known to trust the next CA
    */
   Step due(CertificateSet keys, Instant now, Optional<Instant> nextTrusted) {
@@ -86,8 +74,9 @@ public final class CertificateRotation {
 
   /**
    * Returns the certificates after a step.
+   *
    * @param trusted the currently trusted CAs; they stay trusted after {@link Step#BEGIN}, for
-   * replicas that still serve older certificates
+   *     replicas that still serve older certificates
    */
   CertificateSet after(Step step, CertificateSet keys, Instant now, List<X509Certificate> trusted) {
     return switch (step) {

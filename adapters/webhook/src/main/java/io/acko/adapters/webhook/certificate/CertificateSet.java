@@ -10,6 +10,7 @@ import java.util.TreeMap;
 
 /**
  * The self-managed certificates and keys. Unreadable entries are treated as missing.
+ *
  * @param authority the current CA
  * @param next the CA that takes over once all webhooks trust it
  * @param former earlier CAs whose certificates a replica may still serve
@@ -28,9 +29,7 @@ record CertificateSet(
   private static final String NEXT = "next-authority";
   private static final String FORMER = "former-authorities.crt";
 
-  /**
-   * All trusted CAs, for other readers of the Secret.
-   */
+  /** All trusted CAs, for other readers of the Secret. */
   private static final String BUNDLE = "ca.crt";
 
   CertificateSet {
@@ -57,9 +56,7 @@ record CertificateSet(
     return entries;
   }
 
-  /**
-   * Returns the current, next and former CAs.
-   */
+  /** Returns the current, next and former CAs. */
   List<X509Certificate> trusted() {
     List<X509Certificate> all = new ArrayList<>();
     authority.map(CertifiedKey::certificate).ifPresent(all::add);
@@ -68,23 +65,17 @@ record CertificateSet(
     return all.stream().distinct().toList();
   }
 
-  /**
-   * Returns whether one of the trusted CAs signed the serving certificate.
-   */
+  /** Returns whether one of the trusted CAs signed the serving certificate. */
   boolean isServingTrusted() {
     return trusted().stream().anyMatch(this::isServedBy);
   }
 
-  /**
-   * Returns whether the current CA signed the serving certificate.
-   */
+  /** Returns whether the current CA signed the serving certificate. */
   boolean isServingCurrent() {
     return authority.map(CertifiedKey::certificate).filter(this::isServedBy).isPresent();
   }
 
-  /**
-   * Returns whether the given CA signed the serving certificate.
-   */
+  /** Returns whether the given CA signed the serving certificate. */
   boolean isServedBy(X509Certificate issuer) {
     return serving
         .map(CertifiedKey::certificate)

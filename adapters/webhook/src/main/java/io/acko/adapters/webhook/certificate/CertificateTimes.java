@@ -6,6 +6,7 @@ import java.time.Instant;
 
 /**
  * The timing of certificate rotation.
+ *
  * @param lifetime the validity period of a CA and its serving certificates
  * @param settling how long a new CA is in the bundle before it is used
  * @param grace how long an old CA stays in the bundle after its serving certificate was replaced
@@ -15,14 +16,10 @@ public record CertificateTimes(Duration lifetime, Duration settling, Duration gr
   public static final CertificateTimes USUAL =
       new CertificateTimes(Duration.ofDays(365), Duration.ofMinutes(5), Duration.ofDays(1));
 
-  /**
-   * Allows for clock skew.
-   */
+  /** Allows for clock skew. */
   static final Duration BACKDATED = Duration.ofHours(1);
 
-  /**
-   * Returns whether two thirds of the validity period have passed.
-   */
+  /** Returns whether two thirds of the validity period have passed. */
   static boolean isDue(X509Certificate certificate, Instant now) {
     Instant begin = certificate.getNotBefore().toInstant();
     Duration whole = Duration.between(begin, certificate.getNotAfter().toInstant());
@@ -41,9 +38,7 @@ public record CertificateTimes(Duration lifetime, Duration settling, Duration gr
     return isOver(certificate, now) || now.isBefore(certificate.getNotBefore().toInstant());
   }
 
-  /**
-   * Returns the time of issue, without the backdating.
-   */
+  /** Returns the time of issue, without the backdating. */
   static Instant issued(X509Certificate certificate) {
     return certificate.getNotBefore().toInstant().plus(BACKDATED);
   }

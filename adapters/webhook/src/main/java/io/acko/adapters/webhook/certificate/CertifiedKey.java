@@ -6,6 +6,7 @@ import java.util.List;
 
 /**
  * A certificate chain with its private key.
+ *
  * @param chain the leaf certificate first
  */
 public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
@@ -17,9 +18,7 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
     return chain.getFirst();
   }
 
-  /**
-   * Omits the private key, so that it is never logged.
-   */
+  /** Omits the private key, so that it is never logged. */
   @Override
   public String toString() {
     return certificate().getSubjectX500Principal() + " until " + certificate().getNotAfter();

@@ -28,9 +28,7 @@ import java.util.TreeMap;
 public final class MountedCertificates implements CertificateSource {
   private static final String AUTHORITY = "ca.crt";
 
-  /**
-   * The kubelet refreshes mounted Secrets about once a minute.
-   */
+  /** The kubelet refreshes mounted Secrets about once a minute. */
   private static final Duration OVERLAP = Duration.ofHours(1);
 
   private final Path directory;
@@ -64,7 +62,9 @@ public final class MountedCertificates implements CertificateSource {
         found.isPresent()
             ? trusted(given, now).or(() -> unreadable(mounted, given))
             : Optional.of(
-                "tls.crt and tls.key in " + directory + " are not a valid certificate and key pair");
+                "tls.crt and tls.key in "
+                    + directory
+                    + " are not a valid certificate and key pair");
     return new CertificateLoadResult(found, terms, trouble);
   }
 
@@ -82,9 +82,7 @@ public final class MountedCertificates implements CertificateSource {
     };
   }
 
-  /**
-   * An invalid ca.crt is an error. A missing one means that the bundles are managed externally.
-   */
+  /** An invalid ca.crt is an error. A missing one means that the bundles are managed externally. */
   private Optional<String> unreadable(String mounted, List<X509Certificate> given) {
     return given.isEmpty() && !mounted.isBlank()
         ? Optional.of(

@@ -31,9 +31,7 @@ final class Pem {
 
   private Pem() {}
 
-  /**
-   * Parses all certificates. Returns none if any part is invalid.
-   */
+  /** Parses all certificates. Returns none if any part is invalid. */
   static List<X509Certificate> certificates(String text) {
     List<X509Certificate> found = new ArrayList<>();
     try {
@@ -70,9 +68,7 @@ final class Pem {
     return text.toString();
   }
 
-  /**
-   * Encodes the key as PKCS#8.
-   */
+  /** Encodes the key as PKCS#8. */
   static String text(PrivateKey key) {
     try {
       return written(new JcaPKCS8Generator(key, null).generate());

@@ -24,9 +24,7 @@ public final class ReloadableKeyStore extends X509ExtendedKeyManager {
 
   private record Current(String name, CertifiedKey identity) {}
 
-  /**
-   * Serves this certificate on new connections. Does nothing if it is the current one.
-   */
+  /** Serves this certificate on new connections. Does nothing if it is the current one. */
   synchronized void use(CertifiedKey identity) {
     Current before = current;
     if (before != null && before.identity().certificate().equals(identity.certificate())) {

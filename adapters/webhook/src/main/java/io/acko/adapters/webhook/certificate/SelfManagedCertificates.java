@@ -39,9 +39,7 @@ public final class SelfManagedCertificates implements CertificateSource {
     this.trust = new CaBundleInjector(store);
   }
 
-  /**
-   * The next CA, and when it was first seen in all bundles.
-   */
+  /** The next CA, and when it was first seen in all bundles. */
   private record PendingCa(X509Certificate authority, Instant since) {}
 
   @Override
@@ -67,7 +65,8 @@ public final class SelfManagedCertificates implements CertificateSource {
         ? switch (store.registrations()) {
           case Reading.Known<List<Registration>>(List<Registration> found) ->
               result(keys, found, now, served);
-          case Reading.Unknown<List<Registration>>(String why) -> resultWithoutBundles(keys, why, now, served);
+          case Reading.Unknown<List<Registration>>(String why) ->
+              resultWithoutBundles(keys, why, now, served);
         }
         : result(keys, List.of(), now, served);
   }
@@ -78,7 +77,8 @@ public final class SelfManagedCertificates implements CertificateSource {
     return switch (store.registrations()) {
       case Reading.Known<List<Registration>>(List<Registration> found) ->
           rotate(keys, stored, found, now, served);
-      case Reading.Unknown<List<Registration>>(String why) -> resultWithoutBundles(keys, why, now, served);
+      case Reading.Unknown<List<Registration>>(String why) ->
+          resultWithoutBundles(keys, why, now, served);
     };
   }
 
@@ -107,9 +107,7 @@ public final class SelfManagedCertificates implements CertificateSource {
     };
   }
 
-  /**
-   * Counts from when the CA was seen in the bundles, because the write may have been delayed.
-   */
+  /** Counts from when the CA was seen in the bundles, because the write may have been delayed. */
   private Optional<Instant> trustedSince(
       CertificateSet keys, List<Registration> found, Instant now) {
     Optional<X509Certificate> next = keys.next().map(CertifiedKey::certificate);
@@ -125,9 +123,7 @@ public final class SelfManagedCertificates implements CertificateSource {
     return Optional.of(known.since());
   }
 
-  /**
-   * Switches to a new certificate only once the API server trusts its CA.
-   */
+  /** Switches to a new certificate only once the API server trusts its CA. */
   private static CertificateLoadResult result(
       CertificateSet keys, List<Registration> found, Instant now, Optional<CertifiedKey> served) {
     boolean trusted =

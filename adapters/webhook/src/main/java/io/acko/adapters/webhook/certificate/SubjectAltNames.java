@@ -10,9 +10,7 @@ import java.util.regex.Pattern;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 
-/**
- * The DNS names and IP addresses that the serving certificate must cover.
- */
+/** The DNS names and IP addresses that the serving certificate must cover. */
 public record SubjectAltNames(Set<String> names) {
   private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
 
@@ -20,9 +18,7 @@ public record SubjectAltNames(Set<String> names) {
     names = Set.copyOf(names);
   }
 
-  /**
-   * Returns the DNS names of a Service. The API server uses {@code NAME.NAMESPACE.svc}.
-   */
+  /** Returns the DNS names of a Service. The API server uses {@code NAME.NAMESPACE.svc}. */
   public static SubjectAltNames ofService(String name, String namespace) {
     String whole = name + "." + namespace + ".svc";
     return new SubjectAltNames(
@@ -40,9 +36,7 @@ public record SubjectAltNames(Set<String> names) {
         names.stream().sorted().map(SubjectAltNames::alternative).toArray(GeneralName[]::new));
   }
 
-  /**
-   * Returns whether the certificate covers at least these names.
-   */
+  /** Returns whether the certificate covers at least these names. */
   boolean areIn(X509Certificate certificate) {
     try {
       Collection<List<?>> found = certificate.getSubjectAlternativeNames();

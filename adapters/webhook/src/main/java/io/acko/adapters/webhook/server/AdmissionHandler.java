@@ -12,9 +12,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Dispatches admission requests to {@link AdmitResource}. Always returns a response.
- */
+/** Dispatches admission requests to {@link AdmitResource}. Always returns a response. */
 public final class AdmissionHandler {
   private static final Logger LOG = LoggerFactory.getLogger(AdmissionHandler.class);
   private static final String SCALE = "scale";
@@ -33,8 +31,7 @@ public final class AdmissionHandler {
         case "DELETE" -> deletion(target, review);
         case "CONNECT" -> AdmissionResponses.allowed();
         default ->
-            AdmissionResponses.badRequest(
-                "unsupported operation '" + review.operation() + "'");
+            AdmissionResponses.badRequest("unsupported operation '" + review.operation() + "'");
       };
     } catch (RuntimeException | StackOverflowError e) {
       LOG.error(
@@ -58,9 +55,7 @@ public final class AdmissionHandler {
     };
   }
 
-  /**
-   * Allows the deletion unless the resource has deletion protection.
-   */
+  /** Allows the deletion unless the resource has deletion protection. */
   private AdmissionResponse deletion(WebhookPath target, ReviewRequest review) {
     return review
         .before()
@@ -99,9 +94,7 @@ public final class AdmissionHandler {
     };
   }
 
-  /**
-   * A resource that is being deleted is not defaulted: only its finalizers change.
-   */
+  /** A resource that is being deleted is not defaulted: only its finalizers change. */
   private AdmissionResponse defaulted(AdmissionRequest request) {
     return request.after().at("metadata", "deletionTimestamp").isPresent()
         ? AdmissionResponses.allowed()

@@ -19,17 +19,13 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Serves the webhook with the JDK's HTTPS server, on one virtual thread per request.
- */
+/** Serves the webhook with the JDK's HTTPS server, on one virtual thread per request. */
 public final class AdmissionServer implements WebhookServer {
   static {
     ServerLimits.apply();
   }
 
-  /**
-   * How long running requests may take to complete during shutdown.
-   */
+  /** How long running requests may take to complete during shutdown. */
   private static final int SHUTDOWN_SECONDS = 5;
 
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
@@ -80,7 +76,8 @@ public final class AdmissionServer implements WebhookServer {
       for (WebhookPath.Task task : WebhookPath.Task.values()) {
         for (ResourceKind kind : ResourceKind.values()) {
           WebhookPath target = new WebhookPath(task, kind);
-          https.createContext(target.path(), new ReviewHandler(target, handler, bodies, reviewExecutor));
+          https.createContext(
+              target.path(), new ReviewHandler(target, handler, bodies, reviewExecutor));
         }
       }
       https.createContext(

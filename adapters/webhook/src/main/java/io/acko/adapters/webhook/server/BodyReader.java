@@ -11,9 +11,7 @@ import java.util.concurrent.Semaphore;
  * <p>Memory is reserved as bytes arrive, so a large Content-Length alone reserves nothing.
  */
 final class BodyReader {
-  /**
-   * The maximum body size. An update contains both the old and the new object.
-   */
+  /** The maximum body size. An update contains both the old and the new object. */
   static final int LONGEST = 4 * 1024 * 1024;
 
   private static final int BUDGET_BYTES = 8 * LONGEST;
@@ -26,9 +24,7 @@ final class BodyReader {
 
   private final Semaphore budget = new Semaphore(BUDGET_BYTES / BLOCK);
 
-  /**
-   * Reads the whole body. The caller must {@link #release} a complete one.
-   */
+  /** Reads the whole body. The caller must {@link #release} a complete one. */
   RequestBody read(InputStream from) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     byte[] block = new byte[BLOCK];
@@ -56,9 +52,7 @@ final class BodyReader {
     }
   }
 
-  /**
-   * Returns a body's memory to the budget.
-   */
+  /** Returns a body's memory to the budget. */
   void release(RequestBody.Whole body) {
     budget.release(blocks(body.bytes().length));
   }

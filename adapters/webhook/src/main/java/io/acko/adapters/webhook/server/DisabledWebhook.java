@@ -3,9 +3,7 @@ package io.acko.adapters.webhook.server;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/**
- * A no-op server, for when the webhook is disabled.
- */
+/** A no-op server, for when the webhook is disabled. */
 public final class DisabledWebhook implements WebhookServer {
   @Override
   public void start() {}

@@ -1,13 +1,9 @@
 package io.acko.adapters.webhook.server;
 
-/**
- * The result of reading a request body.
- */
+/** The result of reading a request body. */
 sealed interface RequestBody {
 
-  /**
-   * The complete body.
-   */
+  /** The complete body. */
   final class Whole implements RequestBody {
     private final byte[] bytes;
 
@@ -15,21 +11,15 @@ sealed interface RequestBody {
       this.bytes = bytes;
     }
 
-    /**
-     * Returns the array without copying it. Do not modify it.
-     */
+    /** Returns the array without copying it. Do not modify it. */
     byte[] bytes() {
       return bytes;
     }
   }
 
-  /**
-   * The body exceeds the size limit.
-   */
+  /** The body exceeds the size limit. */
   record TooLong() implements RequestBody {}
 
-  /**
-   * Other requests have used up the memory budget.
-   */
+  /** Other requests have used up the memory budget. */
   record NoRoom() implements RequestBody {}
 }

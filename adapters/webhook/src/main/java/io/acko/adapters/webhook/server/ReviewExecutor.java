@@ -18,9 +18,7 @@ import java.util.function.Supplier;
  * and with it the timeout responses.
  */
 final class ReviewExecutor implements AutoCloseable {
-  /**
-   * The largest review takes about 40 MB when parsed, and the operator has few cores.
-   */
+  /** The largest review takes about 40 MB when parsed, and the operator has few cores. */
   private static final int MAX_CONCURRENT = 4;
 
   private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(5);
@@ -32,6 +30,7 @@ final class ReviewExecutor implements AutoCloseable {
 
   /**
    * Creates the executor.
+   *
    * @param limit the timeout of one review, from when it starts
    */
   ReviewExecutor(Duration limit) {
@@ -40,6 +39,7 @@ final class ReviewExecutor implements AutoCloseable {
 
   /**
    * Runs a review. Returns HTTP 429 if it cannot start or does not finish in time.
+   *
    * @param afterwards runs once, when the review has ended or was not started
    */
   HttpReply judge(Supplier<HttpReply> review, Runnable afterwards) {

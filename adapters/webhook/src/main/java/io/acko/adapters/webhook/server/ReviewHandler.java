@@ -9,9 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Handles one webhook path: checks the HTTP request, parses the review and sends the response.
- */
+/** Handles one webhook path: checks the HTTP request, parses the review and sends the response. */
 final class ReviewHandler implements HttpHandler {
   private static final Logger LOG = LoggerFactory.getLogger(ReviewHandler.class);
   private static final int NO_BODY = -1;
@@ -23,6 +21,7 @@ final class ReviewHandler implements HttpHandler {
 
   /**
    * Creates the handler.
+   *
    * @param executor the executor that all paths share
    */
   ReviewHandler(
@@ -69,7 +68,8 @@ final class ReviewHandler implements HttpHandler {
           executor.judge(() -> reviewed(whole.bytes()), () -> bodies.release(whole));
       case RequestBody.TooLong _ ->
           HttpReply.refusal(413, "the request body exceeds " + BodyReader.LONGEST + " bytes");
-      case RequestBody.NoRoom _ -> HttpReply.refusal(429, "too many concurrent requests; try again");
+      case RequestBody.NoRoom _ ->
+          HttpReply.refusal(429, "too many concurrent requests; try again");
     };
   }
 
@@ -87,14 +87,14 @@ final class ReviewHandler implements HttpHandler {
         .orElseGet(
             () ->
                 HttpReply.refusal(
-                    400, "the body must be a JSON object of at most " + ReviewJson.DEEPEST + " levels"));
+                    400,
+                    "the body must be a JSON object of at most " + ReviewJson.DEEPEST + " levels"));
   }
 
   private HttpReply answered(ReviewRequest.Parsed reading) {
     return switch (reading) {
       case ReviewRequest.Parsed.Found(ReviewRequest review) ->
-          HttpReply.review(
-              AdmissionResponses.review(review.uid(), handler.answer(target, review)));
+          HttpReply.review(AdmissionResponses.review(review.uid(), handler.answer(target, review)));
       case ReviewRequest.Parsed.Misshapen(String why) -> HttpReply.refusal(400, why);
     };
   }

@@ -9,13 +9,9 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Parses untrusted JSON with limits on nesting depth and number length.
- */
+/** Parses untrusted JSON with limits on nesting depth and number length. */
 final class ReviewJson {
-  /**
-   * The deepest real documents are pod specs, with about twenty levels.
-   */
+  /** The deepest real documents are pod specs, with about twenty levels. */
   static final int DEEPEST = 100;
 
   private static final JsonMapper READER =
@@ -30,9 +26,7 @@ final class ReviewJson {
 
   private ReviewJson() {}
 
-  /**
-   * Returns the JSON object, or empty if the input is invalid or exceeds a limit.
-   */
+  /** Returns the JSON object, or empty if the input is invalid or exceeds a limit. */
   static Optional<JsonObject> read(byte[] bytes) {
     try {
       return JsonConverter.read(READER.readTree(bytes)) instanceof JsonObject map

@@ -6,6 +6,7 @@ import java.util.Optional;
 
 /**
  * The relevant fields of an AdmissionReview request. Unknown fields are ignored.
+ *
  * @param uid the ID that the response must repeat
  * @param kind the kind of the object in the request, such as {@code Scale} for that subresource
  * @param subresource empty for the main resource
@@ -26,9 +27,7 @@ public record ReviewRequest(
   static final String API_VERSION = "admission.k8s.io/v1";
   static final String KIND = "AdmissionReview";
 
-  /**
-   * The result of parsing a request body.
-   */
+  /** The result of parsing a request body. */
   sealed interface Parsed {
     record Found(ReviewRequest review) implements Parsed {}
 

@@ -6,23 +6,19 @@ import java.util.Map;
 /**
  * Time and size limits for HTTP connections.
  *
- * <p>The JDK's server reads them from system properties once, at class initialization, so they
- * must be set before any server in this process is created.
+ * <p>The JDK's server reads them from system properties once, at class initialization, so they must
+ * be set before any server in this process is created.
  */
 public final class ServerLimits {
-  /**
-   * The time limit for receiving a request. It equals the API server's webhook timeout.
-   */
+  /** The time limit for receiving a request. It equals the API server's webhook timeout. */
   static final Duration REQUEST = Duration.ofSeconds(10);
 
-  /**
-   * Less than the API server's 10-second timeout, so that it receives the error message.
-   */
+  /** Less than the API server's 10-second timeout, so that it receives the error message. */
   static final Duration JUDGEMENT = Duration.ofSeconds(8);
 
   /**
-   * Longer than the API server's 90-second idle timeout, so that the client closes first. A
-   * request on a closing connection would fail the user's edit.
+   * Longer than the API server's 90-second idle timeout, so that the client closes first. A request
+   * on a closing connection would fail the user's edit.
    */
   private static final Duration IDLE = Duration.ofMinutes(2);
 
@@ -32,9 +28,7 @@ public final class ServerLimits {
 
   private ServerLimits() {}
 
-  /**
-   * Sets the properties that are not already set.
-   */
+  /** Sets the properties that are not already set. */
   public static void apply() {
     Map.of(
             "sun.net.httpserver.maxReqTime",

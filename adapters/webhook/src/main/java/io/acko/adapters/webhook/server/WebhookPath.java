@@ -4,28 +4,19 @@ import io.acko.domain.admission.rules.ResourceKind;
 import java.util.Locale;
 
 /**
- * A webhook endpoint. The paths are the same as ACKO's, so its webhook configurations keep
- * working.
+ * A webhook endpoint. The paths are the same as ACKO's, so its webhook configurations keep working.
  */
 record WebhookPath(Task task, ResourceKind kind) {
 
-  /**
-   * The type of webhook.
-   */
+  /** The type of webhook. */
   enum Task {
-    /**
-     * Applies defaults.
-     */
+    /** Applies defaults. */
     MUTATE,
-    /**
-     * Allows or denies the request.
-     */
+    /** Allows or denies the request. */
     VALIDATE
   }
 
-  /**
-   * Returns the path, such as {@code /validate-acko-io-v1alpha1-aerospikecluster}.
-   */
+  /** Returns the path, such as {@code /validate-acko-io-v1alpha1-aerospikecluster}. */
   String path() {
     return "/"
         + task.name().toLowerCase(Locale.ROOT)

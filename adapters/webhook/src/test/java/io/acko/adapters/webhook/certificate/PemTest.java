@@ -123,6 +123,6 @@ class PemTest {
   void theTextOfAnIdentityTellsNoKey() throws GeneralSecurityException {
     CertifiedKey authority =
         new CertificateIssuer(CertificateTimes.USUAL.lifetime()).authority(NOW);
-    assertThat(authority.toString()).contains("acko webhook authority").doesNotContain("PRIVATE");
+    assertThat(authority.toString()).contains("acko webhook CA").doesNotContain("PRIVATE");
   }
 }

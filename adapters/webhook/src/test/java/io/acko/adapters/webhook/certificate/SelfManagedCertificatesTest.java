@@ -102,7 +102,7 @@ class SelfManagedCertificatesTest {
 
   @Test
   void theLeaderBeginsAndTheFollowerServesTheSame() {
-    assertThat(follower.look().trouble()).contains("there are no keys yet; the leader makes them");
+    assertThat(follower.look().trouble()).contains("the leader has not issued a certificate yet");
     begun();
     assertThat(follower.served).isEqualTo(leader.served);
   }

@@ -49,7 +49,7 @@ class SlowJudgementTest {
       assertThat(rig.post(client, Rig.CLUSTERS, QUICK).statusCode()).isEqualTo(200);
       for (CompletableFuture<HttpResponse<String>> one : slow) {
         assertThat(one.join().statusCode()).isEqualTo(429);
-        assertThat(one.join().body()).contains("not judged within 1 s");
+        assertThat(one.join().body()).contains("did not finish within 1 s");
       }
       stuck.set(false);
       assertThat(rig.post(client, Rig.CLUSTERS, SLOW).statusCode()).isEqualTo(200);
