@@ -24,7 +24,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- Fixed so that two builds of one commit give the same bytes. -->
+    <!-- A fixed timestamp makes builds reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- Tests with one of these JUnit tags run in mvn verify, all others in mvn test.
          control-plane: needs a Kubernetes API server. integration: needs another external program. slow: a long run. -->
@@ -88,7 +88,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- Pinned where two paths ask for different versions. -->
+      <!-- Pinned for dependency convergence. -->
       <dependency>
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
@@ -193,7 +193,7 @@
   </dependencyManagement>
 
   <dependencies>
-    <!-- Annotations only: nothing of it is needed at run time. -->
+    <!-- Annotations only; not needed at run time. -->
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
@@ -258,7 +258,7 @@
             <execution>
               <id>default-testCompile</id>
               <configuration>
-                <!-- Tests are compiled with every lint but without Error Prone, which would double the time of an edit. -->
+                <!-- Tests are compiled with every lint but without Error Prone, which would double the compile time. -->
                 <compilerArgs combine.self="override">
                   <arg>-Xlint:all,-processing,-classfile,-path,-serial,-try</arg>
                   <arg>-Werror</arg>
@@ -323,7 +323,7 @@
           <artifactId>jib-maven-plugin</artifactId>
           <version>3.5.2</version>
           <configuration>
-            <!-- One module becomes an image; on the command line the goal is called for all. -->
+            <!-- Only one module builds an image, but the command-line goal runs in all. -->
             <skip>true</skip>
           </configuration>
         </plugin>
@@ -388,7 +388,7 @@
             </goals>
             <configuration>
               <version>[25,26)</version>
-              <!-- Also when Maven itself runs on it: what the build starts would else take the first java on the path. -->
+              <!-- Needed even if Maven runs on JDK 25: forked processes would otherwise use the first java on the PATH. -->
               <useJdk>Never</useJdk>
             </configuration>
           </execution>
@@ -419,7 +419,7 @@
                 </requireProperty>
                 <bannedDependencies>
                   <excludes>
-                    <!-- One HTTP client: only okhttp notices a peer that died silently. -->
+                    <!-- One HTTP client: only okhttp detects a connection that died silently. -->
                     <exclude>io.fabric8:kubernetes-httpclient-vertx*</exclude>
                     <exclude>io.fabric8:kubernetes-httpclient-jdk</exclude>
                     <exclude>junit:junit</exclude>
@@ -438,7 +438,7 @@
 
   <profiles>
     <profile>
-      <!-- A test that is named with -Dtest runs whatever its tags. -->
+      <!-- A test that is named with -Dtest runs regardless of its tags. -->
       <id>named-test</id>
       <activation>
         <property>
@@ -491,7 +491,7 @@
       </build>
     </profile>
     <profile>
-      <!-- The formatter reads Java 25 syntax only when Maven itself runs on it. -->
+      <!-- The formatter reads Java 25 syntax only when Maven runs on JDK 25. -->
       <id>format</id>
       <activation>
         <jdk>[25,)</jdk>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>acko-application</artifactId>
   <name>acko application</name>
-  <description>Use cases and ports: drives the domain, knows no framework</description>
+  <description>Use cases and ports, without framework dependencies</description>
 
   <dependencies>
     <dependency>

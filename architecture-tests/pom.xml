@@ -8,7 +8,7 @@
   </parent>
   <artifactId>acko-architecture-tests</artifactId>
   <name>acko architecture tests</name>
-  <description>The rules of the structure, as tests</description>
+  <description>Architecture rules as tests</description>
 
   <dependencies>
     <dependency>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>acko-adapter-aerospike</artifactId>
   <name>acko adapter aerospike</name>
-  <description>The info protocol and the node probe</description>
+  <description>Info protocol client for Aerospike nodes</description>
 
   <dependencies>
     <dependency>
@@ -40,7 +40,7 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- Servers to ask: in tests only, adapters never depend on one another. -->
+    <!-- Simulated Aerospike nodes. Test scope, because adapters do not depend on each other. -->
     <dependency>
       <groupId>io.acko</groupId>
       <artifactId>acko-adapter-testkit</artifactId>

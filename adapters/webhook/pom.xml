@@ -11,7 +11,7 @@
   <description>The HTTPS admission server</description>
 
   <properties>
-    <!-- -Dbenchmark=true also measures. -->
+    <!-- -Dbenchmark=true also runs the latency benchmark. -->
     <benchmark>false</benchmark>
   </properties>
 
@@ -40,7 +40,7 @@
       <artifactId>kubernetes-model-admissionregistration</artifactId>
     </dependency>
     <dependency>
-      <!-- Certificates are issued and keys are read by a library: nobody should write ASN.1. -->
+      <!-- Issues certificates and parses PEM keys. -->
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
@@ -79,7 +79,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <!-- The server's own limit is longer than a test should wait; the mechanism is the same. -->
+            <!-- Shorter than the production limit, to keep the tests fast. -->
             <sun.net.httpserver.maxReqTime>3</sun.net.httpserver.maxReqTime>
             <benchmark>${benchmark}</benchmark>
           </systemPropertyVariables>

@@ -127,7 +127,7 @@ class AdaptersTest {
 
   static ArchRule adaptersDoNotKnowBootstrap(Layout layout) {
     return adapterRule(
-        layout, "not know who wires them", (_, target) -> !layout.isIn(target, layout.bootstrap()));
+        layout, "not depend on bootstrap", (_, target) -> !layout.isIn(target, layout.bootstrap()));
   }
 
   static ArchRule adaptersAreUsedThroughEntryTypes(Layout layout) {
@@ -226,7 +226,7 @@ class AdaptersTest {
   }
 
   @Test
-  void adaptersDoNotKnowWhoWiresThem() {
+  void adaptersDoNotDependOnBootstrap() {
     Proof rule = Proof.of(AdaptersTest::adaptersDoNotKnowBootstrap);
     rule.holds();
     rule.isBrokenBy("adapters", "adapters.kubernetes.KnowsBootstrap");

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The modules with production code, and where their files are. */
+/** The Maven modules with production code. */
 enum BuildModule {
   DOMAIN("domain"),
   APPLICATION("application"),
@@ -28,7 +28,7 @@ enum BuildModule {
   SIMULATION("adapters/simulation"),
   BOOTSTRAP("bootstrap");
 
-  /** The top of the repository: the first directory upwards that has a domain and adapters. */
+  /** The repository root. */
   static final Path ROOT = root();
 
   /** The test kit is not production code, so the rules do not apply to it. */
@@ -60,7 +60,7 @@ enum BuildModule {
     return directory().resolve("src/test/java");
   }
 
-  /** The last part of an adapter's package; empty for what is no adapter. */
+  /** Returns the adapter's package name, or an empty string for other modules. */
   String adapter() {
     return path.startsWith("adapters/") ? path.substring("adapters/".length()) : "";
   }
@@ -76,7 +76,7 @@ enum BuildModule {
         .orElseThrow(() -> new IllegalArgumentException(file + " is in no module"));
   }
 
-  /** Every file below a directory whose name ends so; none if there is no such directory. */
+  /** Returns the files with the given suffix below a directory, which need not exist. */
   static List<Path> files(Path directory, String ending) {
     if (!Files.isDirectory(directory)) {
       return List.of();
@@ -92,7 +92,7 @@ enum BuildModule {
     }
   }
 
-  /** All files of the repository, without build output and the folders of tools. */
+  /** Returns all files of the repository except build output and IDE folders. */
   static List<Path> projectFiles() {
     Set<String> ignored = Set.of(".git", "target", ".idea", ".vscode", "node_modules");
     List<Path> files = new ArrayList<>();

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Classes as ArchUnit sees them. */
+/** Imports compiled classes for ArchUnit. */
 final class Bytecode {
   private static final JavaClasses PRODUCTION = importProduction();
   private static final Map<BuildModule, JavaClasses> OF_MODULES = new ConcurrentHashMap<>();
 
   private Bytecode() {}
 
-  /** Every class of every module, tests left out. */
+  /** Returns the main classes of all modules. */
   static JavaClasses production() {
     return PRODUCTION;
   }
@@ -39,7 +39,7 @@ final class Bytecode {
     return new ClassFileImporter().importPackages("io.acko.nowhere");
   }
 
-  /** The outermost class around a class; itself, if nothing is around it. */
+  /** Returns the top-level class that encloses a class, or the class itself. */
   static JavaClass outermost(JavaClass type) {
     JavaClass outer = type;
     while (outer.getEnclosingClass().isPresent()) {

@@ -19,13 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * The rules see everything. A class file that cannot be read is left out by ArchUnit with no more
- * than a log line, and a rule over the rest would go on passing.
- */
+/** Checks that the rules cover all classes. ArchUnit only logs a class file that it cannot read. */
 class CompletenessTest {
 
-  /** Class files that were not imported, as a difference of counts. */
+  /** Returns the number of class files that were not imported. */
   private static long missing(Path classes, JavaClasses imported) {
     long onDisk =
         BuildModule.files(classes, ".class").stream()
@@ -36,29 +33,29 @@ class CompletenessTest {
 
   @ParameterizedTest
   @EnumSource
-  void everyClassFileOfAModuleIsImported(BuildModule module) {
+  void importsEveryClassFile(BuildModule module) {
     assertThat(missing(module.classes(), Bytecode.of(module)))
         .as("class files of %s not read", module)
         .isZero();
   }
 
   @Test
-  void aClassFileThatCannotBeReadIsMissed(@TempDir Path directory) throws IOException {
+  void detectsUnreadableClassFile(@TempDir Path directory) throws IOException {
     Files.write(directory.resolve("Broken.class"), new byte[] {1, 2, 3});
     JavaClasses imported = new ClassFileImporter().importPath(directory);
     assertThat(missing(directory, imported)).isEqualTo(1);
   }
 
   @Test
-  void allModulesTogetherAreTheProductionThatRulesJudge() {
+  void productionIsUnionOfAllModules() {
     int sum = Arrays.stream(BuildModule.values()).mapToInt(m -> Bytecode.of(m).size()).sum();
     assertThat(Bytecode.production()).hasSize(sum);
   }
 
-  /** Class files of a source that was deleted or never compiled would falsify every rule. */
+  /** Stale or missing class files would invalidate every rule. */
   @ParameterizedTest
   @EnumSource
-  void classFilesAndSourcesOfAModuleAreOfOneState(BuildModule module) {
+  void classFilesMatchSources(BuildModule module) {
     Set<String> compiled = topLevel(Bytecode.of(module));
     Set<String> written =
         Sources.parsed(module).all().stream()
@@ -77,7 +74,7 @@ class CompletenessTest {
   }
 
   @Test
-  void everyModuleOfTheBuildIsKnownHere() throws IOException {
+  void listsEveryMavenModule() throws IOException {
     try (Stream<Path> poms =
         Files.find(BuildModule.ROOT, 3, (path, _) -> path.endsWith("pom.xml"))) {
       List<Path> modules =

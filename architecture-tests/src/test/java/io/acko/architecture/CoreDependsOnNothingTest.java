@@ -21,22 +21,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/**
- * Rules 1 and 2: the core needs the JDK's values only, and nothing that differs between two runs.
- */
+/** The domain and the application depend only on the JDK, and are deterministic. */
 class CoreDependsOnNothingTest {
   private static final Set<String> JAVA_BASE = exports("java.base"::equals);
   private static final Set<String> JDK = exports(name -> name.startsWith("java."));
   private static final String NULLNESS = "org.jspecify.annotations";
 
-  /** Packages of the world outside: files, network, threads, logs, chance. */
-  private static final Pattern WORLDLY_PACKAGE =
+  /** Packages for files, networking, threads, logging and randomness. */
+  private static final Pattern IMPURE_PACKAGE =
       Pattern.compile(
           "java\\.(io|net|nio\\.file|nio\\.channels|util\\.concurrent|util\\.logging|util\\.random"
               + "|util\\.prefs|lang\\.management|sql|rmi)(\\..*)?");
 
-  /** Types of the world outside in packages that are harmless otherwise. */
-  private static final Set<String> WORLDLY_TYPES =
+  /** Impure types in packages that are otherwise allowed. */
+  private static final Set<String> IMPURE_TYPES =
       Set.of(
           "java.lang.Thread",
           "java.lang.ThreadLocal",
@@ -56,8 +54,8 @@ class CoreDependsOnNothingTest {
           "java.util.Timer",
           "java.util.TimerTask");
 
-  /** Calls that ask the world in types that are harmless otherwise; the type comes as a pattern. */
-  private static final Pattern WORLDLY_CALL =
+  /** Impure methods of types that are otherwise allowed. */
+  private static final Pattern IMPURE_CALL =
       Pattern.compile(
           "java\\.lang\\.System\\.(?!arraycopy$).*"
               + "|java\\.lang\\.Math\\.random"
@@ -101,38 +99,39 @@ class CoreDependsOnNothingTest {
                         || type.getPackageName().equals(NULLNESS)));
   }
 
-  static ArchRule coreAsksNothingOfTheWorld(Layout layout) {
+  static ArchRule coreIsPure(Layout layout) {
     return classes()
         .that()
         .resideInAnyPackage(layout.domain(), layout.application())
-        .should(askNothingOfTheWorld());
+        .should(bePure());
   }
 
-  private static ArchCondition<JavaClass> askNothingOfTheWorld() {
-    return new ArchCondition<>("know no clock, chance, thread, file, network, log or environment") {
+  private static ArchCondition<JavaClass> bePure() {
+    return new ArchCondition<>(
+        "use no clock, randomness, thread, file, network, log or environment") {
       @Override
       public void check(JavaClass type, ConditionEvents events) {
         type.getDirectDependenciesFromSelf().stream()
-            .filter(dependency -> isWorldly(dependency))
+            .filter(dependency -> isImpure(dependency))
             .map(Dependency::getDescription)
             .forEach(found -> events.add(SimpleConditionEvent.violated(type, found)));
         type.getAccessesFromSelf().stream()
-            .filter(access -> isWorldly(access))
+            .filter(access -> isImpure(access))
             .map(JavaAccess::getDescription)
             .forEach(found -> events.add(SimpleConditionEvent.violated(type, found)));
       }
     };
   }
 
-  private static boolean isWorldly(Dependency dependency) {
+  private static boolean isImpure(Dependency dependency) {
     JavaClass target = dependency.getTargetClass().getBaseComponentType();
-    return WORLDLY_PACKAGE.matcher(target.getPackageName()).matches()
-        || WORLDLY_TYPES.contains(target.getName());
+    return IMPURE_PACKAGE.matcher(target.getPackageName()).matches()
+        || IMPURE_TYPES.contains(target.getName());
   }
 
-  private static boolean isWorldly(JavaAccess<?> access) {
+  private static boolean isImpure(JavaAccess<?> access) {
     AccessTarget target = access.getTarget();
-    return WORLDLY_CALL.matcher(target.getOwner().getName() + "." + target.getName()).matches();
+    return IMPURE_CALL.matcher(target.getOwner().getName() + "." + target.getName()).matches();
   }
 
   private static DescribedPredicate<JavaClass> describe(String text, Predicate<JavaClass> test) {
@@ -166,8 +165,8 @@ class CoreDependsOnNothingTest {
   }
 
   @Test
-  void coreHasNoClockChanceThreadFileNetworkLogOrEnvironment() {
-    Proof rule = Proof.of(CoreDependsOnNothingTest::coreAsksNothingOfTheWorld);
+  void coreHasNoSideEffects() {
+    Proof rule = Proof.of(CoreDependsOnNothingTest::coreIsPure);
     rule.holds();
     rule.isBrokenBy(
         "core",
@@ -186,7 +185,7 @@ class CoreDependsOnNothingTest {
   }
 
   @Test
-  void theCompilerItselfLimitsDomainToJavaBase() {
+  void compilerLimitsDomainToJavaBase() {
     String pom = BuildModule.read(BuildModule.DOMAIN.pom()).replaceAll("\\s+", "");
     assertThat(pom)
         .contains("<id>default-compile</id>")

@@ -5,7 +5,6 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.lang.ArchRule;
 import org.junit.jupiter.api.Test;
 
-/** Rule 14: no cycles between packages. */
 class CyclesTest {
 
   static ArchRule packagesAreFreeOfCycles(Layout layout) {

@@ -11,12 +11,12 @@ import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WritePrecondition;
 import org.junit.jupiter.api.Test;
 
-/** Rule 11: what takes something away says what it must find. */
+/** Steps that change or delete an object carry a precondition. */
 class DisruptionsTest {
 
   /**
-   * Steps that take away or change what is there; an apply carries the whole object instead, and an
-   * order to servers changes nothing that is stored.
+   * Three steps are exempt. An apply has its own UID and version fields, info commands change no
+   * object, and a readiness gate is conditional on the pod's UID only.
    */
   static ArchRule stepsButApplyHaveAPrecondition(Layout layout) {
     return classes()
@@ -33,7 +33,7 @@ class DisruptionsTest {
         .and()
         .areNotAssignableTo(Step.SetReadinessGate.class)
         .should(
-            new ArchCondition<JavaClass>("have a precondition that is always there") {
+            new ArchCondition<JavaClass>("have a mandatory precondition") {
               @Override
               public void check(JavaClass type, ConditionEvents events) {
                 boolean guarded =

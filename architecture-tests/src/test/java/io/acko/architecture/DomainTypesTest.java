@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Rule 3: domain types are records, enums, sealed interfaces, or final classes of final fields. */
+/** Domain types are records, enums, sealed interfaces, or final classes with final fields. */
 class DomainTypesTest {
-  /** Sealing it would bring all concerns into one package; nobody switches over it. */
+  /** Sealing it would force all policies into one package, and no code switches over it. */
   private static final Set<String> OPEN_BY_DESIGN = Set.of("io.acko.domain.policy.ReconcilePolicy");
 
   /** Builders that live only inside the call that uses them. Their instance fields may change. */
@@ -74,7 +74,7 @@ class DomainTypesTest {
   }
 
   @Test
-  void domainTypesAreRecordsEnumsSealedInterfacesOrFinalClassesOfFinalFields() {
+  void domainTypesAreImmutableAndClosed() {
     Proof rule = Proof.of(DomainTypesTest::domainTypesAreValues);
     rule.holds();
     rule.isBrokenBy(
@@ -87,7 +87,7 @@ class DomainTypesTest {
   }
 
   @Test
-  void whatIsOpenByDesignIsStillThereAndStillOpen() {
+  void openInterfaceExemptionIsStillNeeded() {
     assertThat(OPEN_BY_DESIGN)
         .allMatch(name -> !Bytecode.production().get(name).reflect().isSealed());
   }

@@ -22,7 +22,7 @@ import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
 import org.junit.jupiter.api.Test;
 
-/** Rule 4: failures are values; a throwable becomes one in a FailureMapper and nowhere else. */
+/** Failures are values. Only a FailureMapper converts an exception to one. */
 class FailuresTest {
 
   static ArchRule coreSignaturesKnowNoThrowable(Layout layout) {
@@ -71,7 +71,7 @@ class FailuresTest {
             });
   }
 
-  /** No failure is made where a throwable is caught. */
+  /** A catch block must not create a failure. */
   static void catchesMakeNoFailure(Source source, SourceRule.Findings findings) {
     new TreePathScanner<Void, Void>() {
       @Override
@@ -85,7 +85,7 @@ class FailuresTest {
         if (isInCatch(getCurrentPath())
             && isFailure(source.trees().getTypeMirror(getCurrentPath()), source)
             && !isMapper(simpleName(source))) {
-          findings.violation(source.at(creation) + " makes a failure of what it caught");
+          findings.violation(source.at(creation) + " creates a failure in a catch block");
         }
         return super.visitNewClass(creation, none);
       }
@@ -169,7 +169,7 @@ class FailuresTest {
           }
         }
         """;
-    rule.isBrokenBy(Sources.planted("Writer", body.formatted("Writer")), "makes a failure");
+    rule.isBrokenBy(Sources.planted("Writer", body.formatted("Writer")), "creates a failure");
     rule.isKeptBy(Sources.planted("ApiFailureMapper", body.formatted("ApiFailureMapper")));
     rule.failsOnNothing();
   }

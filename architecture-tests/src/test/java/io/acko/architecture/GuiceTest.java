@@ -62,7 +62,7 @@ class GuiceTest {
   }
 
   @Test
-  void guiceIsKnownInBootstrapAndInModulesOnly() {
+  void onlyBootstrapAndModulesUseGuice() {
     Proof rule = Proof.of(GuiceTest::guiceStaysInBootstrapAndModules);
     rule.holds();
     rule.isBrokenBy("guice", "adapters.kubernetes.Injected");
@@ -78,7 +78,7 @@ class GuiceTest {
   }
 
   @Test
-  void guiceAndItsInjectorAreUsedWhereTheyMayBe() {
+  void guiceAndInjectorAreInUse() {
     Set<String> unused = new TreeSet<>();
     if (Bytecode.production().stream().noneMatch(type -> knows(type, GUICE))) {
       unused.add("Guice");

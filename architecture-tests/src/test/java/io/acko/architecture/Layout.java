@@ -3,8 +3,7 @@ package io.acko.architecture;
 import com.tngtech.archunit.core.domain.JavaClass;
 
 /**
- * Where the layers are below a root package. Production has one; every planted counter-example is a
- * small world with the same layers below a root of its own.
+ * The layer packages below a root package. Production and each counter-example have their own root.
  */
 record Layout(String root) {
   static final Layout PRODUCTION = new Layout("io.acko");
@@ -48,7 +47,7 @@ record Layout(String root) {
     return name.equals(prefix) || packages.endsWith("..") && name.startsWith(prefix + ".");
   }
 
-  /** The adapter that a class belongs to; empty for what belongs to none. */
+  /** Returns the adapter that a class belongs to, or an empty string. */
   String adapterOf(JavaClass type) {
     String prefix = root + ".adapters.";
     String name = type.getPackageName();

@@ -18,13 +18,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Rule 7: each library stays where it belongs. */
+/** Each library is used only by the adapters that need it. */
 class LibrariesTest {
   /** The webhook builds its responses from these fabric8 models. They do no I/O. */
   private static final DescribedPredicate<HasName> ADMISSION_MODELS =
       nameMatching("io\\.fabric8\\.kubernetes\\.api\\.model\\.(admission\\.v1\\.|Status).*");
 
-  /** A library, how its packages begin, and the packages below the root that may use it. */
+  /** A library, its package prefixes and the packages that may use it. */
   private enum Library {
     KUBERNETES_CLIENT(
         "Kubernetes client",
@@ -52,7 +52,7 @@ class LibrariesTest {
       this.places = places;
     }
 
-    ArchRule staysAtHome(Layout layout) {
+    ArchRule isConfined(Layout layout) {
       return noClasses()
           .that()
           .resideInAPackage(layout.root() + "..")
@@ -76,7 +76,7 @@ class LibrariesTest {
 
   @Test
   void theKubernetesClientStaysInItsAdapters() {
-    Proof rule = Proof.of(Library.KUBERNETES_CLIENT::staysAtHome);
+    Proof rule = Proof.of(Library.KUBERNETES_CLIENT::isConfined);
     rule.holds();
     rule.isBrokenBy("libraries", "adapters.webhook.ReadsPods", "adapters.simulation.ReadsPods");
     rule.failsOnNothing();
@@ -84,7 +84,7 @@ class LibrariesTest {
 
   @Test
   void theAerospikeClientStaysInItsAdapter() {
-    Proof rule = Proof.of(Library.AEROSPIKE_CLIENT::staysAtHome);
+    Proof rule = Proof.of(Library.AEROSPIKE_CLIENT::isConfined);
     rule.holds();
     rule.isBrokenBy("libraries", "adapters.kubernetes.AsksTheServer");
     rule.failsOnNothing();
@@ -92,14 +92,14 @@ class LibrariesTest {
 
   @Test
   void onlyServingAdaptersUseAnHttpServer() {
-    Proof rule = Proof.of(Library.HTTP_SERVER::staysAtHome);
+    Proof rule = Proof.of(Library.HTTP_SERVER::isConfined);
     rule.holds();
     rule.isBrokenBy("libraries", "adapters.kubernetes.ServesHttp");
     rule.failsOnNothing();
   }
 
   @Test
-  void everyLibraryIsUsedWhereItMayBe() {
+  void everyListedLibraryIsInUse() {
     Set<String> unused =
         Arrays.stream(Library.values())
             .filter(library -> Bytecode.production().stream().noneMatch(library::isUsedBy))
@@ -108,7 +108,7 @@ class LibrariesTest {
     assertThat(unused).isEmpty();
   }
 
-  /** Of the clients' transports only this one notices a peer that died without a word. */
+  /** Only this transport detects a connection that died silently. */
   @Test
   void okhttpIsTheOnlyTransport() {
     String root = BuildModule.read(BuildModule.ROOT.resolve("pom.xml"));

@@ -15,47 +15,49 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Rule 15: a name says what a thing is, which none of these words does. */
+/** Type and package names do not contain vague words. */
 class NamesTest {
-  private static final Set<String> EMPTY_WORDS =
+  private static final Set<String> VAGUE_WORDS =
       Set.of("util", "helper", "manager", "impl", "abstract", "base", "common");
 
-  /** Where a CamelCase name has a seam. */
-  private static final Pattern SEAM =
+  /** Matches the word boundaries in a CamelCase name. */
+  private static final Pattern WORD_BOUNDARY =
       Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|[^A-Za-z0-9]+");
 
   /** The Kubernetes term for the owner of a field in server-side apply. */
   private static final String KUBERNETES_TERM = "FieldManager";
 
-  static ArchRule namesSaySomething(Layout layout) {
+  static ArchRule namesAreSpecific(Layout layout) {
     return classes()
         .that()
         .resideInAPackage(layout.root() + "..")
         .should(
-            new ArchCondition<JavaClass>("have names without empty words") {
+            new ArchCondition<JavaClass>("have no vague word in their name") {
               @Override
               public void check(JavaClass type, ConditionEvents events) {
                 String below = type.getName().substring(layout.root().length() + 1);
-                if (words(below).anyMatch(EMPTY_WORDS::contains)) {
+                if (words(below).anyMatch(VAGUE_WORDS::contains)) {
                   events.add(
-                      SimpleConditionEvent.violated(type, type.getName() + " has an empty word"));
+                      SimpleConditionEvent.violated(
+                          type, type.getName() + " contains a vague word"));
                 }
               }
             });
   }
 
-  /** The words of a name in lower case, a plural as its singular. */
+  /** Returns the words of a name in lower case, with vague plurals in the singular. */
   private static Stream<String> words(String name) {
-    return SEAM.splitAsStream(name.replace(KUBERNETES_TERM, "Field"))
+    return WORD_BOUNDARY
+        .splitAsStream(name.replace(KUBERNETES_TERM, "Field"))
         .map(word -> word.toLowerCase(Locale.ROOT))
         .map(
             word ->
-                EMPTY_WORDS.contains(word.replaceAll("s$", "")) ? word.replaceAll("s$", "") : word);
+                VAGUE_WORDS.contains(word.replaceAll("s$", "")) ? word.replaceAll("s$", "") : word);
   }
 
   @Test
-  void productionNamesCarryNoEmptyWord() {
-    Proof rule = Proof.of(NamesTest::namesSaySomething);
+  void namesContainNoVagueWord() {
+    Proof rule = Proof.of(NamesTest::namesAreSpecific);
     rule.holds();
     rule.isBrokenBy(
         "names", "QuantityUtils", "PodManager", "BaseStep", "common.Anything", "Outer$StepImpl");
@@ -63,10 +65,10 @@ class NamesTest {
   }
 
   @Test
-  void aWordIsAWholeCamelCaseWord() {
+  void matchesOnlyWholeWords() {
     for (String fine :
         List.of("Database", "Baseline", "Implied", "Utility", "FieldManagerMigration")) {
-      assertThat(words(fine)).as(fine).doesNotContainAnyElementsOf(EMPTY_WORDS);
+      assertThat(words(fine)).as(fine).doesNotContainAnyElementsOf(VAGUE_WORDS);
     }
     for (String bad :
         List.of(
@@ -76,7 +78,7 @@ class NamesTest {
             "HelperOfPods",
             "Outer$Base",
             "a.util.B")) {
-      assertThat(words(bad)).as(bad).containsAnyElementsOf(EMPTY_WORDS);
+      assertThat(words(bad)).as(bad).containsAnyElementsOf(VAGUE_WORDS);
     }
   }
 }

@@ -28,15 +28,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The order within a pass: events, then the status, then what may only follow the status. */
+/** A reconcile records events, then writes the status, then removes annotations. */
 class PassOrderTest {
   private static final StepOutcome DONE = new StepOutcome.Done(new ResourceVersion("200"));
-  private static final StepOutcome LOST = new StepOutcome.Conflict("somebody was first");
+  private static final StepOutcome LOST = new StepOutcome.Conflict("modified concurrently");
 
   private final Reconciler reconciliation = new Reconciler("1.0.0", CircuitBreakerConfig.DEFAULT);
 
-  /** A cluster that can never be reached, whose user asks for a trial all the same. */
-  private static ObservedCluster hopelessAndForced() {
+  /** Returns a cluster with an invalid spec and a force-reconcile annotation. */
+  private static ObservedCluster invalidAndForced() {
     JsonObject config = Clusters.config().with("xdr", JsonObject.EMPTY);
     ClusterSpec spec = ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", config));
     return Clusters.bare(
@@ -44,7 +44,7 @@ class PassOrderTest {
             spec, 1, ClusterStatus.NONE, Map.of(ForceRetryAnnotation.ANNOTATION, "true")));
   }
 
-  /** The calls of a pass over a view, every write but the status done. */
+  /** Returns the requests of a reconcile in which all steps succeed. */
   private List<PortRequest> calls(ObservedCluster view, StepOutcome published) {
     ReconcileRun pass = new ReconcileRun(KEY, reconciliation, ReconcileMemory.EMPTY, NOON);
     List<PortRequest> calls = new ArrayList<>();
@@ -69,11 +69,11 @@ class PassOrderTest {
     return calls;
   }
 
-  private static List<String> kinds(List<PortRequest> calls) {
-    return calls.stream().map(call -> call.getClass().getSimpleName()).distinct().toList();
+  private static List<Class<?>> kinds(List<PortRequest> calls) {
+    return calls.stream().<Class<?>>map(PortRequest::getClass).distinct().toList();
   }
 
-  private static List<ClusterEvent> told(List<PortRequest> calls) {
+  private static List<ClusterEvent> events(List<PortRequest> calls) {
     return calls.stream()
         .filter(PortRequest.Tell.class::isInstance)
         .map(call -> ((PortRequest.Tell) call).notice())
@@ -81,21 +81,26 @@ class PassOrderTest {
   }
 
   @Test
-  void eventsAreToldBeforeTheStatusAndTheForceIsTakenAwayAfterIt() {
-    assertThat(kinds(calls(hopelessAndForced(), DONE)))
-        .isEqualTo(List.of("Observe", "Tell", "Publish", "Write"));
+  void recordsEventsThenStatusThenRemovesAnnotation() {
+    assertThat(kinds(calls(invalidAndForced(), DONE)))
+        .isEqualTo(
+            List.of(
+                PortRequest.Observe.class,
+                PortRequest.Tell.class,
+                PortRequest.Publish.class,
+                PortRequest.Write.class));
   }
 
   @Test
-  void theForceStaysWhileItsResultIsNotRecorded() {
-    assertThat(kinds(calls(hopelessAndForced(), LOST))).doesNotContain("Write");
+  void keepsForceAnnotationUntilStatusIsWritten() {
+    assertThat(kinds(calls(invalidAndForced(), LOST))).doesNotContain(PortRequest.Write.class);
   }
 
-  /** What the process after a crash before the status sees is what the first one saw. */
+  /** After a crash before the status write, the next reconcile sees the same input. */
   @Test
-  void aPassThatIsRepeatedAfterACrashTellsTheSameEventUnderTheSameName() {
-    List<ClusterEvent> before = told(calls(hopelessAndForced(), LOST));
-    List<ClusterEvent> after = told(calls(hopelessAndForced(), DONE));
+  void repeatsSameEventKeyAfterCrash() {
+    List<ClusterEvent> before = events(calls(invalidAndForced(), LOST));
+    List<ClusterEvent> after = events(calls(invalidAndForced(), DONE));
     assertThat(before).isNotEmpty().isEqualTo(after);
     assertThat(before.stream().map(ClusterEvent::once)).doesNotHaveDuplicates();
   }

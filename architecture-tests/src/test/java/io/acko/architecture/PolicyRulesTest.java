@@ -67,7 +67,7 @@ class PolicyRulesTest {
         .count();
   }
 
-  /** A package-info of a concern says something. */
+  /** The package-info of a policy package describes its purpose and rationale. */
   static void packagesAreExplained(Source source, SourceRule.Findings findings) {
     CompilationUnitTree unit = source.unit();
     String name = String.valueOf(unit.getPackageName());
@@ -106,7 +106,7 @@ class PolicyRulesTest {
   }
 
   @Test
-  void everyConcernPackageSaysItsRuleAndWhy() {
+  void everyPolicyPackageIsDocumented() {
     SourceRule rule = PolicyRulesTest::packagesAreExplained;
     rule.holdsIn(Sources.parsed(BuildModule.DOMAIN));
     rule.isBrokenBy(
@@ -117,7 +117,7 @@ class PolicyRulesTest {
         "without a why");
     rule.failsOnNothing();
     assertThat(policies())
-        .as("a concern and its package-info")
+        .as("every policy package has a package-info")
         .allMatch(
             policy ->
                 Files.isRegularFile(
@@ -128,7 +128,7 @@ class PolicyRulesTest {
   }
 
   @Test
-  void everyConcernHasATestOfItsName() {
+  void everyPolicyHasTest() {
     Set<String> untested =
         policies().stream()
             .filter(

@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** When servers are asked: no watch tells of them, and an open breaker leaves them alone. */
+/** Aerospike nodes are polled, except while the circuit breaker is open. */
 class PollingTest {
   private static final Instant LATER = NOON.plusSeconds(60);
 
@@ -39,7 +39,7 @@ class PollingTest {
   }
 
   @Test
-  void serversOfASettledClusterAreAskedOnceAMinute() {
+  void pollsStableClusterOncePerMinute() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
     ObservedCluster running =
         Clusters.withPods(
@@ -50,7 +50,7 @@ class PollingTest {
   }
 
   @Test
-  void noServerIsAskedWhileTheBreakerIsOpen() {
+  void doesNotPollWhileBreakerIsOpen() {
     JsonObject config = Clusters.config().with("xdr", JsonObject.EMPTY);
     ClusterSpec spec = ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", config));
     ObservedCluster running = Clusters.withPods(Clusters.bare(Clusters.resource(spec)), 3, 3);

@@ -17,12 +17,11 @@ import javax.lang.model.element.Modifier;
 import org.junit.jupiter.api.Test;
 
 /**
- * Rule 16: each port has one contract, an abstract class {@code <Port>Contract} in the tests of
- * application, that runs on a simulated adapter and on a real one.
+ * Each port has an abstract {@code <Port>Contract} test that runs on a real and a simulated
+ * adapter.
  */
 class PortContractsTest {
 
-  /** A class of some module's tests. */
   private record TestClass(String file, String name, String parent, boolean concrete) {
     boolean isSimulated() {
       return file.startsWith("adapters/simulation/") || file.startsWith("adapters/testkit/");
@@ -56,7 +55,7 @@ class PortContractsTest {
     return type == null ? "" : type.toString().replaceAll("<.*", "").replaceAll(".*\\.", "");
   }
 
-  /** The ports whose contract is missing, or does not run on both kinds of adapter. */
+  /** Returns the ports whose contract is missing or does not run on both kinds of adapter. */
   private static Set<String> without(Set<String> ports, List<TestClass> tests) {
     return ports.stream()
         .filter(port -> !isKept(port + "Contract", tests))
@@ -98,7 +97,7 @@ class PortContractsTest {
   }
 
   @Test
-  void everyPortHasAContractThatARealAndASimulatedAdapterPass() {
+  void everyPortContractRunsOnBothAdapters() {
     assertThat(ports()).isNotEmpty();
     assertThat(without(ports(), testClasses(Sources.parsedTests())))
         .as(NotYet.TAKE_OFF)
@@ -106,7 +105,7 @@ class PortContractsTest {
   }
 
   @Test
-  void aContractThatRunsOnOneKindOnlyIsMissed() {
+  void detectsContractWithOneAdapterOnly() {
     TestClass contract = new TestClass("application/a", "ProbeContract", "", false);
     TestClass real = new TestClass("adapters/aerospike/a", "InfoProbeTest", "ProbeContract", true);
     TestClass between =
@@ -122,7 +121,7 @@ class PortContractsTest {
   }
 
   @Test
-  void classesOfTestsAreReadWithTheirParents() {
+  void parsesTestSuperclasses() {
     Sources planted =
         Sources.planted(
             "InfoProbeTest", "class InfoProbeTest extends io.acko.ProbeContract<String> {}");

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Rule 5: ports are interfaces over domain types. */
+/** Ports are interfaces over domain types. */
 class PortsTest {
   private static final Set<String> VALUES =
       Set.of("java.lang", "java.time", "java.util", "java.util.function");
@@ -68,7 +68,7 @@ class PortsTest {
   }
 
   @Test
-  void portsSpeakOfDomainTypesOnly() {
+  void portsUseOnlyDomainTypes() {
     Proof rule = Proof.of(PortsTest::portsSpeakOfDomainTypes);
     rule.holds();
     rule.isBrokenBy(

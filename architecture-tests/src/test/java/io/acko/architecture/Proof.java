@@ -7,19 +7,20 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.util.List;
 import java.util.function.Function;
 
-/** What makes a rule worth having: it holds, it can be broken, and it does not pass on nothing. */
+/**
+ * Checks that a rule passes on production code and fails on counter-examples and on empty input.
+ */
 record Proof(Function<Layout, ArchRule> rule) {
 
   static Proof of(Function<Layout, ArchRule> rule) {
     return new Proof(rule);
   }
 
-  /** Production code keeps the rule. */
   void holds() {
     rule.apply(Layout.PRODUCTION).check(Bytecode.production());
   }
 
-  /** Each of these classes of a planted world breaks the rule, and no class named Innocent does. */
+  /** Asserts that the rule reports each given class, and no class named Innocent. */
   void isBrokenBy(String world, String... culprits) {
     List<String> details =
         rule.apply(Layout.planted(world))
@@ -28,15 +29,13 @@ record Proof(Function<Layout, ArchRule> rule) {
             .getDetails();
     for (String culprit : culprits) {
       assertThat(details)
-          .as("what the rule found in the planted world " + world)
+          .as("violations in the counter-example " + world)
           .anyMatch(detail -> detail.contains("." + culprit));
     }
-    assertThat(details)
-        .as("innocents found guilty")
-        .noneMatch(detail -> detail.contains("Innocent"));
+    assertThat(details).as("false positives").noneMatch(detail -> detail.contains("Innocent"));
   }
 
-  /** Without a class to judge the rule fails. */
+  /** Asserts that the rule fails if it matches no class. */
   void failsOnNothing() {
     assertThatThrownBy(() -> rule.apply(Layout.planted("nothing")).check(Bytecode.nothing()))
         .isInstanceOf(AssertionError.class)

@@ -22,8 +22,8 @@ import javax.lang.model.type.TypeVariable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Rule 12: a switch over a sealed type names every case, so that a new one is a compile error
- * wherever it matters. A pattern that matches everything is a default by another name.
+ * A switch over a sealed type has no default or catch-all pattern, so a new subtype is a compile
+ * error.
  */
 class SealedSwitchTest {
 
@@ -56,7 +56,7 @@ class SealedSwitchTest {
       TypeMirror type = source.trees().getTypeMirror(new TreePath(getCurrentPath(), selector));
       if (type == null || type.getKind() == TypeKind.ERROR) {
         findings.judged();
-        findings.violation(source.at(tree) + " switches over a type that cannot be told");
+        findings.violation(source.at(tree) + " switches over an unresolved type");
       } else if (isSealed(type)) {
         findings.judged();
         for (CaseTree one : cases) {

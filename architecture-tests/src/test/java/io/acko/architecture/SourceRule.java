@@ -7,17 +7,17 @@ import io.acko.architecture.Sources.Source;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A rule about sources: looks at one after the other and reports to a finding. */
+/** A rule that checks source files. */
 @FunctionalInterface
 interface SourceRule {
   void judge(Source source, Findings findings);
 
-  /** What a rule looked at, and what of it breaks the rule. */
+  /** Counts the checked elements and collects violations. */
   final class Findings {
     private int judged;
     private final List<String> violations = new ArrayList<>();
 
-    /** Something the rule is about. */
+    /** Counts an element that the rule applies to. */
     void judged() {
       judged++;
     }
@@ -35,7 +35,7 @@ interface SourceRule {
 
   default void holdsIn(Sources sources) {
     Findings findings = in(sources);
-    assertThat(findings.judged).as("things this rule has judged").isPositive();
+    assertThat(findings.judged).as("elements checked by this rule").isPositive();
     assertThat(findings.violations).isEmpty();
   }
 
@@ -50,6 +50,6 @@ interface SourceRule {
   default void failsOnNothing() {
     assertThatThrownBy(() -> holdsIn(Sources.none()))
         .isInstanceOf(AssertionError.class)
-        .hasMessageContaining("judged");
+        .hasMessageContaining("elements checked");
   }
 }

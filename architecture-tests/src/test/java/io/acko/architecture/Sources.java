@@ -19,11 +19,10 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** Java sources as the JDK's own compiler reads them, for what class files do not show. */
+/** Java sources parsed by the JDK compiler, for rules that class files cannot check. */
 record Sources(List<Source> all) {
   private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
 
-  /** One file with what is needed to ask about it. */
   record Source(String name, CompilationUnitTree unit, DocTrees trees, Types types) {
 
     String text() {
@@ -64,13 +63,13 @@ record Sources(List<Source> all) {
     return Attributed.PRODUCTION;
   }
 
-  /** Read once, when first asked for. */
+  /** Initialized lazily. */
   private static final class Attributed {
     static final Sources PRODUCTION =
         read(files(Arrays.stream(BuildModule.values()).map(BuildModule::mainSources)), true);
   }
 
-  /** A planted source, with types. */
+  /** Compiles a counter-example, with types. */
   static Sources planted(String name, String text) {
     URI uri = URI.create("string:///io/acko/planted/" + name + ".java");
     return read(

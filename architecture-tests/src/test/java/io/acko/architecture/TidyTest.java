@@ -17,10 +17,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What no reader should find in a repository, and what every reader may expect. */
+/** Checks repository hygiene and null-safety annotations. */
 class TidyTest {
 
-  /** What must not be in a file, by what is said of it. */
+  /** Forbidden patterns, by description. */
   private static final Map<String, Pattern> UNTIDY =
       Map.of(
           "names a package host",
@@ -47,7 +47,7 @@ class TidyTest {
     return found;
   }
 
-  /** The text of a file; empty for what is no text. */
+  /** Returns the text of a file, or an empty string for a binary file. */
   private static String text(Path file) {
     try {
       return StandardCharsets.UTF_8
@@ -61,11 +61,11 @@ class TidyTest {
     }
   }
 
-  /** Directories with sources whose package-info is missing or not marked. */
+  /** Returns the source directories without a null-marked package-info. */
   private static List<String> unmarked(Sources sources) {
     List<String> packages =
         sources.all().stream().map(source -> directory(source.name())).distinct().toList();
-    assertThat(packages).as("packages to judge").isNotEmpty();
+    assertThat(packages).as("packages to check").isNotEmpty();
     return packages.stream()
         .filter(
             directory ->
@@ -85,7 +85,7 @@ class TidyTest {
   }
 
   @Test
-  void noFileNamesAPackageHostOrADirectoryOfOneMachineOrLeavesSomethingToDo() {
+  void filesHaveNoHostsLocalPathsOrTaskMarkers() {
     List<Path> files = BuildModule.projectFiles();
     assertThat(files).hasSizeGreaterThan(100);
     assertThat(
@@ -98,7 +98,7 @@ class TidyTest {
   }
 
   @Test
-  void untidyLinesAreFound() {
+  void detectsForbiddenLines() {
     for (String bad :
         List.of(
             "<url>https://repo" + ".example.org/maven2</url>",

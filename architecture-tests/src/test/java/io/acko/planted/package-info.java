@@ -1,6 +1,6 @@
 /**
- * Small worlds that break the rules, one each, to prove that the rules can be broken. Below a world
- * the layers are named as in production.
+ * Counter-examples that prove the architecture rules can fail. Each has the production layer names
+ * below its own root.
  */
 @NullMarked
 package io.acko.planted;

@@ -15,66 +15,61 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The world that a port's contract is tested in, arranged and inspected by somebody who is not the
- * operator. What it reads is the truth, never a cache.
+ * Arranges and inspects the cluster for a port's contract test. It acts as a user other than the
+ * operator and never reads from a cache.
  */
 public interface ContractWorld {
 
-  /** The annotation that {@link #touch} changes, and nobody else. */
+  /** The annotation that only {@link #touch} changes. */
   String TOUCHED = "example.com/touched";
 
-  /** Creates a cluster resource of size 1, with a name that no other test has. */
+  /** Creates a cluster of size 1 with a unique name. */
   ClusterResource createCluster(Map<String, String> annotations, Set<String> finalizers);
 
   default ClusterResource createCluster() {
     return createCluster(Map.of(), Set.of());
   }
 
-  /** The resource as it is now. */
   Optional<ClusterResource> cluster(ClusterKey key);
 
-  /** Changes an annotation of the resource, so that it has another version. */
+  /** Changes an annotation of the cluster, to bump its resource version. */
   void touch(ClusterKey key);
 
-  /** Deletes the resource. */
   void deleteCluster(ClusterKey key);
 
-  /** Deletes the resource, and creates another of the same name. */
+  /** Deletes the cluster and creates another with the same name. */
   ClusterResource makeAnew(ClusterKey key);
 
-  /** Writes a status as an earlier operator did, under a name other than this operator's. */
+  /** Writes a status under another field manager, as ACKO would. */
   void writeStatus(ClusterKey key, ClusterStatus status);
 
-  /** Creates an object just as the manifest says, under a name other than the operator's. */
+  /** Creates an object under another field manager. */
   ObservedObject create(ClusterKey key, Manifest manifest);
 
-  /** The object as it is now. */
   Optional<ObservedObject> object(ClusterKey key, ObjectRef ref);
 
-  /** Changes an annotation of the object, so that it has another version. */
+  /** Changes an annotation of the object, to bump its resource version. */
   void touch(ClusterKey key, ObjectRef ref);
 
-  /** Makes a pod of a StatefulSet, by the name it gives its pods, run and be ready. */
+  /** Creates a ready pod of a StatefulSet. */
   WritePrecondition createPod(ClusterKey key, String name, ObjectRef statefulSet, Uid owner);
 
-  /** Whether a pod is there and not on its way out. */
+  /** Returns whether the pod exists and is not terminating. */
   boolean podStays(ClusterKey key, String name);
 
-  /** Whether the operator's readiness gate of a pod is satisfied. */
+  /** Returns whether the pod's readiness gate condition is true. */
   boolean gateHolds(ClusterKey key, String pod);
 
-  /** The namespace of all that is created here. */
   String namespace();
 
-  /** Lets no pod of the cluster be evicted from now on. */
+  /** Blocks the eviction of the cluster's pods with a PDB. */
   void forbidEvictions(ClusterKey key);
 
-  /** What was told about the cluster, each telling once, in no order. */
+  /** Returns the cluster's Events, in any order. */
   List<Told> told(ClusterKey key);
 
-  /** Lets a little time pass, so that caches can catch up. */
+  /** Lets the caches catch up. */
   void letTimePass();
 
-  /** An event. */
   record Told(ClusterEvent.Severity severity, String reason, String message) {}
 }

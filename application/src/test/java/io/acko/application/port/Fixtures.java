@@ -10,7 +10,7 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import java.util.Map;
 
-/** The objects that the contracts of the ports write and see. */
+/** Test objects for the port contracts. */
 public final class Fixtures {
   private Fixtures() {}
 
@@ -27,7 +27,7 @@ public final class Fixtures {
         JsonObject.EMPTY.with("data", JsonObject.ofTexts(data)));
   }
 
-  /** A ConfigMap of that name and with those labels that belongs to nobody. */
+  /** Returns a ConfigMap with the cluster's name and labels but no owner. */
   public static Manifest strangersConfigMap(ClusterResource owner) {
     JsonObject metadata =
         JsonObject.build()
@@ -45,7 +45,7 @@ public final class Fixtures {
             .build());
   }
 
-  /** A claim as a StatefulSet makes it. */
+  /** Returns a PVC as a StatefulSet creates it. */
   public static Manifest claim(ClusterResource owner) {
     ObjectRef ref = ObjectNames.claim("data", owner.names().pod(0, 0));
     JsonObject requests = JsonObject.build().put("storage", "1Gi").build();
@@ -70,7 +70,7 @@ public final class Fixtures {
             .build());
   }
 
-  /** A StatefulSet that has no pods until {@link ContractWorld#createPod} makes them. */
+  /** Returns a StatefulSet without pods. See {@link ContractWorld#createPod}. */
   public static Manifest statefulSet(ClusterResource owner) {
     JsonObject labels = JsonObject.ofTexts(owner.names().selector());
     JsonObject container =

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The loop with an execution that runs passes when the test says so. */
+/** Tests the loop with a manually driven executor. */
 class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener {
   private final Deque<Runnable> started = new ArrayDeque<>();
   private final List<ReconcileReport> reports = new ArrayList<>();
@@ -44,7 +44,7 @@ class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener
   private final ReconcileLoop loop = loop();
 
   @Test
-  void startsOnePassForManyChangesOnceTheyAreGathered() {
+  void coalescesChangesIntoOneReconcile() {
     loop.changed(Clusters.KEY);
     loop.changed(Clusters.KEY);
     assertThat(started).isEmpty();
@@ -53,7 +53,7 @@ class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener
   }
 
   @Test
-  void writesNothingOnceItDoesNotLeadAnyMore() {
+  void writesNothingAfterLosingLeadership() {
     leads = false;
     loop.changed(Clusters.KEY);
     forward();
@@ -63,7 +63,7 @@ class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener
   }
 
   @Test
-  void comesBackAfterAMistakeOfItsOwn() {
+  void requeuesAfterException() {
     observer =
         _ -> {
           throw new IllegalStateException("a mistake");
@@ -79,7 +79,7 @@ class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener
   }
 
   @Test
-  void forgetsAClusterThatIsGone() {
+  void forgetsDeletedCluster() {
     observer = _ -> new ReadResult.NotFound<>();
     loop.changed(Clusters.KEY);
     forward();
@@ -89,7 +89,7 @@ class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener
   }
 
   @Test
-  void startsNothingAfterItWasStopped() {
+  void startsNothingAfterStop() {
     loop.changed(Clusters.KEY);
     loop.stop();
     forward();
@@ -97,7 +97,7 @@ class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener
   }
 
   @Test
-  void keepsWhatAPassWroteForTheNext() {
+  void carriesStateToNextReconcile() {
     loop.changed(Clusters.KEY);
     forward();
     started.remove().run();

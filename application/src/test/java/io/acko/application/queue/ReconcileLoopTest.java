@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The loop with time and execution in the test's hand. */
+/** Tests the loop with a manual clock and executor. */
 class ReconcileLoopTest {
   private static final ClusterKey OTHER = new ClusterKey("data", "other");
 
@@ -43,7 +43,7 @@ class ReconcileLoopTest {
       new ReconcileLoop(useCase(), execution(), () -> now, journal());
 
   @Test
-  void aChangeStartsAPassOnceItIsDue() {
+  void startsReconcileWhenDue() {
     loop.changed(Clusters.KEY);
     assertThat(keys).isEmpty();
     wakeWhenDue();
@@ -51,7 +51,7 @@ class ReconcileLoopTest {
   }
 
   @Test
-  void aPassThatDoesNotEndHoldsNoOtherClusterUp() {
+  void stuckReconcileDoesNotBlockOtherClusters() {
     loop.changed(Clusters.KEY);
     wakeWhenDue();
     loop.changed(OTHER);
@@ -60,7 +60,7 @@ class ReconcileLoopTest {
   }
 
   @Test
-  void aPassComesBackAtTheTimeItAskedForAndNotBefore() {
+  void requeuesAtRequestedTime() {
     loop.changed(Clusters.KEY);
     wakeWhenDue();
     started.getFirst().run();
@@ -74,8 +74,8 @@ class ReconcileLoopTest {
   }
 
   @Test
-  void aClockThatIsSetForwardDuringALongWaitIsNoticedWithinAMinute() {
-    config = config.with("xdr", JsonObject.EMPTY); // opens, and waits for its trial
+  void detectsForwardClockJumpWithinOneMinute() {
+    config = config.with("xdr", JsonObject.EMPTY); // opens the circuit breaker
     loop.changed(Clusters.KEY);
     wakeWhenDue();
     started.getFirst().run();
@@ -86,7 +86,7 @@ class ReconcileLoopTest {
   }
 
   @Test
-  void nothingStartsOnceItIsStopped() {
+  void startsNothingAfterStop() {
     loop.changed(Clusters.KEY);
     loop.stop();
     wakeWhenDue();
@@ -94,12 +94,12 @@ class ReconcileLoopTest {
   }
 
   @Test
-  void whoDoesNotLeadWritesAndTellsNothing() {
+  void followerWritesNothing() {
     leading = false;
     loop.changed(Clusters.KEY);
     wakeWhenDue();
     started.getFirst().run();
-    config = config.with("xdr", JsonObject.EMPTY); // an opening would be told
+    config = config.with("xdr", JsonObject.EMPTY); // would cause an event
     now = wakeAt.orElseThrow();
     wake.run();
     started.getLast().run();
@@ -108,7 +108,7 @@ class ReconcileLoopTest {
   }
 
   @Test
-  void whoLeadsWritesTellsAndPublishes() {
+  void leaderWritesObjectsEventsAndStatus() {
     loop.changed(Clusters.KEY);
     wakeWhenDue();
     started.getFirst().run();

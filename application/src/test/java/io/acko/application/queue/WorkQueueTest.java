@@ -24,7 +24,7 @@ class WorkQueueTest {
   private final WorkQueue queue = new WorkQueue(SPACING);
 
   @Test
-  void makesOnePassOfManyChanges() {
+  void coalescesChanges() {
     for (int i = 0; i < 100; i++) {
       queue.changed(A, T0);
     }
@@ -35,7 +35,7 @@ class WorkQueueTest {
   }
 
   @Test
-  void runsNoClusterTwiceAtATimeButSeesWhatChangedMeanwhile() {
+  void requeuesClusterThatChangedWhileRunning() {
     queue.changed(A, T0);
     Instant due = T0.plus(WorkQueue.GATHERING);
     queue.take(due);
@@ -46,7 +46,7 @@ class WorkQueueTest {
   }
 
   @Test
-  void keepsPassesOfOneClusterApartAndOthersOutOfIt() {
+  void spacesReconcilesPerCluster() {
     queue.changed(A, T0);
     Instant began = T0.plus(WorkQueue.GATHERING);
     queue.take(began);
@@ -62,7 +62,7 @@ class WorkQueueTest {
   @Test
   @Tag("B084")
   @Tag("B166")
-  void comesBackAtTheTimeThatWasAskedForUnlessAChangeIsSooner() {
+  void changeOverridesLaterRequeue() {
     queue.changed(A, T0);
     queue.take(T0.plusSeconds(1));
     queue.finished(A, Requeue.at(T0.plusSeconds(600)), T0.plusSeconds(2));
@@ -72,7 +72,7 @@ class WorkQueueTest {
   }
 
   @Test
-  void keepsWaitsAsLongAsTheyWereWhenTheClockIsSetBack() {
+  void preservesDelaysWhenClockIsSetBack() {
     queue.changed(A, T0);
     Instant began = T0.plus(WorkQueue.GATHERING);
     queue.take(began);
@@ -86,7 +86,7 @@ class WorkQueueTest {
 
   @Test
   @Tag("B156")
-  void tellsWhatIsDueAndHasNotBegunAndHowLongWhatBeganHasTaken() {
+  void reportsOverdueAndRunningReconciles() {
     assertThat(queue.state(T0))
         .isEqualTo(new WorkQueueState(0, 0, 0, Duration.ZERO, Duration.ZERO));
     queue.changed(A, T0);
@@ -99,7 +99,7 @@ class WorkQueueTest {
   }
 
   @Test
-  void forgetsOnlyWhatIsIdle() {
+  void forgetsOnlyIdleClusters() {
     queue.changed(A, T0);
     queue.forget(A);
     assertThat(queue.size()).isEqualTo(1);
@@ -109,7 +109,7 @@ class WorkQueueTest {
     assertThat(queue.size()).isZero();
   }
 
-  /** Whatever the order of calls: one pass at a time each, and no change is ever lost. */
+  /** In any call order, a cluster has at most one running reconcile and no change is lost. */
   @RepeatedTest(100)
   @Tag("B084")
   void losesNoChange(RepetitionInfo repetition) {

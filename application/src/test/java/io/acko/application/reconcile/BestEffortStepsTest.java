@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** F160: what only watches or reports never stops what the database needs. */
+/** A failed monitoring or reporting step must not block the other steps. */
 class BestEffortStepsTest {
   private static final StepOutcome FORBIDDEN =
       new StepOutcome.Failed(new Failure.Rejected(FailureReason.FORBIDDEN, "not for you"));
@@ -35,7 +35,7 @@ class BestEffortStepsTest {
 
   @Test
   @Tag("F160")
-  void theirFailureIsTriedAgainAndCountsForNothing() {
+  void failureIsDeferredAndNotCounted() {
     for (Step step : List.of(vouch(), apply(ObjectKind.PROMETHEUS_RULE))) {
       assertThat(step.effectiveOutcome(FORBIDDEN))
           .isInstanceOfSatisfying(
@@ -45,14 +45,14 @@ class BestEffortStepsTest {
   }
 
   @Test
-  void everyOtherOutcomeIsWhatItIs() {
+  void otherOutcomesAreUnchanged() {
     StepOutcome done = new StepOutcome.Done(new ResourceVersion("7"));
     assertThat(vouch().effectiveOutcome(done)).isEqualTo(done);
     assertThat(apply(ObjectKind.SERVICE).effectiveOutcome(FORBIDDEN)).isEqualTo(FORBIDDEN);
   }
 
   @Test
-  void theyAreNoReasonToWriteNothing() {
+  void doNotBlockOtherWrites() {
     assertThat(
             DryRun.of(
                 List.of(

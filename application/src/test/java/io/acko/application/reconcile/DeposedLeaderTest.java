@@ -19,12 +19,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The lease may end in the middle of a step. */
+/** The Lease can expire in the middle of a step. */
 class DeposedLeaderTest {
   private final ObedientServers servers = new ObedientServers();
 
   @Test
-  void noOrderFollowsTheOneDuringWhichTheLeaseEnded() {
+  void sendsNoFurtherCommandAfterLeaseExpires() {
     List<AdminCommand> orders =
         List.of(new AdminCommand.AlumniReset(), new AdminCommand.Recluster());
     var step =

@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** An API server that answers dry runs slowly or never holds no cluster up. */
 class DryRunTimeoutTest {
   private static final Duration ONE_TRY = Duration.ofSeconds(10);
 
@@ -31,7 +30,7 @@ class DryRunTimeoutTest {
   private int tries;
 
   @Test
-  void triesThatDragOnAreGivenUpSoThatTheWritesComeToTheirTurn() {
+  void slowDryRunsDoNotBlockWrites() {
     ObservedCluster fresh = Clusters.bare(Clusters.resource(Clusters.spec(3)));
     ReconcileCluster useCase = useCase(fresh);
     ReconcileRun pass = useCase.begin(Clusters.KEY, ReconcileMemory.EMPTY);

@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Servers that do as they are told, or answer what a test wants. */
+/** Accepts every command, unless the test specifies another outcome. */
 public final class ObedientServers implements AerospikeCommander {
   private final Map<String, InfoCommandOutcome> otherwise;
   private final List<AdminCommand> told = new ArrayList<>();
@@ -24,12 +24,12 @@ public final class ObedientServers implements AerospikeCommander {
     this(Map.of());
   }
 
-  /** Some of them answer otherwise, by pod. */
+  /** Overrides the outcome for some pods. */
   ObedientServers(Map<String, InfoCommandOutcome> otherwise) {
     this.otherwise = otherwise;
   }
 
-  /** What they were told, in order. */
+  /** Returns the commands that were sent, in order. */
   List<AdminCommand> told() {
     return told;
   }

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The order of a pass's calls, for every way it can go. */
+/** Tests the order of a reconcile's port requests. */
 class ReconcileRunTest {
   private static final Instant NOON = Clusters.NOON;
   private final Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
@@ -47,26 +47,40 @@ class ReconcileRunTest {
   private Function<Step.Apply, Optional<Failure>> refusals = _ -> Optional.empty();
 
   @Test
-  void observesWritesTellsPublishesAndEnds() {
+  void observesWritesRecordsEventsAndUpdatesStatus() {
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
-    assertThat(names())
+    assertThat(requestTypes())
         .containsExactly(
-            "Observe", "Rehearse", "Write", "Write", "Write", "Write", "Tell", "Publish", "Finish");
+            PortRequest.Observe.class,
+            PortRequest.Rehearse.class,
+            PortRequest.Write.class,
+            PortRequest.Write.class,
+            PortRequest.Write.class,
+            PortRequest.Write.class,
+            PortRequest.Tell.class,
+            PortRequest.Publish.class,
+            PortRequest.Finish.class);
   }
 
   @Test
-  void stopsAtTheFirstStepThatFailsAndStillTellsAndPublishes() {
+  void stopsAtFailedStepAndStillReports() {
     PortRequest.Finish end =
         run(
             fresh(),
             _ -> new StepOutcome.Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "slow")));
-    assertThat(names())
-        .containsExactly("Observe", "Rehearse", "Write", "Tell", "Publish", "Finish");
+    assertThat(requestTypes())
+        .containsExactly(
+            PortRequest.Observe.class,
+            PortRequest.Rehearse.class,
+            PortRequest.Write.class,
+            PortRequest.Tell.class,
+            PortRequest.Publish.class,
+            PortRequest.Finish.class);
     assertThat(end.requeue().at()).isPresent();
   }
 
   @Test
-  void asksNothingMoreOfAResourceThatIsGone() {
+  void finishesWhenResourceIsDeleted() {
     ReconcileRun pass = pass();
     pass.feed(new PortResponse.Sighted(new ReadResult.NotFound<>()), NOON);
     PortRequest.Finish end = (PortRequest.Finish) pass.next();
@@ -74,28 +88,34 @@ class ReconcileRunTest {
   }
 
   @Test
-  void waitsForAViewThatShowsItsOwnLastWrite() {
+  void waitsUntilCacheShowsLastWrite() {
     ObjectRef set = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
     memory = withGuard(StaleCacheGuard.NONE.afterWrite(set, new ResourceVersion("999")));
     PortRequest.Finish end = run(fresh(), _ -> new StepOutcome.Unchanged());
-    assertThat(names()).containsExactly("Observe", "Finish");
+    assertThat(requestTypes()).containsExactly(PortRequest.Observe.class, PortRequest.Finish.class);
     assertThat(end.requeue().at()).contains(NOON.plus(ReconcileTimeouts.CACHE_LAG));
   }
 
   @Test
-  void remembersWhatItWrote() {
+  void remembersWrites() {
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
     assertThat(memory.guard().written()).hasSize(5);
   }
 
   @Test
-  void whatTheApiServerWouldRefuseForGoodIsToldWholeBeforeTheFirstWrite() {
+  void reportsAllPermanentRejectionsBeforeFirstWrite() {
     refusals =
         step ->
             Optional.of(
                 new Failure.Rejected(FailureReason.REFUSED_BY_API_SERVER, "odd " + step.target()));
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
-    assertThat(names()).containsExactly("Observe", "Rehearse", "Tell", "Publish", "Finish");
+    assertThat(requestTypes())
+        .containsExactly(
+            PortRequest.Observe.class,
+            PortRequest.Rehearse.class,
+            PortRequest.Tell.class,
+            PortRequest.Publish.class,
+            PortRequest.Finish.class);
     assertThat(published().breaker().openings()).isEqualTo(1);
     List<Step.Apply> steps = ((PortRequest.Rehearse) asked.get(1)).steps();
     assertThat(published().lastReconcileError())
@@ -103,49 +123,66 @@ class ReconcileRunTest {
   }
 
   @Test
-  void whatMayHealByItselfIsLeftToTheWrite() {
+  void ignoresTransientDryRunRejection() {
     refusals = _ -> Optional.of(new Failure.Throttled("busy", Optional.empty()));
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
-    assertThat(names()).contains("Rehearse", "Write");
+    assertThat(requestTypes()).contains(PortRequest.Rehearse.class, PortRequest.Write.class);
     assertThat(memory.guard().written()).hasSize(5);
   }
 
   @Test
-  void oneObjectAloneNeedsNoRehearsal() {
+  void skipsDryRunForSingleObject() {
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
     List<Step.Apply> several = ((PortRequest.Rehearse) asked.get(1)).steps();
     assertThat(several).hasSizeGreaterThan(1);
     assertThat(DryRun.of(List.of(several.getFirst()))).isEmpty();
   }
 
-  /** Its write may have been done: what this view says of announced disruptions is then old. */
+  /** The last status write may have been applied, so the cached disruption state may be stale. */
   @Test
-  void takesNoPodWhileItIsNotSureThatTheStatusSeenIsTheLastOne() {
+  void confirmsUncertainStatusBeforeDisruption() {
     TestCluster world = TestCluster.calm(3);
     world.wanting(TestCluster.changed(world.spec())).pass();
-    world.later(Duration.ofSeconds(1)).pass(); // closes the budget
+    world.later(Duration.ofSeconds(1)).pass(); // sets the PDB to block evictions
     at = world.later(Duration.ofSeconds(6)).now();
     ObservedCluster restarting = world.view();
     nodes = restarting.aerospike().nodes();
     memory = withGuard(StaleCacheGuard.NONE.withStatusUncertain(true));
     run(restarting, _ -> new StepOutcome.Conflict("another version"));
-    assertThat(names()).containsExactly("Observe", "Probe", "Recheck", "Publish", "Finish");
+    assertThat(requestTypes())
+        .containsExactly(
+            PortRequest.Observe.class,
+            PortRequest.Probe.class,
+            PortRequest.Recheck.class,
+            PortRequest.Publish.class,
+            PortRequest.Finish.class);
     assertThat(((PortRequest.Publish) asked.get(3)).status())
         .isEqualTo(restarting.resource().status());
 
     run(restarting, _ -> new StepOutcome.Done(new ResourceVersion("200")));
-    assertThat(names()).startsWith("Observe", "Probe", "Recheck", "Publish", "Write");
+    assertThat(requestTypes())
+        .startsWith(
+            PortRequest.Observe.class,
+            PortRequest.Probe.class,
+            PortRequest.Recheck.class,
+            PortRequest.Publish.class,
+            PortRequest.Write.class);
     assertThat(((PortRequest.Write) asked.get(4)).step().disrupts()).isTrue();
     assertThat(memory.guard().statusUncertain()).isFalse();
 
     memory = withGuard(StaleCacheGuard.NONE.withStatusUncertain(memory.guard().statusUncertain()));
     run(restarting, _ -> new StepOutcome.Done(new ResourceVersion("300")));
-    assertThat(names()).startsWith("Observe", "Probe", "Recheck", "Write");
+    assertThat(requestTypes())
+        .startsWith(
+            PortRequest.Observe.class,
+            PortRequest.Probe.class,
+            PortRequest.Recheck.class,
+            PortRequest.Write.class);
   }
 
-  /** A client that sends a write again after a broken connection is told that it came too late. */
+  /** A client that resends an applied write after a broken connection gets a conflict. */
   @Test
-  void isNotSureOfAStatusWriteThatWasSuperseded() {
+  void statusConflictMakesStatusUncertain() {
     run(fresh(), step -> step instanceof Step.Delete ? superseded() : done());
     assertThat(memory.guard().statusUncertain()).isTrue();
     run(fresh(), _ -> new StepOutcome.Unchanged());
@@ -161,7 +198,13 @@ class ReconcileRunTest {
 
     run(fresh(), _ -> superseded());
 
-    assertThat(names()).containsExactly("Observe", "Rehearse", "Recheck", "Publish", "Finish");
+    assertThat(requestTypes())
+        .containsExactly(
+            PortRequest.Observe.class,
+            PortRequest.Rehearse.class,
+            PortRequest.Recheck.class,
+            PortRequest.Publish.class,
+            PortRequest.Finish.class);
   }
 
   private ReconcileMemory withGuard(StaleCacheGuard guard) {
@@ -177,28 +220,39 @@ class ReconcileRunTest {
   }
 
   @Test
-  void takesTheForceAwayOnlyAfterTheStatusIsWritten() {
+  void removesForceAnnotationAfterStatusWrite() {
     ObservedCluster forced =
         Clusters.bare(
             Clusters.resource(
                 withXdr(), 1, ClusterStatus.NONE, Map.of(ForceRetryAnnotation.ANNOTATION, "true")));
     run(forced, _ -> new StepOutcome.Done(new ResourceVersion("200")));
-    assertThat(names()).containsExactly("Observe", "Tell", "Publish", "Write", "Finish");
+    assertThat(requestTypes())
+        .containsExactly(
+            PortRequest.Observe.class,
+            PortRequest.Tell.class,
+            PortRequest.Publish.class,
+            PortRequest.Write.class,
+            PortRequest.Finish.class);
     assertThat(((PortRequest.Write) asked.get(3)).step()).isInstanceOf(Step.PatchMetadata.class);
   }
 
   @Test
-  void keepsTheForceWhenTheStatusCouldNotBeWritten() {
+  void keepsForceAnnotationWhenStatusWriteFails() {
     ObservedCluster forced =
         Clusters.bare(
             Clusters.resource(
                 withXdr(), 1, ClusterStatus.NONE, Map.of(ForceRetryAnnotation.ANNOTATION, "true")));
     run(forced, _ -> new StepOutcome.Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "slow")));
-    assertThat(names()).containsExactly("Observe", "Tell", "Publish", "Finish");
+    assertThat(requestTypes())
+        .containsExactly(
+            PortRequest.Observe.class,
+            PortRequest.Tell.class,
+            PortRequest.Publish.class,
+            PortRequest.Finish.class);
   }
 
   @Test
-  void triesOnceAlthoughTheForceCannotBeTakenAway() {
+  void forcesOnceIfAnnotationCannotBeRemoved() {
     ObservedCluster forced = forcedWithXdr(ClusterStatus.NONE);
     PortRequest.Finish first = run(forced, ReconcileRunTest::refusingToTakeAway);
     ClusterStatus told = published();
@@ -207,13 +261,15 @@ class ReconcileRunTest {
 
     memory = withGuard(StaleCacheGuard.NONE.withStatusUncertain(memory.guard().statusUncertain()));
     run(forcedWithXdr(told), ReconcileRunTest::refusingToTakeAway);
-    assertThat(names()).containsExactly("Observe", "Write", "Finish");
+    assertThat(requestTypes())
+        .containsExactly(
+            PortRequest.Observe.class, PortRequest.Write.class, PortRequest.Finish.class);
     run(forcedWithXdr(told), _ -> new StepOutcome.Done(new ResourceVersion("300")));
     assertThat(memory.usedTokens()).isEmpty();
   }
 
   @Test
-  void aForceThatHadItsTrialIsLeftOutWhereServersAreAskedToo() {
+  void ignoresUsedForceAnnotationWhenReadingNodes() {
     ObservedCluster forced =
         TestCluster.calm(3).annotate(ForceRetryAnnotation.ANNOTATION, "true").view();
     nodes = forced.aerospike().nodes();
@@ -225,7 +281,7 @@ class ReconcileRunTest {
 
     run(forced, ReconcileRunTest::refusingToTakeAway);
 
-    assertThat(names()).containsOnlyOnce("Probe", "Write");
+    assertThat(requestTypes()).containsOnlyOnce(PortRequest.Probe.class, PortRequest.Write.class);
   }
 
   private static StepOutcome refusingToTakeAway(Step step) {
@@ -247,10 +303,10 @@ class ReconcileRunTest {
         .orElseThrow();
   }
 
-  /** What ails the cluster is judged and waited out all the same. */
+  /** The circuit breaker cannot back off, because its state is in the status. */
   @Test
   @Tag("B085")
-  void waitsLongerEachTimeTheStatusCannotBeWritten() {
+  void backsOffWhileStatusWritesFail() {
     Duration before = Duration.ZERO;
     for (int i = 0; i < 6; i++) {
       PortRequest.Finish end =
@@ -266,7 +322,7 @@ class ReconcileRunTest {
   }
 
   @Test
-  void publishesWithTheVersionThatItsOwnAmendmentLeft() {
+  void writesStatusWithVersionFromMetadataPatch() {
     ObservedCluster fresh = fresh();
     ObservedCluster unmarked =
         ObservedCluster.of(
@@ -302,11 +358,11 @@ class ReconcileRunTest {
     assertThat(publish.version()).isEqualTo(new ResourceVersion("777"));
   }
 
-  /** Somebody edits the resource while a pass runs over it. */
+  /** A user edits the resource during the reconcile. */
   @Test
   @Tag("B146")
   @Tag("F007")
-  void aStatusThatLosesARaceIsNoFailureAndIsWrittenSoon() {
+  void retriesStatusConflictSoon() {
     for (int edit = 0; edit < 15; edit++) {
       PortRequest.Finish end =
           run(
@@ -382,7 +438,7 @@ class ReconcileRunTest {
     return outcome;
   }
 
-  private List<String> names() {
-    return asked.stream().map(call -> call.getClass().getSimpleName()).toList();
+  private List<Class<?>> requestTypes() {
+    return asked.stream().<Class<?>>map(PortRequest::getClass).toList();
   }
 }

@@ -27,11 +27,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the API server asks for is heeded although no status could be written that tells of it. */
+/** Retry-After is honoured even if it cannot be stored in the status. */
 class RetryBackoffTest {
   private static final Duration ASKED = Duration.ofMinutes(7);
   private final Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
-  private final List<String> asked = new ArrayList<>();
+  private final List<Class<?>> asked = new ArrayList<>();
   private final ObservedCluster view = Clusters.bare(Clusters.resource(Clusters.spec(3)));
   private StepOutcome written = throttled(ASKED);
   private StepOutcome published = unreachable();
@@ -39,67 +39,67 @@ class RetryBackoffTest {
   private Instant at = Clusters.NOON;
 
   @Test
-  void theNextPassWritesNothingBeforeTheTime() {
+  void writesNothingBeforeDeadline() {
     assertThat(pass(view)).contains(at.plus(ASKED));
     Instant until = at.plus(ASKED);
     at = until.minusMillis(1);
 
     assertThat(pass(view)).contains(until);
-    assertThat(asked).containsExactly("Observe", "Finish");
+    assertThat(asked).containsExactly(PortRequest.Observe.class, PortRequest.Finish.class);
   }
 
   @Test
-  void afterTheTimeItGoesOn() {
+  void resumesAfterDeadline() {
     pass(view);
     at = at.plus(ASKED);
     written = done();
     published = done();
     pass(view);
 
-    assertThat(asked).contains("Write", "Publish");
+    assertThat(asked).contains(PortRequest.Write.class, PortRequest.Publish.class);
     assertThat(memory.backoff().retryAfter()).isEmpty();
   }
 
-  /** Else it would wait a day after a clock that was a day ahead for a while. */
+  /** Otherwise a clock that was briefly a day ahead would cause a wait of one day. */
   @Test
-  void aClockThatWasSetBackEndsTheWait() {
+  void backwardClockJumpEndsWait() {
     pass(view);
     at = at.minus(Duration.ofDays(1));
     pass(view);
 
-    assertThat(asked).contains("Write");
+    assertThat(asked).contains(PortRequest.Write.class);
   }
 
   @Test
-  void whoeverChangesTheResourceNeedNotWait() {
+  void userEditEndsWait() {
     pass(view);
     at = at.plusSeconds(1);
     pass(view.withResource(as(2, "101")));
 
-    assertThat(asked).contains("Write");
+    assertThat(asked).contains(PortRequest.Write.class);
   }
 
   @Test
-  void anAmendmentOfOurOwnThatWasDoneAfterAllChangesNothing() {
+  void ownMetadataPatchDoesNotEndWait() {
     pass(view);
     at = at.plusSeconds(10);
     pass(view.withResource(as(1, "101")));
 
-    assertThat(asked).containsExactly("Observe", "Finish");
+    assertThat(asked).containsExactly(PortRequest.Observe.class, PortRequest.Finish.class);
   }
 
   @Test
-  void aStatusThatLostItsRaceTellsAsLittle() {
+  void remembersDeadlineAfterStatusConflict() {
     published = new StepOutcome.Conflict("409");
     pass(view);
     at = at.plusSeconds(10);
     pass(view);
 
-    assertThat(asked).containsExactly("Observe", "Finish");
+    assertThat(asked).containsExactly(PortRequest.Observe.class, PortRequest.Finish.class);
   }
 
   @Test
-  void theStatusWriteItselfMayBeAskedToWait() {
+  void honoursRetryAfterOfStatusWrite() {
     written = unreachable();
     published = throttled(ASKED);
 
@@ -107,7 +107,7 @@ class RetryBackoffTest {
   }
 
   @Test
-  void whereTheStatusWasWrittenTheBreakerRemembers() {
+  void breakerStoresDeadlineWhenStatusIsWritten() {
     published = done();
     pass(view);
 
@@ -116,7 +116,7 @@ class RetryBackoffTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aWaitThatAnswersTheRemovalOfAForceHoldsWhetherItCameOffOrNot(boolean cameOff) {
+  void honoursRetryAfterOfAnnotationRemoval(boolean cameOff) {
     Map<String, String> force = Map.of(ForceRetryAnnotation.ANNOTATION, "true");
     ObservedCluster there = Clusters.after(view, reconciliation.decide(view, at).plan().steps());
     ObservedCluster forced =
@@ -124,16 +124,18 @@ class RetryBackoffTest {
     published = new StepOutcome.Unchanged();
     Instant until = at.plus(ASKED);
     pass(forced);
-    assertThat(asked).containsOnlyOnce("Write").endsWith("Publish", "Write", "Finish");
+    assertThat(asked)
+        .containsOnlyOnce(PortRequest.Write.class)
+        .endsWith(PortRequest.Publish.class, PortRequest.Write.class, PortRequest.Finish.class);
     at = until.minusMillis(1);
 
     assertThat(pass(cameOff ? there : forced)).contains(until);
-    assertThat(asked).containsExactly("Observe", "Finish");
+    assertThat(asked).containsExactly(PortRequest.Observe.class, PortRequest.Finish.class);
   }
 
   @ParameterizedTest
   @CsvSource({"PT24H, PT1H", "PT1H, PT1H", "PT59M, PT59M"})
-  void nobodyIsLeftAloneForMoreThanAnHour(Duration wish, Duration granted) {
+  void capsRetryAfterAtOneHour(Duration wish, Duration granted) {
     written = throttled(wish);
 
     assertThat(pass(view)).contains(at.plus(granted));
@@ -165,13 +167,13 @@ class RetryBackoffTest {
     return new StepOutcome.Done(new ResourceVersion("200"));
   }
 
-  /** Plays one pass and says when the next is due. */
+  /** Runs one reconcile and returns the requeue time. */
   private Optional<Instant> pass(ObservedCluster seen) {
     asked.clear();
     ReconcileRun pass = new ReconcileRun(Clusters.KEY, reconciliation, memory, at);
     while (true) {
       PortRequest call = pass.next();
-      asked.add(call.getClass().getSimpleName());
+      asked.add(call.getClass());
       switch (call) {
         case PortRequest.Observe _ ->
             pass.feed(new PortResponse.Sighted(new ReadResult.Found<>(seen)), at);

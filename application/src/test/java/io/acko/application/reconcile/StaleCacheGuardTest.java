@@ -48,14 +48,14 @@ class StaleCacheGuardTest {
       view -> new Stored(ObservedResourceVersions.of(view));
 
   @Test
-  void aPodIsTakenAtTheSecondLook() {
+  void disruptsPodAfterConfirmationCheck() {
     pass(announced(Duration.ofSeconds(6)));
 
     assertThat(taken()).isTrue();
   }
 
   @Test
-  void nobodyIsTakenWhenTheAnswersCameTooLate() {
+  void noDisruptionAfterSlowNodeResponses() {
     answering = Duration.ofMillis(2_101);
     pass(announced(Duration.ofSeconds(6)));
 
@@ -63,10 +63,10 @@ class StaleCacheGuardTest {
     assertThat(remark).contains("too slowly");
   }
 
-  /** B017 and its kind: a cache that is behind, and a person who was a moment quicker. */
+  /** A user changed a pod, and the cache does not show it yet. */
   @Test
   @Tag("B017")
-  void nobodyIsTakenWhenAnotherPodIsNotWhatWasSeen() {
+  void noDisruptionWhenAnotherPodChanged() {
     latest =
         view -> {
           TreeMap<ObjectRef, ResourceVersion> stored =
@@ -82,7 +82,7 @@ class StaleCacheGuardTest {
   }
 
   @Test
-  void nobodyIsTakenWhenNobodyCanSayWhatIsThereAndTheStatusTellsWhy() {
+  void noDisruptionWhenLiveReadFails() {
     latest = _ -> new Unread(new Failure.NoResponse(FailureReason.TIMEOUT, "no answer in 10 s"));
     pass(announced(Duration.ofSeconds(6)));
 
@@ -94,7 +94,7 @@ class StaleCacheGuardTest {
   }
 
   @Test
-  void noFileIsChangedOnAViewThatIsNotWhatIsStored() {
+  void noConfigMapUpdateOnStaleCache() {
     latest = _ -> new Stored(new ObservedResourceVersions(new TreeMap<>()));
     pass(world.wantingOnly(TestCluster.changed(world.spec())).view());
 
@@ -102,9 +102,9 @@ class StaleCacheGuardTest {
     assertThat(remark).contains("is outdated");
   }
 
-  /** A write that timed out may have given the same place to another rack. */
+  /** A write that timed out may already have added the pod to another rack. */
   @Test
-  void noRackGrowsBesideOthersOnAViewThatIsNotWhatIsStored() {
+  void noRackScaleUpOnStaleCache() {
     JsonObject racks =
         JsonObject.EMPTY.with(
             "racks",
@@ -124,7 +124,7 @@ class StaleCacheGuardTest {
   }
 
   @Test
-  void theFinalizerStaysWhileClaimsAreStoredThatNoCacheShows() {
+  void keepsFinalizerWhileUncachedPvcsExist() {
     JsonObject storage = StoredClaims.storage("1Gi", true);
     TestCluster dying =
         TestCluster.calm(ClusterSpec.read(world.spec().document().with("storage", storage)))
@@ -143,14 +143,14 @@ class StaleCacheGuardTest {
   }
 
   @Test
-  void aPassThatTakesNobodyAsksForNothingMore() {
+  void skipsLiveReadWithoutDisruption() {
     pass(world.view());
 
     assertThat(asked).noneMatch(PortRequest.Recheck.class::isInstance);
   }
 
   @Test
-  void whoUsesAllTheTimeThereIsAnswersInTime() {
+  void acceptsResponsesAtTheTimeout() {
     answering = ReconcileTimeouts.NODE_REQUEST.plusMillis(100);
     pass(announced(Duration.ofSeconds(6)));
 
@@ -158,7 +158,7 @@ class StaleCacheGuardTest {
   }
 
   @Test
-  void whatIsAnnouncedIsAsOldAsTheAnswers() {
+  void disruptionIntentUsesResponseTime() {
     answering = Duration.ofSeconds(4);
     world.wanting(TestCluster.changed(world.spec()));
     ObservedCluster view = world.view();
@@ -179,9 +179,9 @@ class StaleCacheGuardTest {
         .containsExactly(answered);
   }
 
-  /** Else a process that stood still makes of one look in five seconds two. */
+  /** Otherwise a suspended process would count one observation as two. */
   @Test
-  void whereNobodyIsAskedASlowPassIsNoSecondLook() {
+  void slowReconcileDoesNotCountAsConfirmation() {
     world.podNames().forEach(name -> world.pod(name).down("CrashLoopBackOff"));
     observing = Duration.ofSeconds(6);
     pass(announced(Duration.ZERO));
@@ -193,7 +193,7 @@ class StaleCacheGuardTest {
 
   private ObservedCluster announced(Duration before) {
     world.wanting(TestCluster.changed(world.spec())).pass();
-    world.later(Duration.ofSeconds(1)).pass(); // closes the budget
+    world.later(Duration.ofSeconds(1)).pass(); // sets the PDB to block evictions
     return world.later(before).view();
   }
 

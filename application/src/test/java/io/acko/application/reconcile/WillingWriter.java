@@ -8,7 +8,7 @@ import io.acko.domain.plan.StepOutcome;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** A writer whose rehearsals find nothing. */
+/** A writer whose dry runs always succeed. */
 public record WillingWriter(Supplier<StepOutcome> writing) implements ResourceWriter {
   @Override
   public StepOutcome write(ClusterResource owner, Step.OnObject step) {

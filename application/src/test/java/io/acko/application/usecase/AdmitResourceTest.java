@@ -57,7 +57,7 @@ class AdmitResourceTest {
   }
 
   @Test
-  void looksUpTheTemplateThatTheClusterRefersToAndNoOther() {
+  void looksUpOnlyReferencedTemplate() {
     assertThat(withTemplate(template("{size: 3}")).judge(create(templated())))
         .isInstanceOf(AdmissionResult.Allowed.class);
     assertThat(asked).containsExactly("t");
@@ -67,7 +67,7 @@ class AdmitResourceTest {
   }
 
   @Test
-  void judgesWithTheTemplatesValuesAndSaysWhoseTheyAre() {
+  void validatesTemplateValuesAndNamesTemplate() {
     AdmissionResult admission = withTemplate(template("{size: 1}")).judge(create(templated()));
     assertThat(((AdmissionResult.Denied) admission).findings())
         .singleElement()
@@ -85,7 +85,7 @@ class AdmitResourceTest {
   }
 
   @Test
-  void aTemplateThatCannotBeSeenIsToldAndRefusesNothing() {
+  void unavailableTemplateOnlyWarns() {
     for (ReadResult<JsonObject> reading :
         List.<ReadResult<JsonObject>>of(
             new ReadResult.Unknown<>("the cache is empty"), new ReadResult.NotFound<>())) {
@@ -109,10 +109,10 @@ class AdmitResourceTest {
     assertThat(admit.withDefaults(complete)).isEqualTo(complete.after());
   }
 
-  /** Autoscalers bring a cluster below its replication factor no more. */
+  /** An autoscaler must not scale a cluster below its replication factor. */
   @Test
   @Tag("F054")
-  void aScaleIsJudgedLikeEveryOtherUpdate() {
+  void validatesScaleLikeUpdate() {
     AdmitResource admit =
         withCluster(new ReadResult.Found<>(Clusters.bare(Clusters.resource(Clusters.spec(3)))));
     assertThat(admit.scale(Clusters.KEY, 2)).isInstanceOf(AdmissionResult.Allowed.class);
@@ -121,9 +121,9 @@ class AdmitResourceTest {
     assertThat(admit.scale(Clusters.KEY, 0)).isInstanceOf(AdmissionResult.Denied.class);
   }
 
-  /** Unknown permits nothing: the autoscaler asks again. */
+  /** The autoscaler retries a denied request. */
   @Test
-  void aScaleOfAClusterThatCannotBeSeenIsRefusedForNow() {
+  void deniesScaleWhileClusterIsUnknown() {
     assertThat(withCluster(new ReadResult.Unknown<>("the caches are cold")).scale(Clusters.KEY, 2))
         .isInstanceOfSatisfying(
             AdmissionResult.Denied.class,

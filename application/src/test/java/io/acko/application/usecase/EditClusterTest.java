@@ -24,69 +24,69 @@ import org.junit.jupiter.api.Test;
 class EditClusterTest {
   private static final ClusterKey KEY = new ClusterKey("data", "demo");
 
-  private final Desk desk = new Desk();
-  private final EditCluster tested = new EditCluster(desk, desk);
+  private final FakeApi api = new FakeApi();
+  private final EditCluster tested = new EditCluster(api, api);
 
   @Test
-  void aPauseIsWrittenForTheVersionThatWasSeenAndForNoOther() {
-    desk.stored = Optional.of(cluster("7", JsonObject.EMPTY));
+  void pauseIsConditionalOnReadVersion() {
+    api.stored = Optional.of(cluster("7", JsonObject.EMPTY));
 
     assertThat(tested.ask(KEY, new PauseEdit())).isInstanceOf(EditResult.Done.class);
 
-    assertThat(desk.seen).extracting(WritePrecondition::version).containsExactly(version("7"));
-    assertThat(desk.stored.orElseThrow().text("spec", "paused")).contains("true");
-    assertThat(desk.stored.orElseThrow().text("spec", "size")).contains("3");
+    assertThat(api.seen).extracting(WritePrecondition::version).containsExactly(version("7"));
+    assertThat(api.stored.orElseThrow().text("spec", "paused")).contains("true");
+    assertThat(api.stored.orElseThrow().text("spec", "size")).contains("3");
   }
 
   @Test
-  void whatIsSoAlreadyIsNotWritten() {
-    desk.stored = Optional.of(cluster("7", JsonObject.EMPTY.with("paused", JsonValue.of(true))));
+  void skipsWriteWhenAlreadyInState() {
+    api.stored = Optional.of(cluster("7", JsonObject.EMPTY.with("paused", JsonValue.of(true))));
 
     assertThat(tested.ask(KEY, new PauseEdit())).isInstanceOf(EditResult.Already.class);
     assertThat(tested.ask(KEY, new ResumeEdit())).isInstanceOf(EditResult.Done.class);
     assertThat(tested.ask(KEY, new ResumeEdit())).isInstanceOf(EditResult.Already.class);
 
-    assertThat(desk.seen).hasSize(1);
-    assertThat(desk.stored.orElseThrow().at("spec", "paused")).isEmpty();
+    assertThat(api.seen).hasSize(1);
+    assertThat(api.stored.orElseThrow().at("spec", "paused")).isEmpty();
   }
 
   @Test
-  void aResourceThatChangedMeanwhileIsLookedAtAgain() {
-    desk.stored = Optional.of(cluster("7", JsonObject.EMPTY));
-    desk.answers.add(new StepOutcome.Conflict("changed"));
+  void retriesAfterConflict() {
+    api.stored = Optional.of(cluster("7", JsonObject.EMPTY));
+    api.answers.add(new StepOutcome.Conflict("changed"));
 
     assertThat(tested.ask(KEY, new PauseEdit())).isInstanceOf(EditResult.Done.class);
-    assertThat(desk.seen).hasSize(2);
+    assertThat(api.seen).hasSize(2);
   }
 
   @Test
-  void aResourceThatKeepsChangingIsLeftAlone() {
-    desk.stored = Optional.of(cluster("7", JsonObject.EMPTY));
+  void givesUpAfterRepeatedConflicts() {
+    api.stored = Optional.of(cluster("7", JsonObject.EMPTY));
     for (int i = 0; i < 20; i++) {
-      desk.answers.add(new StepOutcome.Conflict("changed"));
+      api.answers.add(new StepOutcome.Conflict("changed"));
     }
 
     assertThat(tested.ask(KEY, new PauseEdit()))
         .isEqualTo(new EditResult.Refused("was modified concurrently", "try again"));
-    assertThat(desk.seen.size()).isLessThan(20);
+    assertThat(api.seen.size()).isLessThan(20);
   }
 
   @Test
-  void whatCannotBeReadOrIsNotThereIsNotWritten() {
+  void doesNotWriteMissingOrUnreadableCluster() {
     assertThat(tested.ask(KEY, new PauseEdit()))
         .isInstanceOfSatisfying(
             EditResult.Refused.class, no -> assertThat(no.why()).isEqualTo("does not exist"));
-    desk.blind = true;
+    api.blind = true;
     assertThat(tested.ask(KEY, new PauseEdit()))
         .isInstanceOfSatisfying(
             EditResult.Refused.class, no -> assertThat(no.why()).contains("cannot be read"));
-    assertThat(desk.seen).isEmpty();
+    assertThat(api.seen).isEmpty();
   }
 
   @Test
-  void aRefusalOfTheApiServerIsToldInItsWords() {
-    desk.stored = Optional.of(cluster("7", JsonObject.EMPTY));
-    desk.answers.add(
+  void reportsApiServerRejection() {
+    api.stored = Optional.of(cluster("7", JsonObject.EMPTY));
+    api.answers.add(
         new StepOutcome.Failed(
             new Failure.Rejected(FailureReason.FORBIDDEN, "demo may not be patched by you")));
 
@@ -109,7 +109,7 @@ class EditClusterTest {
   }
 
   /** An API server with one cluster. */
-  private static final class Desk implements ClusterReader, ClusterEditor {
+  private static final class FakeApi implements ClusterReader, ClusterEditor {
     private Optional<JsonObject> stored = Optional.empty();
     private boolean blind;
     private final Deque<StepOutcome> answers = new ArrayDeque<>();

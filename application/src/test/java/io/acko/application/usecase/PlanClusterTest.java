@@ -42,7 +42,7 @@ class PlanClusterTest {
   private static final AerospikeInfoReader MUTE = (_, _) -> new TreeMap<>();
 
   @Test
-  void ofANewClusterTheFirstPassIsTold() {
+  void previewsFirstReconcileOfNewCluster() {
     ChangePreview preview =
         preview(_ -> new ReadResult.NotFound<>(), ClusterSpec.read(Clusters.specDocument(3)));
 
@@ -55,7 +55,7 @@ class PlanClusterTest {
   }
 
   @Test
-  void theNextPassIsTheOneThatDecideGivesForTheStoredClusterWithTheOtherSpec() {
+  void previewMatchesReconcilerDecision() {
     ObservedCluster running = running(3, 3);
     ClusterSpec wanted = Clusters.spec(4);
 
@@ -70,7 +70,7 @@ class PlanClusterTest {
   }
 
   @Test
-  void anUnchangedClusterHasNothingToDo() {
+  void unchangedClusterHasNoSteps() {
     ChangePreview preview = preview(running(3, 3), Clusters.spec(3));
 
     assertThat(preview.next().plan().steps()).isEmpty();
@@ -80,7 +80,7 @@ class PlanClusterTest {
   }
 
   @Test
-  void anOperationTellsWhichPodsAreRestartedForIt() {
+  void listsPodsRestartedByOperation() {
     JsonObject operation =
         JsonObject.build()
             .put("kind", "PodRestart")
@@ -99,7 +99,7 @@ class PlanClusterTest {
   }
 
   @Test
-  void aLargerClusterGetsPods() {
+  void scaleUpCreatesPods() {
     ChangePreview preview = preview(running(3, 3), Clusters.spec(5));
 
     assertThat(preview.pods())
@@ -109,13 +109,13 @@ class PlanClusterTest {
   }
 
   @Test
-  void aSmallerClusterIsNoDangerAsLongAsTwoCopiesRemain() {
+  void scaleDownWithTwoReplicasHasNoRisk() {
     assertThat(preview(running(5, 5), Clusters.spec(3)).dangers()).isEmpty();
     assertThat(preview(running(3, 3), Clusters.spec(2)).dangers()).isEmpty();
   }
 
   @Test
-  void aSmallerClusterTellsWhichPodsGoAndWhereOneCopyIsLeft() {
+  void scaleDownToOneReplicaIsRisk() {
     ChangePreview preview = preview(running(3, 3), Clusters.spec(1));
 
     assertThat(preview.pods())
@@ -128,7 +128,7 @@ class PlanClusterTest {
   }
 
   @Test
-  void fewerCopiesInMemoryAreADangerHoweverTheyAreBroughtAbout() {
+  void fewerInMemoryReplicasAreRisk() {
     UnaryOperator<JsonObject> single =
         config -> namespace(config, "replication-factor", JsonValue.of(1));
     for (ClusterSpec wanted : List.of(spec(3, single), dynamic(spec(3, single)))) {
@@ -140,7 +140,7 @@ class PlanClusterTest {
   }
 
   @Test
-  void aRestartOfMemoryWithTwoCopiesIsNoDanger() {
+  void restartOfReplicatedMemoryHasNoRisk() {
     ChangePreview preview =
         preview(
             running(3, 3), spec(3, config -> service(config, "auto-pin", JsonValue.of("numa"))));
@@ -150,7 +150,7 @@ class PlanClusterTest {
   }
 
   @Test
-  void whatLeavesWithTheOnlyCopyIsADanger() {
+  void removingOnlyReplicaIsRisk() {
     UnaryOperator<JsonObject> single =
         config -> namespace(config, "replication-factor", JsonValue.of(1));
 
@@ -160,7 +160,7 @@ class PlanClusterTest {
   }
 
   @Test
-  void aLiveParameterIsToldWithItsCommandAndNeedsARestartOnlyUnlessChangesMayBeLive() {
+  void dynamicParameterNeedsRestartUnlessEnabled() {
     UnaryOperator<JsonObject> change =
         config -> service(config, "proto-fd-max", JsonValue.of(20000));
 
@@ -184,7 +184,7 @@ class PlanClusterTest {
   }
 
   @Test
-  void aRestartOfMemoryWithOneCopyLosesItForGood() {
+  void restartOfUnreplicatedMemoryLosesData() {
     UnaryOperator<JsonObject> single =
         config -> namespace(config, "replication-factor", JsonValue.of(1));
     ObservedCluster running = running(spec(3, single), 3, 3);
@@ -201,7 +201,7 @@ class PlanClusterTest {
   }
 
   @Test
-  void aRestartOfTheOnlyCopyLosesNothingWhereItIsAFileOnAClaim() {
+  void restartOfUnreplicatedPvcKeepsData() {
     ObservedCluster running = running(onAFile("persistentVolume"), 3, 3);
     ChangePreview kept = preview(running, image(onAFile("persistentVolume")));
     ChangePreview lost = preview(running(onAFile("emptyDir"), 3, 3), image(onAFile("emptyDir")));
@@ -212,7 +212,7 @@ class PlanClusterTest {
   }
 
   @Test
-  void hibernationIsToldAsWhatStopsTheWholeService() {
+  void hibernationIsDowntimeRisk() {
     ChangePreview kept =
         preview(running(onAFile("persistentVolume"), 3, 3), asleep("persistentVolume"));
     ChangePreview lost = preview(running(onAFile("emptyDir"), 3, 3), asleep("emptyDir"));
@@ -237,7 +237,7 @@ class PlanClusterTest {
   }
 
   @Test
-  void aRefusedSpecIsToldWithItsReasonsAndHasNoSteps() {
+  void invalidSpecHasReasonsAndNoSteps() {
     ChangePreview preview =
         preview(running(3, 3), spec(3, config -> config.with("xdr", JsonObject.EMPTY)));
 
@@ -247,7 +247,7 @@ class PlanClusterTest {
   }
 
   @Test
-  void aPausedClusterDoesNothingAndTheRestIsToldAllTheSame() {
+  void pausedClusterHasImpactButNoSteps() {
     ClusterSpec paused =
         ClusterSpec.read(Clusters.specDocument(5).with("paused", JsonValue.of(true)));
 
@@ -258,7 +258,7 @@ class PlanClusterTest {
   }
 
   @Test
-  void thePassAfterSeesWhatTheFirstWouldWrite() {
+  void secondReconcileSeesWritesOfFirst() {
     ChangePreview preview = preview(running(3, 3), Clusters.spec(4));
 
     assertThat(preview.next().plan().steps()).isNotEmpty();
@@ -268,7 +268,7 @@ class PlanClusterTest {
   }
 
   @Test
-  void whatCannotBeSeenIsNotGuessed() {
+  void unreadableClusterHasNoPreview() {
     assertThat(
             new PlanCluster(
                     RECONCILIATION,
@@ -297,7 +297,7 @@ class PlanClusterTest {
     return running(Clusters.spec(size), size, ready);
   }
 
-  /** A cluster whose objects and pods are as its spec wants them. */
+  /** Returns a cluster whose objects and pods match its spec. */
   private static ObservedCluster running(ClusterSpec spec, int size, int ready) {
     ObservedCluster bare = Clusters.bare(Clusters.resource(spec));
     ObservedCluster made = Clusters.after(bare, RECONCILIATION.decide(bare, NOON).plan().steps());

@@ -14,7 +14,7 @@ class RestartEditTest {
   private static final RestartEdit ALL = new RestartEdit("new", List.of());
 
   @Test
-  void allPodsOrNamedOnesAreAskedForByANewId() {
+  void addsOperationForAllOrNamedPods() {
     assertThat(operation(ALL, JsonObject.EMPTY))
         .isEqualTo(JsonObject.build().put("kind", "PodRestart").put("id", "new").build());
     assertThat(
@@ -31,7 +31,7 @@ class RestartEditTest {
     "older, Completed, false",
     "'', '', false"
   })
-  void anOperationThatIsNotDoneIsNotReplaced(String progressId, String phase, boolean free) {
+  void doesNotReplaceUnfinishedOperation(String progressId, String phase, boolean free) {
     JsonObject status =
         JsonObject.build()
             .put("id", progressId)
@@ -52,7 +52,7 @@ class RestartEditTest {
   }
 
   @Test
-  void aPodTheStatusDoesNotListIsRefusedByName() {
+  void rejectsUnknownPod() {
     assertThat(
             new RestartEdit("new", List.of("demo-0-1", "demo-0-7"))
                 .on(stored(JsonObject.EMPTY, "")))
@@ -65,7 +65,7 @@ class RestartEditTest {
   }
 
   @Test
-  void aPausedClusterIsToldToWait() {
+  void mentionsThatClusterIsPaused() {
     JsonObject paused = stored(JsonObject.EMPTY, "");
     JsonObject stored = paused.with("spec", paused.map("spec").with("paused", JsonValue.of(true)));
 

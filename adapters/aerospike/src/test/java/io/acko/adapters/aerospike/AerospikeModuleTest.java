@@ -18,7 +18,7 @@ class AerospikeModuleTest {
           Stage.PRODUCTION, binder -> binder.requireExplicitBindings(), new AerospikeModule());
 
   @Test
-  void bindsTheProbeAndTheControl() {
+  void bindsInfoReaderAndCommander() {
     assertThat(injector.getInstance(AerospikeInfoReader.class))
         .isInstanceOf(InfoProtocolReader.class);
     assertThat(injector.getInstance(AerospikeCommander.class))

@@ -44,11 +44,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.Assertions;
 
-/** A real API server as the world of the contracts, with a user of its own beside the operator. */
+/** Runs the port contracts against an API server, with a client separate from the operator's. */
 public final class ApiContractWorld implements ContractWorld, AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  /** A controller that lost its watches takes its time to find the way back. */
+  /** A controller that lost its watches can take this long to reconnect. */
   private static final Duration CONTROLLERS = Duration.ofSeconds(120);
 
   private static final String NODE = "contract-node";
@@ -62,7 +62,7 @@ public final class ApiContractWorld implements ContractWorld, AutoCloseable {
     this(installed(controlPlane.newClient()));
   }
 
-  /** A world whose API server knows clusters already. */
+  /** The CRDs must already be installed. */
   public ApiContractWorld(KubernetesClient client) {
     this.client = client;
     api = new RestClient(client, PATIENCE);
@@ -181,7 +181,7 @@ public final class ApiContractWorld implements ContractWorld, AutoCloseable {
         JsonObject.EMPTY.with("annotations", JsonObject.EMPTY.with(TOUCHED, now)));
   }
 
-  /** The StatefulSet's own controller makes the pod; the part of the kubelet is played here. */
+  /** Lets the StatefulSet controller create the pod, and acts as the kubelet. */
   @Override
   public WritePrecondition createPod(
       ClusterKey key, String name, ObjectRef statefulSet, Uid owner) {
@@ -303,7 +303,7 @@ public final class ApiContractWorld implements ContractWorld, AutoCloseable {
     client.close();
   }
 
-  /** A node that exists, or the pods on it would be collected as orphans. */
+  /** Without a Node, its pods would be garbage collected. */
   void createNode() {
     client
         .resource(new NodeBuilder().withNewMetadata().withName(NODE).endMetadata().build())

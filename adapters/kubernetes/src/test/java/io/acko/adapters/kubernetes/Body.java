@@ -7,8 +7,8 @@ import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
 
 /**
- * The kinds that the operator writes, each in a few forms that set, change and leave out fields.
- * Events, which are only ever created, and the kinds of other projects are left out.
+ * The built-in kinds that the operator writes, except Events. Each has variants that set, change
+ * and omit fields.
  */
 enum Body {
   CLUSTER("acko.io/v1alpha1", "AerospikeCluster", "aerospikeclusters"),
@@ -162,14 +162,14 @@ enum Body {
         .build();
   }
 
-  /** One is bound to a node, so that its deletion waits for a kubelet, the other is not. */
+  /** One pod is bound to a node, so its deletion waits for a kubelet. The other is not. */
   private static JsonObject pod(int form, int slot) {
     JsonObjectBuilder pod =
         JsonObject.build().put("schedulerName", "nobody").put("containers", containers(form % 2));
     return slot == 0 ? pod.put("nodeName", Site.NODE).build() : pod.build();
   }
 
-  /** Of no class, so that nobody binds it. */
+  /** Has no storage class, so it stays unbound. */
   private static JsonObject claim(int form) {
     return JsonObject.build()
         .put("accessModes", JsonArray.of(JsonValue.of("ReadWriteOnce")))

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The parser quotes the line of a mistake, and in a kubeconfig that may be a credential. */
+/** The parser's error quotes the invalid line, which may contain a credential. */
 class BrokenKubeconfigTest {
   @AfterEach
   void forgetTheFile() {
@@ -22,7 +22,7 @@ class BrokenKubeconfigTest {
   }
 
   @Test
-  void oneThatNobodyNamedIsRefusedWithoutALineOfIt(@TempDir Path folder) throws IOException {
+  void defaultKubeconfigErrorDoesNotQuoteFile(@TempDir Path folder) throws IOException {
     Path file =
         Files.writeString(folder.resolve("config"), "users:\n- user: {token: \"hunter2\" x\n");
     System.setProperty(Config.KUBERNETES_KUBECONFIG_FILE, file.toString());

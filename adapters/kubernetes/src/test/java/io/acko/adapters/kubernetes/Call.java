@@ -4,15 +4,13 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * One call of a sequence that two API servers are asked.
+ * One request of a sequence that is sent to both API servers.
  *
- * @param kind what it is about
- * @param slot which of the few objects of that kind
- * @param form which body it carries, where it carries one
- * @param held what it says of the object it expects
- * @param manager who writes
+ * @param slot which object of the kind
+ * @param form which variant of the body
+ * @param held the precondition
  * @param rehearsed whether it is a dry run
- * @param isSpoiled whether it was answered differently, so that nothing more can be learnt here
+ * @param isSpoiled whether the responses differed, which invalidates later comparisons
  */
 record Call(
     Body kind,
@@ -28,7 +26,6 @@ record Call(
   private static final int SLOTS = 2;
   private static final List<String> MANAGERS = List.of("acko", "somebody-else");
 
-  /** What is done. */
   enum Verb {
     GET,
     LIST,
@@ -45,7 +42,7 @@ record Call(
     EVICT
   }
 
-  /** What a write says of the object it expects. */
+  /** The precondition of a write. */
   enum Held {
     NOTHING,
     UID,
@@ -76,7 +73,7 @@ record Call(
       case STATUS -> kind == Body.CLUSTER;
       case EVICT, DELETE_AT_ONCE -> kind == Body.POD;
       case GET, LIST, CREATE, APPLY, MERGE, TEST_AND_ADD -> true;
-      // A real controller puts the protection of a claim back, or takes it off, when it likes.
+      // The real controller adds and removes the PVC protection finalizer at any time.
       case REPLACE, FINALIZE, RELEASE, DELETE -> kind != Body.CLAIM;
     };
   }
@@ -110,7 +107,7 @@ record Call(
     return "x" + slot;
   }
 
-  /** Whether it is about the same object. */
+  /** Returns whether both requests target the same object. */
   boolean isBeside(Call other) {
     return kind == other.kind && slot == other.slot;
   }

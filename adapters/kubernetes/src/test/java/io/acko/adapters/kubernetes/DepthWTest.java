@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The simulated world with the real adapter in it: informers, serialisation, patches and the
- * mapping of failures run as they do in a cluster, and everything that holds at the ports holds.
+ * Runs the simulation with the real Kubernetes adapter, including informers, serialization, patches
+ * and failure mapping.
  */
 class DepthWTest {
   private static final int SEEDS = Integer.getInteger("wire.seeds", 12);
@@ -33,7 +33,7 @@ class DepthWTest {
   }
 
   @Test
-  void theBasicCourseEndsAsAtThePorts() {
+  void basicWorkloadMatchesSimulatedAdapter() {
     SimulationResult wire = Simulation.run(Scenario.basic().with(DepthWTest::fairly));
     assertThat(wire.findings()).as(wire.text()).isEmpty();
     assertThat(plain(wire)).isEqualTo(plain(Simulation.run(Scenario.basic())));
@@ -41,14 +41,14 @@ class DepthWTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void whateverGoesWrongOnTheWireAllHolds(long seed) {
+  void oraclesPassUnderTransportFaults(long seed) {
     SimulationResult wire = Simulation.run(Scenario.of(seed).with(DepthWTest::roughly));
     assertThat(wire.findings()).as(wire.text()).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
-  void noAcknowledgedWriteIsLostThroughTheWire(long seed) {
+  void losesNoAcknowledgedWrite(long seed) {
     SimulationResult wire = Simulation.run(Scenario.promise(seed).with(DepthWTest::roughly));
 
     assertThat(wire.findings()).as(wire.text()).isEmpty();
@@ -79,7 +79,7 @@ class DepthWTest {
     stage.operator().connectBy(onChange -> new WirePorts(way, stage.world().clock(), onChange));
   }
 
-  /** Identities are drawn anew in every world, and what is empty is not sent. */
+  /** Removes UIDs, which differ between runs, and empty fields, which are not sent. */
   private static List<String> plain(SimulationResult outcome) {
     return outcome.picture().stream()
         .map(line -> line.replaceAll("\"uid\":\"[0-9a-f-]+\"", "\"uid\""))

@@ -21,7 +21,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Before a server that forbids the namespace {@code gone} and fails for {@code broken}. */
+/** The server forbids the namespace {@code gone} and fails for {@code broken}. */
 class ForbiddenNamespaceTest {
   private final HttpServer server;
   private final KubernetesClient client;
@@ -46,14 +46,14 @@ class ForbiddenNamespaceTest {
   }
 
   @Test
-  void aForbiddenNamespaceHoldsNoOtherUp() {
+  void forbiddenNamespaceDoesNotBlockOthers() {
     try (ClusterWatch watch = watching("a", "gone")) {
       await().atMost(Duration.ofSeconds(30)).until(watch::synced);
     }
   }
 
   @Test
-  void whoMayListNothingOrGetsNoListForAnotherReasonIsNotReady() {
+  void notSyncedIfAllForbiddenOrListFails() {
     try (ClusterWatch blind = watching("gone");
         ClusterWatch early = watching("a", "broken")) {
       await().during(Duration.ofSeconds(2)).until(() -> !blind.synced() && !early.synced());

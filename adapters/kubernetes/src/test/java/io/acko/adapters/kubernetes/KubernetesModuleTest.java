@@ -39,7 +39,7 @@ class KubernetesModuleTest {
   }
 
   @Test
-  void everyPortOfKubernetesIsBoundAndWorksWithTheUsualSettings() {
+  void bindsAllPortsWithDefaultSettings() {
     Injector injector = injector();
     try (KubernetesSession _ = injector.getInstance(KubernetesSession.class);
         ApiContractWorld world = new ApiContractWorld(controlPlane)) {
@@ -69,7 +69,7 @@ class KubernetesModuleTest {
   }
 
   @Test
-  void requestsBearTheOperatorsNameAndVersion() {
+  void userAgentHasOperatorNameAndVersion() {
     Injector injector = injector();
     var log = controlPlane.auditLog();
     var mark = log.mark();

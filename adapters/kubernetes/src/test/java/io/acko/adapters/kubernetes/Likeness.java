@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What two API servers must agree on: an object without what each gives by itself. */
+/** Removes server-generated fields, so that objects from two API servers can be compared. */
 final class Likeness {
   private static final Set<String> OWN =
       Set.of(
@@ -21,7 +21,7 @@ final class Likeness {
           "namespace",
           "deletionGracePeriodSeconds");
 
-  /** What the real one fills in and the simulated one does not: no body here asks for it. */
+  /** Fields that only the real API server defaults. */
   private static final Set<String> FILLED_IN =
       Set.of(
           "allocateLoadBalancerNodePorts",

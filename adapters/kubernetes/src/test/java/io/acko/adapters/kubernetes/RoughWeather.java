@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What goes wrong with reads and watches for the first minutes of a run. Writes have troubles of
- * their own, before and after their effect.
+ * Injects read and watch faults during the first minutes of a run. Write faults are injected
+ * elsewhere.
  */
 final class RoughWeather implements Weather {
   private static final Duration LENGTH = Duration.ofMinutes(5);
   private static final Duration BETWEEN_DROPS = Duration.ofSeconds(40);
 
-  /** A throttled server, a failing one, one behind a dead proxy, a lost role, a removed kind. */
+  /** Throttling, server errors, a dead proxy, revoked RBAC and a removed CRD. */
   private static final List<Integer> CODES = List.of(429, 500, 503, 504, 403, 404);
 
   private final World world;
@@ -40,7 +40,7 @@ final class RoughWeather implements Weather {
     breakStreams();
   }
 
-  /** Streams end, one or all, now and then after a compaction, so that what was missed is gone. */
+  /** Closes one or all watches, sometimes after a compaction that drops the missed events. */
   private void breakStreams() {
     world.after(
         chance.between(Duration.ofSeconds(1), BETWEEN_DROPS),

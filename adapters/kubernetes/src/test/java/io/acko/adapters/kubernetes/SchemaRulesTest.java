@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the rules inside the schema let in, judged by the API server itself. */
+/** Tests the CRD's CEL rules against a real API server. */
 @WithControlPlane
 class SchemaRulesTest {
   private static final String SIZED = "size: 1, image: aerospike";
@@ -45,7 +45,7 @@ class SchemaRulesTest {
     client.close();
   }
 
-  /** A spec that breaks one rule, and what the rule says of it. */
+  /** A spec that violates one rule, and the expected message. */
   private record Broken(String spec, String message) {}
 
   static Stream<Broken> broken() {
@@ -87,7 +87,7 @@ class SchemaRulesTest {
 
   @ParameterizedTest
   @MethodSource("broken")
-  void whatBreaksARuleIsRefusedInItsWords(Broken spec) {
+  void rejectsInvalidSpecWithRuleMessage(Broken spec) {
     KubernetesClientException refusal =
         catchThrowableOfType(KubernetesClientException.class, () -> tryOut(spec.spec()));
 
@@ -109,13 +109,13 @@ class SchemaRulesTest {
 
   @ParameterizedTest
   @MethodSource("admitted")
-  void whatKeepsTheRulesIsLetIn(String spec) {
+  void acceptsValidSpec(String spec) {
     assertThat(tryOut(spec)).isNotNull();
   }
 
-  /** A rule that nothing breaks might as well say nothing. */
+  /** Each rule needs a counter-example. */
   @Test
-  void everyRuleIsBrokenByOne() {
+  void everyRuleHasCounterExample() {
     JSONSchemaProps schema =
         CustomResourceDefinitions.CLUSTERS
             .parsed()

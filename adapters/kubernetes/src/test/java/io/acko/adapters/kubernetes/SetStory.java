@@ -4,9 +4,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
 import java.util.List;
 
-/**
- * What is done to a StatefulSet, step by step; each begins when the one before has come to rest.
- */
+/** A sequence of changes to a StatefulSet. Each starts when the previous one has settled. */
 enum SetStory {
   ORDERED("OrderedReady", "RollingUpdate", 0, "scale 3, image 2, delete 1, scale 1"),
   PARALLEL("Parallel", "RollingUpdate", 0, "scale 3, image 2, delete 0, scale 1"),

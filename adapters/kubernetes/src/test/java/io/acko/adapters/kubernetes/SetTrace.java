@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Plays a story and the kubelet, one deed at a time, and tells what became of the pods. */
+/** Runs a scenario, acting as the kubelet, and records the pod changes. */
 final class SetTrace {
   private static final Duration LOOK = Duration.ofMillis(100);
   private static final Duration PATIENCE = Duration.ofMillis(700);
@@ -85,7 +85,7 @@ final class SetTrace {
         .build();
   }
 
-  /** Until nothing has come, gone or waited for the kubelet for a while. */
+  /** Waits until no pod has changed or waited for the kubelet for a while. */
   private void rest() {
     Duration quiet = Duration.ZERO;
     while (quiet.compareTo(PATIENCE) < 0 || !isReported()) {
@@ -94,7 +94,7 @@ final class SetTrace {
     }
   }
 
-  /** Whether the controller has seen what is wanted and tells of as many pods as there are. */
+  /** Returns whether the StatefulSet status has the current generation and pod count. */
   private boolean isReported() {
     return api.get(Body.STATEFUL_SET.collection(namespace).below("set"))
             instanceof Accepted(JsonObject set)
@@ -102,7 +102,7 @@ final class SetTrace {
         && set.at("status", "replicas").flatMap(JsonValue::asInteger).orElse(0) == known.size();
   }
 
-  /** What happens between two deeds of the kubelet has no order: it is told sorted. */
+  /** Records the changes since the last kubelet action, sorted because their order is undefined. */
   private boolean look() {
     TreeMap<String, JsonObject> now = pods();
     List<String> news = changes(now);
@@ -127,7 +127,7 @@ final class SetTrace {
     return !going.isEmpty() || !fresh.isEmpty();
   }
 
-  /** What differs from the last look; what came and went together has no order. */
+  /** Returns the changes since the last observation. */
   private List<String> changes(TreeMap<String, JsonObject> now) {
     List<String> changes = new ArrayList<>();
     known.forEach(

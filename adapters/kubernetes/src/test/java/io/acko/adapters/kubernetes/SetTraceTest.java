@@ -21,8 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The simulated StatefulSet controller makes, replaces and removes pods in the order in which the
- * real one does, with whatever policies; the part of the kubelet is played here, in both places.
+ * The simulated StatefulSet controller creates and deletes pods in the same order as the real one.
  */
 @WithControlPlane
 class SetTraceTest {
@@ -37,7 +36,7 @@ class SetTraceTest {
 
   @ParameterizedTest
   @EnumSource
-  void podsComeAndGoInTheSameOrder(SetStory story) {
+  void podOrderMatchesRealController(SetStory story) {
     List<String> real =
         new SetTrace(world.api(), world.namespace(), SetTraceTest::wait).play(story);
     assertThat(simulated(story)).isEqualTo(real);

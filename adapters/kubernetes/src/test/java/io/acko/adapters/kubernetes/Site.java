@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One of two API servers that are asked the same, and what it said of the objects before. */
+/** One of the two compared API servers, with its earlier responses. */
 final class Site {
   static final String NODE = "contract-node";
   static final String OWNER = "owner";
@@ -46,10 +46,10 @@ final class Site {
   }
 
   /**
-   * What came of a call.
+   * The result of a request.
    *
-   * @param after the object when all had come to rest
-   * @param moved whether the call gave it another version
+   * @param after the object once its controller has settled
+   * @param moved whether the request changed its resource version
    */
   record Result(String answer, Optional<JsonObject> after, boolean moved) {
     @Override
@@ -129,7 +129,7 @@ final class Site {
         JsonObject.EMPTY.with("metadata", metadata));
   }
 
-  /** A replacement keeps what cannot be changed, as whoever edits a whole object does. */
+  /** Keeps the immutable fields, as a read-modify-write does. */
   private static JsonObject replaced(Call call, JsonObject body, JsonObject live) {
     return call.kind() == Body.SERVICE && !live.isEmpty()
         ? live.overlaidBy(body).without("status")
@@ -215,11 +215,10 @@ final class Site {
     return call.rehearsed() ? managed.with("dryRun", "All") : managed;
   }
 
-  /** The object once its controller, where it has one, has seen what is wanted of it. */
+  /** Returns the object once its controller has observed the current generation. */
   private Optional<JsonObject> rested(Call call) {
     if (call.kind() == Body.CLAIM) {
-      // A real one gives a new claim another version at its first write, though nothing differs
-      // (1.35).
+      // Kubernetes 1.35 bumps a new PVC's version at the first write, even without a change.
       var _ = api.patch(path(call), RestClient.ContentType.MERGE_PATCH, JsonObject.EMPTY);
     }
     Optional<JsonObject> now = find(path(call));

@@ -6,7 +6,7 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.ObjectNames;
 
-/** The StatefulSet of a test. */
+/** StatefulSet fixtures. */
 public final class StatefulSets {
   private StatefulSets() {}
 

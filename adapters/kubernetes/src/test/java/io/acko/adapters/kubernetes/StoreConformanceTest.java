@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The simulated store answers as a real API server does, whatever is asked in whatever order. */
+/** The simulated store responds like a real API server to random request sequences. */
 @WithControlPlane
 class StoreConformanceTest {
   private static final int CALLS = Integer.getInteger("conformance.calls", 150);
@@ -43,7 +43,7 @@ class StoreConformanceTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aSequenceOfCallsIsAnsweredAlike(long seed) {
+  void responsesMatchRealApiServer(long seed) {
     Site real = new Site(world.api(), world.namespace());
     Site simulated = simulated(world.namespace());
     SplittableRandom chance = new SplittableRandom(seed);
@@ -64,7 +64,7 @@ class StoreConformanceTest {
     assertThat(differences).as("-Dseed=" + seed).isEmpty();
   }
 
-  /** What was done to the object of the last call, and what came of it in either place. */
+  /** Describes the requests to the last object and both results. */
   private static String told(List<Call> asked, Site.Result wanted, Site.Result found) {
     return asked.stream()
             .filter(call -> call.isBeside(asked.getLast()))

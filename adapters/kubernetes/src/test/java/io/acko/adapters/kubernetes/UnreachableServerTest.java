@@ -51,7 +51,7 @@ import org.junit.jupiter.api.Test;
 
 @WithControlPlane
 class UnreachableServerTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(60);
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final ControlPlane controlPlane;
@@ -93,7 +93,7 @@ class UnreachableServerTest {
   }
 
   @Test
-  void aServerThatDoesNotAnswerIsATimeoutAfterOneRequestTime() {
+  void unresponsiveServerTimesOutOnce() {
     ClusterResource owner = world.createCluster();
     controlPlane.pauseApiServer();
 
@@ -105,7 +105,7 @@ class UnreachableServerTest {
   }
 
   @Test
-  void aServerThatIsNotThereIsUnreachable() {
+  void closedPortIsUnreachable() {
     ClusterResource owner = world.createCluster();
     controlPlane.stopApiServer();
 
@@ -128,7 +128,7 @@ class UnreachableServerTest {
   }
 
   @Test
-  void anInstallationThatReachesNobodySaysWhy() {
+  void installReportsConnectionError() {
     controlPlane.stopApiServer();
     ApiWebhookInstaller installer =
         new ApiWebhookInstaller(
@@ -154,7 +154,7 @@ class UnreachableServerTest {
   }
 
   @Test
-  void aNoticeThatCannotBeToldBreaksNothing() {
+  void failedEventDoesNotThrow() {
     ClusterResource cluster = world.createCluster();
     controlPlane.stopApiServer();
 
@@ -168,30 +168,30 @@ class UnreachableServerTest {
   }
 
   @Test
-  void anInformerStartedWhileTheServerIsDownCatchesUpLater() {
+  void informerRecoversFromOutageAtStartup() {
     ClusterResource cluster = world.createCluster();
     controlPlane.stopApiServer();
     watch.start(dirty::add);
     assertThat(observer.observe(cluster.key())).isInstanceOf(ReadResult.Unknown.class);
-    // Longer than the client's own start-up patience.
-    await().pollDelay(Duration.ofSeconds(25)).atMost(PATIENCE).until(() -> true);
+    // Longer than the client's own startup timeout.
+    await().pollDelay(Duration.ofSeconds(25)).atMost(MAX_WAIT).until(() -> true);
 
     controlPlane.startApiServer();
 
     await()
-        .atMost(PATIENCE)
+        .atMost(MAX_WAIT)
         .until(() -> observer.observe(cluster.key()) instanceof ReadResult.Found);
     assertThat(dirty).contains(cluster.key());
   }
 
   @Test
   @Tag("B140")
-  void whatChangedWhileNobodyWatchedIsSeenAfterwards() {
+  void informerCatchesUpAfterDisconnect() {
     ClusterResource kept = world.createCluster();
     ClusterResource removed = world.createCluster();
     watch.start(dirty::add);
     await()
-        .atMost(PATIENCE)
+        .atMost(MAX_WAIT)
         .until(() -> observer.observe(removed.key()) instanceof ReadResult.Found);
     controlPlane.stopApiServer();
     controlPlane.startApiServer();
@@ -200,15 +200,15 @@ class UnreachableServerTest {
     world.deleteCluster(removed.key());
 
     await()
-        .atMost(PATIENCE)
+        .atMost(MAX_WAIT)
         .until(
             () ->
                 observer.observe(kept.key()) instanceof ReadResult.Found(var view)
                     && view.resource().annotations().containsKey(ContractWorld.TOUCHED));
     await()
-        .atMost(PATIENCE)
+        .atMost(MAX_WAIT)
         .until(() -> observer.observe(removed.key()) instanceof ReadResult.NotFound);
-    await().atMost(PATIENCE).until(watch::following);
+    await().atMost(MAX_WAIT).until(watch::following);
   }
 
   private StepOutcome write(ClusterResource owner) {

@@ -41,14 +41,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Nested;
 
-/**
- * The real adapter keeps the contracts of its ports over the simulated API server too, as it does
- * over a real one: the same tests, the same adapter, another server.
- */
+/** Runs the port contracts on the real adapter against the simulated API server. */
 class WireContractsTest {
   private static final KubernetesFailureMapper MAPPER = new KubernetesFailureMapper();
 
-  /** An API server with its controllers; time passes whenever it is asked something. */
+  /** Returns a simulated API server whose clock advances with each request. */
   private static ApiContractWorld simulated() {
     World world = new World(new Seed(11));
     SimulatedKubernetes kubernetes = SimulatedKubernetes.withoutNodes(world);
@@ -81,7 +78,7 @@ class WireContractsTest {
   }
 
   @Nested
-  class Records extends ClusterReaderContract {
+  class Reader extends ClusterReaderContract {
     @AutoClose private final ApiContractWorld world = simulated();
 
     @Override
@@ -161,7 +158,7 @@ class WireContractsTest {
   }
 
   @Nested
-  class Notices extends EventRecorderContract {
+  class Events extends EventRecorderContract {
     @AutoClose private final ApiContractWorld world = simulated();
 
     @Override
@@ -176,7 +173,7 @@ class WireContractsTest {
   }
 
   @Nested
-  class Survey extends UnwatchedResourceReaderContract {
+  class Unwatched extends UnwatchedResourceReaderContract {
     @AutoClose private final ApiContractWorld world = simulated();
 
     @Override

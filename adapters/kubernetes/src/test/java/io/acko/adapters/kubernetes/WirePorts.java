@@ -32,7 +32,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The real adapter over a transport that never leaves the process. */
+/** The real adapter with an in-process transport. */
 final class WirePorts implements KubernetesPorts {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link ClusterAnnotator} does alike. */
+/** The contract of every {@link ClusterAnnotator} implementation. */
 public abstract class ClusterAnnotatorContract {
   private static final ForceRetryAnnotation FORCE =
       new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true");
@@ -22,7 +22,7 @@ public abstract class ClusterAnnotatorContract {
   protected abstract ClusterAnnotator annotator();
 
   @Test
-  void aWishIsOnTheResourceAfterwardsBesideWhatWasThere() {
+  void addsAnnotationAndKeepsOthers() {
     ClusterResource cluster = world().createCluster(Map.of("mine", "kept"), Set.of());
 
     assertThat(annotator().annotate(cluster.key(), FORCE)).isInstanceOf(StepOutcome.Done.class);
@@ -34,7 +34,7 @@ public abstract class ClusterAnnotatorContract {
   }
 
   @Test
-  void aWishIsNoChangeOfTheSpec() {
+  void doesNotChangeSpec() {
     ClusterResource cluster = world().createCluster();
 
     annotator().annotate(cluster.key(), FORCE);
@@ -44,7 +44,7 @@ public abstract class ClusterAnnotatorContract {
   }
 
   @Test
-  void aWishForAClusterThatIsNotThereFailsAndMayComeTrueLater() {
+  void missingClusterIsTransientFailure() {
     StepOutcome outcome =
         annotator()
             .annotate(new ClusterKey(world().createCluster().key().namespace(), "nobody"), FORCE);

@@ -13,7 +13,7 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.Uid;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link ClusterEditor} does alike. */
+/** The contract of every {@link ClusterEditor} implementation. */
 public abstract class ClusterEditorContract {
 
   protected abstract ContractWorld world();
@@ -21,7 +21,7 @@ public abstract class ClusterEditorContract {
   protected abstract ClusterEditor editor();
 
   @Test
-  void aChangeIsInTheResourceAfterwardsAndCountsAsANewGeneration() {
+  void replacesSpecAndIncrementsGeneration() {
     ClusterResource cluster = world().createCluster();
 
     StepOutcome outcome = editor().edit(cluster.key(), seen(cluster), paused(cluster));
@@ -34,7 +34,7 @@ public abstract class ClusterEditorContract {
   }
 
   @Test
-  void aResourceThatChangedSinceItWasSeenStaysAsItIs() {
+  void keepsConcurrentlyModifiedResource() {
     ClusterResource cluster = world().createCluster();
     world().touch(cluster.key());
 
@@ -45,7 +45,7 @@ public abstract class ClusterEditorContract {
   }
 
   @Test
-  void anotherResourceOfTheSameNameStaysAsItIs() {
+  void keepsRecreatedResource() {
     ClusterResource cluster = world().createCluster();
     ClusterResource other = world().makeAnew(cluster.key());
 
@@ -61,7 +61,7 @@ public abstract class ClusterEditorContract {
   }
 
   @Test
-  void aResourceThatIsNotThereIsATransientFailure() {
+  void missingResourceIsTransientFailure() {
     ClusterResource cluster = world().createCluster();
     ClusterKey nobody = new ClusterKey(cluster.key().namespace(), "nobody");
 

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link ClusterObserver} does alike. */
+/** The contract of every {@link ClusterObserver} implementation. */
 public abstract class ClusterObserverContract {
   private static final int PATIENCE = 300;
 
@@ -26,14 +26,14 @@ public abstract class ClusterObserverContract {
   protected abstract ClusterObserver observer();
 
   @Test
-  void theResourceIsSeenAsItIs() {
+  void observesResource() {
     ClusterResource cluster = world().createCluster();
 
     assertThat(sees(cluster, _ -> true).resource()).isEqualTo(cluster);
   }
 
   @Test
-  void aResourceThatDoesNotExistIsGone() {
+  void reportsMissingResourceAsNotFound() {
     ClusterResource cluster = world().createCluster();
     sees(cluster, _ -> true);
     ClusterKey missing = new ClusterKey(cluster.key().namespace(), "missing");
@@ -45,7 +45,7 @@ public abstract class ClusterObserverContract {
   }
 
   @Test
-  void aChangeOfTheResourceIsSeen() {
+  void observesResourceUpdate() {
     ClusterResource cluster = world().createCluster();
     sees(cluster, _ -> true);
 
@@ -55,7 +55,7 @@ public abstract class ClusterObserverContract {
   }
 
   @Test
-  void anObjectOfTheClusterIsSeenWhole() {
+  void observesOwnedObject() {
     ClusterResource cluster = world().createCluster();
     ObservedObject written =
         world().create(cluster.key(), Fixtures.configMap(cluster, Map.of("a", "b")));
@@ -74,20 +74,20 @@ public abstract class ClusterObserverContract {
   }
 
   @Test
-  void anObjectWithTheNameAndTheLabelsButAnotherOwnerIsNotTheClusters() {
+  void ignoresObjectWithAnotherOwner() {
     ClusterResource cluster = world().createCluster();
     ClusterResource other = world().createCluster();
     world().create(cluster.key(), Fixtures.strangersConfigMap(cluster));
     ObservedObject others = world().create(other.key(), Fixtures.configMap(other, Map.of()));
 
-    // The other cluster's view shows the later object, so this one's has caught up too.
+    // Once the later object is visible, the cache has also received the earlier one.
     sees(other, view -> view.object(others.ref()).isPresent());
 
     assertThat(sees(cluster, _ -> true).objects()).isEmpty();
   }
 
   @Test
-  void aPodIsSeenThroughItsStatefulSet() {
+  void observesPodThroughItsStatefulSet() {
     ClusterResource cluster = world().createCluster();
     ObservedObject set = world().create(cluster.key(), Fixtures.statefulSet(cluster));
     WritePrecondition second =
@@ -106,7 +106,7 @@ public abstract class ClusterObserverContract {
   }
 
   @Test
-  void aClaimThatBearsTheClustersNameIsSeenThoughNobodyOwnsIt() {
+  void observesPvcByLabel() {
     ClusterResource cluster = world().createCluster();
     ClusterResource other = world().createCluster();
     ObservedObject claim = world().create(cluster.key(), Fixtures.claim(cluster));
@@ -124,7 +124,7 @@ public abstract class ClusterObserverContract {
   }
 
   @Test
-  void everyKindIsFollowedUpToSomeVersion() {
+  void reportsSyncedVersionOfEveryKind() {
     ClusterResource cluster = world().createCluster();
     ObservedObject written = world().create(cluster.key(), Fixtures.configMap(cluster, Map.of()));
 

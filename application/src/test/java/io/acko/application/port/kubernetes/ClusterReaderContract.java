@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link ClusterReader} does alike. */
+/** The contract of every {@link ClusterReader} implementation. */
 public abstract class ClusterReaderContract {
   private static final ClusterStatus RECONCILED =
       ClusterStatus.NONE.reconciledAt(Optional.of(Instant.parse("2026-01-02T03:04:05Z")));
@@ -30,7 +30,7 @@ public abstract class ClusterReaderContract {
   protected abstract EventRecorder board();
 
   @Test
-  void aStoredClusterIsReadWhole() {
+  void readsCompleteCluster() {
     ClusterResource cluster = world().createCluster(Map.of("mine", "kept"), Set.of());
     world().writeStatus(cluster.key(), RECONCILED);
 
@@ -47,14 +47,14 @@ public abstract class ClusterReaderContract {
   }
 
   @Test
-  void aClusterThatIsNotThereIsKnownNotToBe() {
+  void reportsMissingClusterAsNotFound() {
     String namespace = world().createCluster().key().namespace();
 
     assertThat(stored(new ClusterKey(namespace, "nobody"))).isEmpty();
   }
 
   @Test
-  void eventsOfOneClusterAreReadAndOfNoOther() {
+  void readsOnlyEventsOfGivenCluster() {
     ClusterResource one = world().createCluster();
     ClusterResource other = world().createCluster();
     board()
@@ -75,7 +75,7 @@ public abstract class ClusterReaderContract {
   }
 
   @Test
-  void aClusterNobodyToldOfHasNoEvents() {
+  void newClusterHasNoEvents() {
     List<Event> none = known(records().events(world().createCluster().key()));
 
     assertThat(none).isEmpty();

@@ -9,7 +9,7 @@ import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ClusterEvent.Severity;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link EventRecorder} does alike. */
+/** The contract of every {@link EventRecorder} implementation. */
 public abstract class EventRecorderContract {
   private static final ClusterEvent OPENED =
       new ClusterEvent(
@@ -20,7 +20,7 @@ public abstract class EventRecorderContract {
   protected abstract EventRecorder board();
 
   @Test
-  void aNoticeIsTold() {
+  void recordsEvent() {
     ClusterResource cluster = world().createCluster();
 
     board().tell(cluster, OPENED);
@@ -31,7 +31,7 @@ public abstract class EventRecorderContract {
   }
 
   @Test
-  void theSameHappeningToldTwiceIsOneEvent() {
+  void deduplicatesEventsWithSameKey() {
     ClusterResource cluster = world().createCluster();
 
     board().tell(cluster, OPENED);
@@ -43,7 +43,7 @@ public abstract class EventRecorderContract {
   }
 
   @Test
-  void twoHappeningsAreTwoEvents() {
+  void recordsEventsWithDifferentKeys() {
     ClusterResource cluster = world().createCluster();
 
     board().tell(cluster, OPENED);
@@ -56,7 +56,7 @@ public abstract class EventRecorderContract {
   }
 
   @Test
-  void theSameHappeningOfTwoClustersIsToldOfBoth() {
+  void deduplicatesPerCluster() {
     ClusterResource one = world().createCluster();
     ClusterResource other = world().createCluster();
 
@@ -68,7 +68,7 @@ public abstract class EventRecorderContract {
   }
 
   @Test
-  void aVeryLongMessageIsToldInPart() {
+  void truncatesLongMessage() {
     ClusterResource cluster = world().createCluster();
 
     board().tell(cluster, new ClusterEvent(Severity.NORMAL, "Long", "ä€".repeat(2_000), "long-1"));

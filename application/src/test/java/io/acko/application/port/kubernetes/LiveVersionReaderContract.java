@@ -15,14 +15,14 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link LiveVersionReader} does alike. */
+/** The contract of every {@link LiveVersionReader} implementation. */
 public abstract class LiveVersionReaderContract {
   protected abstract ContractWorld world();
 
   protected abstract LiveVersionReader latest();
 
   @Test
-  void aClusterItsSetsAndItsPodsAreReadInTheVersionsInWhichTheyAreStored() {
+  void readsVersionsOfClusterStatefulSetsAndPods() {
     ClusterResource cluster = world().createCluster();
     ObservedObject set = world().create(cluster.key(), Fixtures.statefulSet(cluster));
     String pod = cluster.names().pod(0, 0);
@@ -36,7 +36,7 @@ public abstract class LiveVersionReaderContract {
   }
 
   @Test
-  void aChangeShowsAtOnce() {
+  void seesChangeImmediately() {
     ClusterResource cluster = world().createCluster();
     ObservedObject set = world().create(cluster.key(), Fixtures.statefulSet(cluster));
     ObservedResourceVersions before = read(cluster);
@@ -50,7 +50,7 @@ public abstract class LiveVersionReaderContract {
   }
 
   @Test
-  void ofWhatAnotherClusterHasNothingIsRead() {
+  void ignoresOtherClusters() {
     ClusterResource cluster = world().createCluster();
     ClusterResource other = world().createCluster();
     ObservedObject set = world().create(other.key(), Fixtures.statefulSet(other));
@@ -60,7 +60,7 @@ public abstract class LiveVersionReaderContract {
   }
 
   @Test
-  void whatElseTheClusterHasDoesNotMatter() {
+  void ignoresOtherKinds() {
     ClusterResource cluster = world().createCluster();
     ObservedResourceVersions before = read(cluster);
 
@@ -70,7 +70,7 @@ public abstract class LiveVersionReaderContract {
   }
 
   @Test
-  void ofAClusterThatIsNotThereNothingIsRead() {
+  void missingClusterHasNoVersions() {
     ClusterResource cluster = world().createCluster();
     world().deleteCluster(cluster.key());
 
@@ -78,7 +78,7 @@ public abstract class LiveVersionReaderContract {
   }
 
   @Test
-  void claimsCountOnceTheClusterIsBeingDeleted() {
+  void includesPvcsDuringDeletion() {
     ClusterResource cluster = world().createCluster(Map.of(), Set.of(ObjectNames.FINALIZER));
     ObservedObject claim = world().create(cluster.key(), Fixtures.claim(cluster));
     assertThat(read(cluster).all()).doesNotContainKey(claim.ref());

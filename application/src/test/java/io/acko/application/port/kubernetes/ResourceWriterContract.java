@@ -28,7 +28,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link ResourceWriter} does alike. */
+/** The contract of every {@link ResourceWriter} implementation. */
 public abstract class ResourceWriterContract {
   private static final String FINALIZER = "acko.io/storage-finalizer";
   private static final String ANNOTATION = "acko.io/force-reconcile";
@@ -40,7 +40,7 @@ public abstract class ResourceWriterContract {
   protected abstract ResourceWriter writer();
 
   @Test
-  void anObjectThatIsMissingIsCreated() {
+  void createsMissingObject() {
     ClusterResource owner = world().createCluster();
 
     ResourceVersion version = done(create(owner, Fixtures.configMap(owner, DATA)));
@@ -52,7 +52,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void aRehearsalChangesNothing() {
+  void dryRunChangesNothing() {
     ClusterResource owner = world().createCluster();
     Manifest manifest = Fixtures.configMap(owner, DATA);
 
@@ -67,7 +67,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void aRehearsalTellsWhatTheWriteWouldBeRefusedFor() {
+  void dryRunReportsRejection() {
     ClusterResource owner = world().createCluster();
     Manifest impossible = Fixtures.configMap(owner, Map.of("a key", "with a space"));
 
@@ -78,7 +78,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void aRehearsalLeavesALostRaceToTheWrite() {
+  void dryRunIgnoresConflict() {
     ClusterResource owner = world().createCluster();
     Manifest manifest = Fixtures.configMap(owner, DATA);
     done(create(owner, manifest));
@@ -87,9 +87,9 @@ public abstract class ResourceWriterContract {
     assertThat(writer().rehearse(owner, new Step.Apply(manifest, Optional.of(NOBODY)))).isEmpty();
   }
 
-  /** Such as the set of a former cluster of the name, which Kubernetes is about to collect. */
+  /** For example, the StatefulSet of a deleted cluster that awaits garbage collection. */
   @Test
-  void nothingIsRefusedForGoodBecauseOfWhatIsInTheWay() {
+  void nameCollisionIsNeverPermanent() {
     ClusterResource owner = world().createCluster();
     Manifest former = Fixtures.statefulSet(owner);
     done(create(owner, former));
@@ -102,7 +102,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void theSameAppliedAgainChangesNothing() {
+  void repeatedApplyChangesNothing() {
     ClusterResource owner = world().createCluster();
     Manifest manifest = Fixtures.configMap(owner, DATA);
     ResourceVersion version = done(create(owner, manifest));
@@ -115,7 +115,7 @@ public abstract class ResourceWriterContract {
 
   @Test
   @Tag("B130")
-  void aFieldLeftOutIsTakenAwayAndWhatOthersAddedStays() {
+  void applyRemovesOmittedFieldAndKeepsForeignFields() {
     ClusterResource owner = world().createCluster();
     done(create(owner, Fixtures.configMap(owner, Map.of("kept", "1", "dropped", "1"))));
     world().touch(owner.key(), Fixtures.settings(owner));
@@ -131,7 +131,7 @@ public abstract class ResourceWriterContract {
   @Test
   @Tag("B123")
   @Tag("F151")
-  void whatSomebodyElseChangedOfOursIsChangedBack() {
+  void applyRevertsDrift() {
     ClusterResource owner = world().createCluster();
     ObservedObject theirs =
         world().create(owner.key(), Fixtures.configMap(owner, Map.of("aerospike.conf", "edited")));
@@ -142,7 +142,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void anObjectOfThatNameButNotTheExpectedOneIsLeftAlone() {
+  void applyKeepsObjectWithOtherUid() {
     ClusterResource owner = world().createCluster();
     ResourceVersion version = done(create(owner, Fixtures.configMap(owner, DATA)));
 
@@ -152,7 +152,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void whatIsAppliedToOneVersionLeavesALaterOneAlone() {
+  void versionedApplyKeepsNewerObject() {
     ClusterResource owner = world().createCluster();
     Manifest first = Fixtures.configMap(owner, DATA);
     Optional<ResourceVersion> seen = Optional.of(done(create(owner, first)));
@@ -166,7 +166,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void anExpectedObjectThatIsGoneIsNotMadeAnew() {
+  void applyDoesNotRecreateDeletedObject() {
     ClusterResource owner = world().createCluster();
 
     superseded(change(owner, Fixtures.configMap(owner, DATA), NOBODY));
@@ -175,7 +175,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void aStrangersObjectInTheWayIsAFailureAndIsLeftAlone() {
+  void unownedObjectIsKeptAndReportedAsFailure() {
     ClusterResource owner = world().createCluster();
     ObservedObject stranger = world().create(owner.key(), Fixtures.strangersConfigMap(owner));
 
@@ -190,7 +190,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void creatingWhatIsOursAlreadyIsALostRace() {
+  void creatingExistingOwnObjectIsConflict() {
     ClusterResource owner = world().createCluster();
     ResourceVersion version = done(create(owner, Fixtures.configMap(owner, DATA)));
 
@@ -200,7 +200,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void aFinalizerIsAddedOnceAndTakenAway() {
+  void addsFinalizerOnceAndRemovesIt() {
     ClusterResource bare = world().createCluster();
 
     ResourceVersion added = done(amend(bare, new MetadataPatch.AddFinalizer(FINALIZER)));
@@ -217,7 +217,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void theFinalizersOfOthersStay() {
+  void keepsOtherFinalizers() {
     ClusterResource owner = world().createCluster(Map.of(), Set.of("example.com/theirs"));
 
     done(amend(owner, new MetadataPatch.AddFinalizer(FINALIZER)));
@@ -229,7 +229,7 @@ public abstract class ResourceWriterContract {
 
   @Test
   @Tag("B153")
-  void aFinalizerIsNotTouchedOnAResourceThatChangedMeanwhile() {
+  void finalizerPatchRequiresSameVersion() {
     ClusterResource owner = world().createCluster(Map.of(), Set.of(FINALIZER));
     world().touch(owner.key());
 
@@ -240,7 +240,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void takingTheLastFinalizerOfADeletedResourceLetsItGo() {
+  void removingLastFinalizerCompletesDeletion() {
     ClusterResource owner = world().createCluster(Map.of(), Set.of(FINALIZER));
     world().deleteCluster(owner.key());
 
@@ -250,7 +250,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void aHandledAnnotationIsRemovedAlthoughTheResourceChangedMeanwhile() {
+  void removesAnnotationDespiteConcurrentUpdate() {
     ClusterResource owner = world().createCluster(Map.of(ANNOTATION, "true"), Set.of());
     world().touch(owner.key());
 
@@ -262,7 +262,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void anAnnotationWithAnotherValueThanTheHandledOneStays() {
+  void keepsAnnotationWithDifferentValue() {
     ClusterResource owner = world().createCluster(Map.of(ANNOTATION, "again"), Set.of());
 
     superseded(amend(owner, new MetadataPatch.RemoveAnnotation(ANNOTATION, "true")));
@@ -272,7 +272,7 @@ public abstract class ResourceWriterContract {
 
   @Test
   @Tag("B153")
-  void amendingAResourceThatIsGoneIsSuperseded() {
+  void patchingDeletedResourceIsConflict() {
     ClusterResource owner = world().createCluster(Map.of(ANNOTATION, "true"), Set.of());
     world().deleteCluster(owner.key());
 
@@ -281,7 +281,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void anObjectIsRemovedOnce() {
+  void deletesObjectOnce() {
     ClusterResource owner = world().createCluster();
     done(create(owner, Fixtures.configMap(owner, DATA)));
     Step.Delete step =
@@ -294,7 +294,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void anObjectThatChangedMeanwhileIsNotRemoved() {
+  void deleteRequiresSameVersion() {
     ClusterResource owner = world().createCluster();
     done(create(owner, Fixtures.configMap(owner, DATA)));
     ObservedObject before = object(owner);
@@ -317,7 +317,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void aPodIsEvicted() {
+  void evictsPod() {
     ClusterResource owner = world().createCluster();
     String pod = owner.names().pod(0, 0);
     WritePrecondition seen = pod(owner, pod);
@@ -328,7 +328,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void aPodOtherThanTheOneThatWasSeenIsNotEvicted() {
+  void evictionRequiresSamePod() {
     ClusterResource owner = world().createCluster();
     String pod = owner.names().pod(0, 0);
     WritePrecondition seen = pod(owner, pod);
@@ -356,7 +356,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void aPodThatIsGoneCannotBeEvicted() {
+  void evictingMissingPodIsConflict() {
     ClusterResource owner = world().createCluster();
 
     superseded(
@@ -370,9 +370,9 @@ public abstract class ResourceWriterContract {
                     Step.Method.EVICTED)));
   }
 
-  /** The operator's own budget is closed to others while the operator itself takes a pod. */
+  /** The operator's PDB blocks evictions while the operator itself restarts a pod. */
   @Test
-  void aPodIsTakenByDeletionAlthoughNoneMayBeEvicted() {
+  void deletesPodDespitePdb() {
     ClusterResource owner = world().createCluster();
     String pod = owner.names().pod(0, 0);
     WritePrecondition seen = pod(owner, pod);
@@ -385,7 +385,7 @@ public abstract class ResourceWriterContract {
 
   @Test
   @Tag("B135")
-  void aPodOtherThanTheOneThatWasSeenIsNotTakenByDeletion() {
+  void podDeletionRequiresSamePod() {
     ClusterResource owner = world().createCluster();
     String pod = owner.names().pod(0, 0);
     WritePrecondition seen = pod(owner, pod);
@@ -397,7 +397,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void aPodThatIsGoneCannotBeTakenByDeletion() {
+  void deletingMissingPodIsConflict() {
     ClusterResource owner = world().createCluster();
     WritePrecondition nobody = new WritePrecondition(NOBODY, new ResourceVersion("1"));
 
@@ -409,7 +409,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void aPodThatABudgetProtectsIsNotEvictedAndThatIsNoFailure() {
+  void evictionBlockedByPdbIsDeferred() {
     ClusterResource owner = world().createCluster();
     String pod = owner.names().pod(0, 0);
     WritePrecondition seen = pod(owner, pod);
@@ -423,7 +423,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void aPodThatDoesNotServeIsRemovedWhateverABudgetSays() {
+  void deletesUnreadyPodDespitePdb() {
     ClusterResource owner = world().createCluster();
     String pod = owner.names().pod(0, 0);
     WritePrecondition seen = pod(owner, pod);
@@ -439,7 +439,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void aPodIsRecordedToHaveWhatItsServerHas() {
+  void recordsConfigHashOnPod() {
     ClusterResource owner = world().createCluster();
     String pod = owner.names().pod(0, 0);
 
@@ -455,7 +455,7 @@ public abstract class ResourceWriterContract {
 
   @Test
   @Tag("F116")
-  void aPodIsToldThatItMayBeCalledReadyAndThatItMayNot() {
+  void setsAndClearsReadinessGate() {
     ClusterResource owner = world().createCluster();
     String pod = owner.names().pod(0, 0);
     Uid uid = pod(owner, pod).uid();
@@ -465,9 +465,9 @@ public abstract class ResourceWriterContract {
     }
   }
 
-  /** Its kubelet writes the status all the time, so that only another pod is another pod. */
+  /** The kubelet updates the status constantly, so only the UID is checked. */
   @Test
-  void noWordForOnePodIsTakenByAnother() {
+  void readinessGateRequiresSameUid() {
     ClusterResource owner = world().createCluster();
     String pod = owner.names().pod(0, 0);
     pod(owner, pod);
@@ -485,7 +485,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void noPodIsRecordedToHaveWhatAnotherHas() {
+  void configHashRequiresSamePod() {
     ClusterResource owner = world().createCluster();
     String pod = owner.names().pod(0, 0);
     WritePrecondition seen = pod(owner, pod);
@@ -500,7 +500,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void anAnnotationOfAPodIsPutUnderTheVersionThatWasSeenAndTheOthersStay() {
+  void annotatesPodConditionallyAndKeepsOtherAnnotations() {
     ClusterResource owner = world().createCluster();
     String pod = owner.names().pod(0, 0);
     ObjectRef ref = new ObjectRef(ObjectKind.POD, pod);
@@ -535,11 +535,11 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void aStatefulSetGetsAnotherNumberOfPodsAndNothingElse() {
+  void scaleChangesOnlyReplicas() {
     ClusterResource owner = world().createCluster();
     ObservedObject before = world().create(owner.key(), Fixtures.statefulSet(owner));
 
-    done(rescaledOnceTheControllerHasHadItsSay(owner, before.ref()));
+    done(scaleWithRetries(owner, before.ref()));
 
     ObservedObject after = world().object(owner.key(), before.ref()).orElseThrow();
     assertThat(after.uid()).isEqualTo(before.uid());
@@ -550,7 +550,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void aStatefulSetThatChangedMeanwhileKeepsItsNumberOfPods() {
+  void scaleRequiresSameVersion() {
     ClusterResource owner = world().createCluster();
     ObservedObject before = world().create(owner.key(), Fixtures.statefulSet(owner));
     WritePrecondition stale = new WritePrecondition(before.uid(), new ResourceVersion("1"));
@@ -564,7 +564,7 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
-  void aStatefulSetThatIsGoneCannotBeRescaled() {
+  void doesNotScaleMissingStatefulSet() {
     ClusterResource owner = world().createCluster();
     ObjectRef gone = owner.names().statefulSet(0);
 
@@ -584,8 +584,8 @@ public abstract class ResourceWriterContract {
     return new Step.Scale(set.ref(), 0, 1, seen, "tested");
   }
 
-  /** A real controller writes the status of a new set, and each time the version is another. */
-  private StepOutcome rescaledOnceTheControllerHasHadItsSay(ClusterResource owner, ObjectRef set) {
+  /** Retries, because the real controller's status updates change the version. */
+  private StepOutcome scaleWithRetries(ClusterResource owner, ObjectRef set) {
     StepOutcome outcome = new StepOutcome.Conflict("not tried");
     for (int i = 0; i < 20 && outcome instanceof StepOutcome.Conflict; i++) {
       ObservedObject now = world().object(owner.key(), set).orElseThrow();

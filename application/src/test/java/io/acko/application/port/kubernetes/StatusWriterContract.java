@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link StatusWriter} does alike. */
+/** The contract of every {@link StatusWriter} implementation. */
 public abstract class StatusWriterContract {
   private static final ClusterStatus PROGRESSING = status(ClusterPhase.IN_PROGRESS, 0);
   private static final ClusterStatus COMPLETED = status(ClusterPhase.COMPLETED, 1);
@@ -27,7 +27,7 @@ public abstract class StatusWriterContract {
   protected abstract StatusWriter writer();
 
   @Test
-  void aStatusIsWrittenAndReadBack() {
+  void writesStatus() {
     ClusterResource cluster = world().createCluster();
 
     ResourceVersion version = done(writer().publish(cluster, cluster.version(), COMPLETED));
@@ -40,7 +40,7 @@ public abstract class StatusWriterContract {
   }
 
   @Test
-  void aNewStatusReplacesTheOldOneWholly() {
+  void replacesWholeStatus() {
     ClusterResource cluster = world().createCluster();
     ResourceVersion first = done(writer().publish(cluster, cluster.version(), COMPLETED));
 
@@ -50,7 +50,7 @@ public abstract class StatusWriterContract {
   }
 
   @Test
-  void nothingThatAnEarlierOperatorWroteIsLeft() {
+  void removesFieldsOfEarlierOperator() {
     ClusterResource cluster = world().createCluster();
     world().writeStatus(cluster.key(), COMPLETED);
 
@@ -60,7 +60,7 @@ public abstract class StatusWriterContract {
   }
 
   @Test
-  void theSameStatusAgainChangesNothing() {
+  void equalStatusChangesNothing() {
     ClusterResource cluster = world().createCluster();
     ResourceVersion first = done(writer().publish(cluster, cluster.version(), COMPLETED));
 
@@ -72,7 +72,7 @@ public abstract class StatusWriterContract {
 
   @Test
   @Tag("F007")
-  void aStatusMadeFromAnOldViewIsSuperseded() {
+  void staleVersionIsConflict() {
     ClusterResource cluster = world().createCluster();
     world().touch(cluster.key());
     ResourceVersion now = reload(cluster).version();
@@ -85,7 +85,7 @@ public abstract class StatusWriterContract {
   }
 
   @Test
-  void aStatusOfAResourceThatWasMadeAnewIsSuperseded() {
+  void recreatedResourceIsConflict() {
     ClusterResource cluster = world().createCluster();
     world().makeAnew(cluster.key());
 
@@ -96,7 +96,7 @@ public abstract class StatusWriterContract {
   }
 
   @Test
-  void aStatusOfAResourceThatIsGoneIsSuperseded() {
+  void deletedResourceIsConflict() {
     ClusterResource cluster = world().createCluster();
     world().deleteCluster(cluster.key());
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link UnwatchedResourceReader} does alike. */
+/** The contract of every {@link UnwatchedResourceReader} implementation. */
 public abstract class UnwatchedResourceReaderContract {
 
   protected abstract ContractWorld world();
@@ -31,7 +31,7 @@ public abstract class UnwatchedResourceReaderContract {
   }
 
   @Test
-  void anObjectIsFoundAsItIsAtThisMoment() {
+  void readsCurrentObject() {
     ClusterResource cluster = world().createCluster();
     ObservedObject written =
         world().create(cluster.key(), Fixtures.configMap(cluster, Map.of("a", "b")));
@@ -49,7 +49,7 @@ public abstract class UnwatchedResourceReaderContract {
   }
 
   @Test
-  void anObjectThatIsNotThereIsAbsent() {
+  void reportsMissingObjectAsAbsent() {
     ClusterResource cluster = world().createCluster();
 
     assertThat(lookup(cluster, Fixtures.configMap(cluster, Map.of()).ref()))
@@ -57,7 +57,7 @@ public abstract class UnwatchedResourceReaderContract {
   }
 
   @Test
-  void machinesAreToldOnlyToWhoeverAsksForThem() {
+  void listsNodesOnlyOnRequest() {
     ClusterResource cluster = world().createCluster();
     UnwatchedResources unasked =
         surveyor()

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link WebhookCertificateStore} does alike. */
+/** The contract of every {@link WebhookCertificateStore} implementation. */
 public abstract class WebhookCertificateStoreContract {
-  /** Some authority, valid for a century. */
+  /** A CA certificate that is valid for 100 years. */
   protected static final String ONE =
       """
       -----BEGIN CERTIFICATE-----
@@ -32,7 +32,7 @@ public abstract class WebhookCertificateStoreContract {
       -----END CERTIFICATE-----
       """;
 
-  /** Another authority. */
+  /** A second CA certificate. */
   protected static final String OTHER =
       """
       -----BEGIN CERTIFICATE-----
@@ -50,7 +50,7 @@ public abstract class WebhookCertificateStoreContract {
 
   protected abstract WebhookCertificateStore registry();
 
-  /** Installs two configurations with two webhooks each, which trust nobody. */
+  /** Installs two configurations with two webhooks each and empty CA bundles. */
   protected abstract void install();
 
   private static Keys keys(Optional<WritePrecondition> seen, String... namesAndTexts) {
@@ -75,12 +75,12 @@ public abstract class WebhookCertificateStoreContract {
   }
 
   @Test
-  void whereNoKeysAreKeptThatIsKnown() {
+  void reportsMissingKeysAsNotFound() {
     assertThat(registry().keys()).isInstanceOf(ReadResult.NotFound.class);
   }
 
   @Test
-  void whatIsKeptIsRead() {
+  void readsSavedKeys() {
     StepOutcome outcome = registry().keep(keys(Optional.empty(), "tls.crt", ONE, "tls.key", "k"));
 
     assertThat(outcome).isInstanceOf(StepOutcome.Done.class);
@@ -89,7 +89,7 @@ public abstract class WebhookCertificateStoreContract {
   }
 
   @Test
-  void whatIsKeptLaterReplacesAllThatWasThere() {
+  void saveReplacesAllEntries() {
     registry().keep(keys(Optional.empty(), "tls.crt", ONE, "tls.key", "k", "former", "f"));
     Optional<WritePrecondition> seen = kept().seen();
 
@@ -101,7 +101,7 @@ public abstract class WebhookCertificateStoreContract {
   }
 
   @Test
-  void keysThatOthersHaveReplacedAreNotReplacedAgain() {
+  void saveRequiresSameVersion() {
     registry().keep(keys(Optional.empty(), "tls.crt", ONE, "tls.key", "k"));
     Optional<WritePrecondition> stale = kept().seen();
     registry().keep(keys(stale, "tls.crt", OTHER, "tls.key", "l"));
@@ -115,12 +115,12 @@ public abstract class WebhookCertificateStoreContract {
   }
 
   @Test
-  void whereNothingIsInstalledThatIsKnown() {
+  void listsNoConfigurationsBeforeInstall() {
     assertThat(registrations()).isEmpty();
   }
 
   @Test
-  void whatIsInstalledTrustsNobody() {
+  void newConfigurationsHaveEmptyBundles() {
     install();
 
     assertThat(registrations())
@@ -130,7 +130,7 @@ public abstract class WebhookCertificateStoreContract {
   }
 
   @Test
-  void everyWebhookOfAConfigurationTrustsWhomItIsTold() {
+  void setsBundleOfEveryWebhook() {
     install();
     Registration first = registrations().getFirst();
 
@@ -141,7 +141,7 @@ public abstract class WebhookCertificateStoreContract {
   }
 
   @Test
-  void aConfigurationThatHasChangedSinceKeepsItsTrust() {
+  void bundleUpdateRequiresSameVersion() {
     install();
     Registration stale = registrations().getFirst();
     registry().trust(stale, ONE);
@@ -152,7 +152,7 @@ public abstract class WebhookCertificateStoreContract {
   }
 
   @Test
-  void theTextOfKeysTellsNames() {
+  void toStringShowsOnlyEntryNames() {
     assertThat(keys(Optional.empty(), "tls.key", "secret")).hasToString("Keys[tls.key]");
   }
 }

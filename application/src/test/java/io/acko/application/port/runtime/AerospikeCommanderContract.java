@@ -24,31 +24,30 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link AerospikeCommander} does alike. */
+/** The contract of every {@link AerospikeCommander} implementation. */
 public abstract class AerospikeCommanderContract {
   private static final ConfigContext SERVICE = new ConfigContext.Service();
   private static final ConfigContext NETWORK = new ConfigContext.Network();
   private static final ConfigContext NAMESPACE = new ConfigContext.Namespace("test");
 
-  /** The control that is tested. */
   protected abstract AerospikeCommander control();
 
-  /** Three servers that have joined one cluster at rest, with a namespace {@code test} each. */
+  /** Returns a stable cluster of three nodes with the namespace {@code test}. */
   protected abstract List<AerospikeEndpoint> threeServers();
 
-  /** Lets a server accept connections and say nothing. */
+  /** Makes a node accept connections without responding. */
   protected abstract void mute(AerospikeEndpoint server);
 
-  /** An address at which nobody listens. */
+  /** Returns an address without a listener. */
   protected abstract AerospikeEndpoint nobody();
 
-  /** How long the servers are given. */
+  /** Returns the request timeout. */
   protected Duration within() {
     return Duration.ofMillis(700);
   }
 
   @Test
-  void whatIsTakenIsReadBackFromEveryServer() {
+  void appliesSettingOnEveryNode() {
     assertThat(change("set-config:context=service;migrate-threads=3"))
         .hasSize(3)
         .containsOnlyKeys(pods())
@@ -63,13 +62,13 @@ public abstract class AerospikeCommanderContract {
   }
 
   @Test
-  void aSettingOfTheStorageIsNamedWithoutItAndReadBackWithIt() {
+  void storageSettingIsReadBackWithPrefix() {
     change("set-config:context=namespace;namespace=test;defrag-lwm-pct=45");
     assertThat(valuesOf(NAMESPACE, "storage-engine.defrag-lwm-pct")).containsOnly("45");
   }
 
   @Test
-  void oneServerCanBeGivenAnotherValueThanTheOthers() {
+  void appliesSettingOnOneNode() {
     List<AerospikeEndpoint> one = threeServers().subList(0, 1);
     assertThat(control().order(one, service("migrate-threads=4"), within()))
         .containsOnlyKeys(one.getFirst().pod());
@@ -77,7 +76,7 @@ public abstract class AerospikeCommanderContract {
   }
 
   @Test
-  void aRefusedValueChangesNothing() {
+  void rejectedValueChangesNothing() {
     for (String refused : List.of("migrate-threads=101", "no-such=1", "migrate-threads=x")) {
       assertThat(change("set-config:context=service;" + refused))
           .hasSize(3)
@@ -91,7 +90,7 @@ public abstract class AerospikeCommanderContract {
   }
 
   @Test
-  void aNamespaceThatAServerDoesNotHaveIsRefusedAndHasNoSettings() {
+  void rejectsUnknownNamespace() {
     assertThat(change("set-config:context=namespace;namespace=nosuch;migrate-sleep=2"))
         .allSatisfy(
             (_, outcome) ->
@@ -106,7 +105,7 @@ public abstract class AerospikeCommanderContract {
   }
 
   @Test
-  void whatServersWouldTakeForTwoCommandsIsNotSent() {
+  void doesNotSendAmbiguousCommand() {
     assertThat(change("set-config:context=service;migrate-threads=2\nrecluster:"))
         .hasSize(3)
         .allSatisfy((_, outcome) -> assertThat(outcome).isInstanceOf(Unknown.class));
@@ -114,7 +113,7 @@ public abstract class AerospikeCommanderContract {
   }
 
   @Test
-  void onePrincipalReclustersAndTheOthersLeaveItToIt() {
+  void onlyPrincipalReclusters() {
     assertThat(control().order(threeServers(), new Recluster(), within()).values())
         .containsExactlyInAnyOrder(
             new Done(),
@@ -123,7 +122,7 @@ public abstract class AerospikeCommanderContract {
   }
 
   @Test
-  void aSeedThatNobodyHasIsRefused() {
+  void rejectsClearingUnknownSeed() {
     assertThat(
             control()
                 .order(
@@ -138,14 +137,14 @@ public abstract class AerospikeCommanderContract {
   }
 
   @Test
-  void everyServerForgetsThoseThatLeft() {
+  void resetsAlumniOnEveryNode() {
     assertThat(control().order(threeServers(), new AlumniReset(), within()))
         .hasSize(3)
         .allSatisfy((_, outcome) -> assertThat(outcome).isEqualTo(new Done()));
   }
 
   @Test
-  void aServerThatDoesNotAnswerIsUnknownAndCostsNoOtherItsOutcome() {
+  void unresponsiveNodeDoesNotAffectOthers() {
     List<AerospikeEndpoint> asked = new ArrayList<>(threeServers());
     AerospikeEndpoint silent = asked.get(1);
     mute(silent);
@@ -169,7 +168,7 @@ public abstract class AerospikeCommanderContract {
   }
 
   @Test
-  void askingNobodyChangesNothing() {
+  void emptyNodeListChangesNothing() {
     assertThat(control().order(List.of(), service("migrate-threads=2"), within())).isEmpty();
     assertThat(control().settings(List.of(), SERVICE, within())).isEmpty();
     assertThat(control().order(List.of(), new Recluster(), within())).isEmpty();

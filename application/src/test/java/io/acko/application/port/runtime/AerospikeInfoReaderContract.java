@@ -13,28 +13,27 @@ import java.util.List;
 import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link AerospikeInfoReader} does alike. */
+/** The contract of every {@link AerospikeInfoReader} implementation. */
 public abstract class AerospikeInfoReaderContract {
 
-  /** The probe that is tested. */
   protected abstract AerospikeInfoReader probe();
 
-  /** Three servers that run and have joined one cluster at rest. */
+  /** Returns a stable cluster of three nodes. */
   protected abstract List<AerospikeEndpoint> threeServers();
 
-  /** Lets a server accept connections and say nothing. */
+  /** Makes a node accept connections without responding. */
   protected abstract void mute(AerospikeEndpoint server);
 
-  /** An address at which nobody listens. */
+  /** Returns an address without a listener. */
   protected abstract AerospikeEndpoint nobody();
 
-  /** How long the servers are given. */
+  /** Returns the request timeout. */
   protected Duration within() {
     return Duration.ofMillis(700);
   }
 
   @Test
-  void serversOfOneClusterAgreeOnSizeAndKey() {
+  void nodesAgreeOnClusterSizeAndKey() {
     List<AerospikeNodeInfo> nodes = known(ask(threeServers()));
 
     assertThat(nodes).hasSize(3).allMatch(node -> node.membership().size().is(3));
@@ -45,7 +44,7 @@ public abstract class AerospikeInfoReaderContract {
   }
 
   @Test
-  void serversOfAClusterAtRestLeaveNoQuestionOfTheSafetyGateOpen() {
+  void stableClusterReportsAllSafetyCheckInputs() {
     for (AerospikeNodeInfo node : known(ask(threeServers()))) {
       assertThat(node.membership().unknown()).isEmpty();
       assertThat(node.membership().integrity().is(true)).isTrue();
@@ -87,7 +86,7 @@ public abstract class AerospikeInfoReaderContract {
   }
 
   @Test
-  void aClusterOfAnotherSizeThanAskedForIsNotStable() {
+  void unexpectedSizeIsNotStable() {
     for (AerospikeNodeInfo node : known(ask(threeServers().subList(0, 2)))) {
       assertThat(node.membership().size().is(3)).isTrue();
       assertThat(node.membership().stability().known().orElseThrow())
@@ -96,7 +95,7 @@ public abstract class AerospikeInfoReaderContract {
   }
 
   @Test
-  void aMuteServerIsUnknownAndHidesNoOther() {
+  void unresponsiveNodeDoesNotAffectOthers() {
     List<AerospikeEndpoint> servers = threeServers();
     mute(servers.get(1));
 
@@ -108,7 +107,7 @@ public abstract class AerospikeInfoReaderContract {
   }
 
   @Test
-  void anAddressWithoutAServerIsUnknownWithAReason() {
+  void closedPortIsUnknownWithReason() {
     List<AerospikeEndpoint> asked = new ArrayList<>(threeServers());
     asked.add(nobody());
 
@@ -119,7 +118,7 @@ public abstract class AerospikeInfoReaderContract {
   }
 
   @Test
-  void askingNobodyTellsNothing() {
+  void emptyNodeListReturnsNoReadings() {
     assertThat(ask(List.of())).isEmpty();
   }
 

@@ -3,17 +3,15 @@ package io.acko.adapters.aerospike.info;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The file of a real server. */
+/** Builds the aerospike.conf of a real test node. */
 final class Conf {
   private Conf() {}
 
   /**
-   * A member of a mesh with one small namespace in memory.
+   * Returns the configuration of a mesh node with a small in-memory namespace.
    *
-   * @param service further lines of its service section
-   * @param address to listen at
-   * @param seeds hosts of the mesh
-   * @param rest further sections
+   * @param service extra lines for the service section
+   * @param rest extra sections
    */
   static String of(String nodeId, String service, String address, List<String> seeds, String rest) {
     return """

@@ -16,7 +16,7 @@ import org.testcontainers.containers.Network;
 import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
 
-/** Three containers of the official image of the Community Edition. */
+/** Three containers of the official Community Edition image. */
 final class ContainerServers implements ServerTrio {
   private static final String IMAGE = "aerospike/aerospike-server:8.1.2.0";
   private static final String CONF = "/etc/acko/aerospike.conf";
@@ -28,11 +28,11 @@ final class ContainerServers implements ServerTrio {
 
   private ContainerServers() {}
 
-  /** Starts them, or skips the test where Docker does not run. */
+  /** Starts the containers, or skips the test if Docker is unavailable. */
   static ContainerServers start() {
     assumeTrue(
         DockerClientFactory.instance().isDockerAvailable(),
-        "Docker does not run here: no test against the image " + IMAGE);
+        "Docker is unavailable; skipping the test against " + IMAGE);
     ContainerServers servers = new ContainerServers();
     try {
       NODES.forEach(servers::startOne);
@@ -85,7 +85,7 @@ final class ContainerServers implements ServerTrio {
     return text.toString();
   }
 
-  /** Also paused ones, which are removed by force. */
+  /** Also removes paused containers. */
   @Override
   public void close() {
     containers.values().forEach(GenericContainer::stop);

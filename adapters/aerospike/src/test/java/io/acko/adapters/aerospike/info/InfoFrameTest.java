@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class InfoFrameTest {
 
-  /** Bytes that come in pieces, as they do from a network. */
+  /** Returns bytes in small chunks, as a socket does. */
   private static final class InPieces extends InputStream {
     private final ByteBuffer bytes;
     private final Random chance;
@@ -55,13 +55,13 @@ class InfoFrameTest {
   }
 
   @Test
-  void aFrameIsVersionTypeAndLengthInSixBytesBeforeTheBody() {
+  void encodesVersionTypeAndLength() {
     assertThat(InfoFrame.of("build\n"))
         .isEqualTo(new byte[] {2, 1, 0, 0, 0, 0, 0, 6, 'b', 'u', 'i', 'l', 'd', '\n'});
   }
 
   @Test
-  void whatIsWrittenIsReadBackHoweverItIsSplit() throws IOException {
+  void decodesArbitrarilySplitFrames() throws IOException {
     for (int seed = 0; seed < 2_000; seed++) {
       Random chance = new Random(seed);
       String first = body(chance);
@@ -88,7 +88,7 @@ class InfoFrameTest {
   }
 
   @Test
-  void aFrameThatEndsTooEarlyIsNoAnswerWhereverItEnds() {
+  void rejectsTruncatedFrame() {
     byte[] whole = InfoFrame.of("build\t8.1.2.0\n");
     for (int end = 0; end < whole.length; end++) {
       byte[] cut = Arrays.copyOf(whole, end);
@@ -101,23 +101,23 @@ class InfoFrameTest {
 
   @ParameterizedTest
   @CsvSource({"1, 1", "3, 1", "0, 1", "255, 1", "2, 0", "2, 2", "2, 3", "2, 255"})
-  void anotherVersionOrTypeIsNoAnswer(int version, int type) {
+  void rejectsWrongVersionOrType(int version, int type) {
     assertThatThrownBy(() -> InfoFrame.read(of(header(version, type, 0))))
         .isInstanceOf(UnusableAnswerException.class)
         .hasMessage("the response is not an info protocol frame");
   }
 
-  /** There is nothing behind the header: whoever allocated or read first would end otherwise. */
+  /** The frame has no body, so reading before the length check would fail differently. */
   @ParameterizedTest
   @ValueSource(longs = {InfoFrame.LONGEST + 1L, 1L << 31, 1L << 32, (1L << 48) - 1})
-  void aLengthAboveTheLimitIsRefusedBeforeMemoryIsSpentOnIt(long length) {
+  void rejectsOversizedFrameBeforeAllocating(long length) {
     assertThatThrownBy(() -> InfoFrame.read(of(header(2, 1, length))))
         .isInstanceOf(UnusableAnswerException.class)
         .hasMessageContaining(Long.toString(length));
   }
 
   @Test
-  void theLongestAnswerIsStillRead() throws IOException {
+  void readsFrameOfMaximumSize() throws IOException {
     byte[] body = new byte[InfoFrame.LONGEST];
     Arrays.fill(body, (byte) 'x');
     byte[] frame =
@@ -126,7 +126,7 @@ class InfoFrameTest {
   }
 
   @Test
-  void noGarbageIsReadAsAnAnswer() {
+  void rejectsRandomBytes() {
     for (int seed = 0; seed < 2_000; seed++) {
       byte[] garbage = new byte[64];
       new Random(seed).nextBytes(garbage);

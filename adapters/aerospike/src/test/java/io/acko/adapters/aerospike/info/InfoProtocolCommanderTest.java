@@ -43,9 +43,9 @@ class InfoProtocolCommanderTest {
     return control.order(List.of(node), CHANGE, WITHIN).get(node.pod());
   }
 
-  /** A command that got lost may have been done; sent again it would be done twice. */
+  /** A command without a response may have been executed. */
   @Test
-  void aCommandIsSentOnceWhetherItIsAnsweredOrNot() throws IOException {
+  void neverRetriesCommand() throws IOException {
     servers.start("A1");
     AerospikeEndpoint node = servers.addresses().getFirst();
     for (ServerBehaviour behaviour :
@@ -63,7 +63,7 @@ class InfoProtocolCommanderTest {
   }
 
   @Test
-  void whatWasNotAnsweredIsUnknownAndWhatWasRefusedIsRefused() throws IOException {
+  void distinguishesMissingResponseFromRejection() throws IOException {
     servers.start("A1");
     AerospikeEndpoint node = servers.addresses().getFirst();
     servers.behave("A1", new ServerBehaviour.Mute());
@@ -82,7 +82,7 @@ class InfoProtocolCommanderTest {
   }
 
   @Test
-  void everyOrderIsOneCommandAsServersTakeIt() throws IOException {
+  void sendsOneInfoCommandPerAdminCommand() throws IOException {
     Queue<String> received = new ConcurrentLinkedQueue<>();
     List<AerospikeEndpoint> node =
         List.of(

@@ -54,7 +54,7 @@ class InfoProtocolReaderTest {
   }
 
   @Test
-  void everyServerTellsOfItselfAndItsCluster() {
+  void readsNodeAndClusterState() {
     Map<String, Reading<AerospikeNodeInfo>> readings = ask();
     assertThat(readings).containsOnlyKeys("pod-A1", "pod-A2", "pod-A3");
     AerospikeNodeInfo one = readings.get("pod-A1").known().orElseThrow();
@@ -67,12 +67,12 @@ class InfoProtocolReaderTest {
   }
 
   @Test
-  void askingNobodyTellsNothing() {
+  void emptyNodeListReturnsNoReadings() {
     assertThat(probe.ask(List.of(), WITHIN)).isEmpty();
   }
 
   @Test
-  void oneMuteServerCostsTheDeadlineOnceAndNobodyElsesReading() throws IOException {
+  void unresponsiveNodesShareOneDeadline() throws IOException {
     servers.behave("A1", new ServerBehaviour.Mute());
     servers.behave("A2", new ServerBehaviour.Mute());
     long start = System.nanoTime();
@@ -84,7 +84,7 @@ class InfoProtocolReaderTest {
   }
 
   @Test
-  void aServerThatDripsIsCutOffAtTheDeadline() throws IOException {
+  void slowSenderStopsAtDeadline() throws IOException {
     InetAddress host = InetAddress.getByName("127.8.255.1");
     try (ServerSocket dripping = new ServerSocket(0, 5, host)) {
       Thread.ofVirtual().start(() -> drip(dripping));
@@ -113,13 +113,13 @@ class InfoProtocolReaderTest {
   }
 
   @Test
-  void aServerThatIsGoneIsUnknown() throws IOException {
+  void stoppedNodeIsUnknown() throws IOException {
     servers.behave("A2", new ServerBehaviour.Refusing());
     assertThat(why(ask().get("pod-A2"))).startsWith("connection refused");
   }
 
   @Test
-  void aHostThatDoesNotExistIsUnknown() {
+  void unresolvableHostIsUnknown() {
     var readings =
         probe.ask(List.of(new AerospikeEndpoint("lost", "no.such.invalid", 3000)), WITHIN);
     assertThat(why(readings.get("lost")))
@@ -127,7 +127,7 @@ class InfoProtocolReaderTest {
   }
 
   @Test
-  void anErrorAnswerIsNotANumber() throws IOException {
+  void errorResponseIsUnknown() throws IOException {
     servers.behave("A1", new ServerBehaviour.Failing("ERROR:9:timeout"));
     AerospikeNodeInfo node = ask().get("pod-A1").known().orElseThrow();
     assertThat(node.membership().size().unknown()).contains("statistics returned ERROR:9:timeout");
@@ -136,7 +136,7 @@ class InfoProtocolReaderTest {
   }
 
   @Test
-  void garbageIsRefusedBeforeMemoryIsSpentOnIt() throws IOException {
+  void rejectsGarbageBeforeAllocating() throws IOException {
     servers.behave("A1", new ServerBehaviour.Garbage());
     assertThat(why(ask().get("pod-A1"))).isEqualTo("the response is not an info protocol frame");
   }
@@ -148,7 +148,7 @@ class InfoProtocolReaderTest {
     "cluster_size=3, other=3",
     "node-id, node-id"
   })
-  void aStatisticThatCannotBeReadIsUnknown(String from, String to) throws IOException {
+  void malformedStatisticIsUnknown(String from, String to) throws IOException {
     InfoAnswers honest = servers.answers("A1");
     AerospikeEndpoint address =
         servers.startOther("odd", command -> honest.answer(command).replace(from, to));
@@ -157,10 +157,10 @@ class InfoProtocolReaderTest {
     assertThat(node.membership().member().is(true)).isTrue();
   }
 
-  /** Measured against one server of the same kind in the same run, whatever the machine does. */
+  /** Compares with one node in the same run, to be independent of the machine's speed. */
   @Test
   @Tag("F152")
-  void eightServersAreAskedInTheTimeOfOneAndNotOfEight() throws IOException {
+  void queriesNodesInParallel() throws IOException {
     for (String id : List.of("A4", "A5", "A6", "A7", "A8")) {
       servers.start(id);
     }
@@ -186,7 +186,7 @@ class InfoProtocolReaderTest {
   }
 
   @Test
-  void everyConnectionIsClosedHoweverItsServerBehaves() throws IOException {
+  void closesAllConnections() throws IOException {
     servers.behave("A1", new ServerBehaviour.Mute());
     servers.behave("A2", new ServerBehaviour.Garbage());
     ask();
@@ -197,7 +197,7 @@ class InfoProtocolReaderTest {
   }
 
   @Test
-  void anInterruptedCallerGetsReadingsAndKeepsItsInterrupt() throws IOException {
+  void preservesInterrupt() throws IOException {
     servers.behave("A1", new ServerBehaviour.Mute());
     Thread.currentThread().interrupt();
     Map<String, Reading<AerospikeNodeInfo>> readings = ask();

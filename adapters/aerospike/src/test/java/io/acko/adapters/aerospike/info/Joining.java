@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Waits until real servers are one cluster at rest. */
+/** Waits until real Aerospike nodes form a stable cluster. */
 final class Joining {
   private static final Duration LONGEST = Duration.ofMinutes(2);
   private static final Duration ONE_LOOK = Duration.ofSeconds(2);
@@ -17,9 +17,9 @@ final class Joining {
   private Joining() {}
 
   /**
-   * Returns when every one of them says so.
+   * Returns when every node reports a stable cluster.
    *
-   * @param log what to tell if they never do
+   * @param log the server logs, for the failure message
    */
   static void await(List<AerospikeEndpoint> servers, Supplier<String> log) {
     long end = System.nanoTime() + LONGEST.toNanos();

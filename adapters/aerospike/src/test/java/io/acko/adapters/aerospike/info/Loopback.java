@@ -4,11 +4,11 @@ import io.acko.domain.observation.AerospikeEndpoint;
 import java.net.InetSocketAddress;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Addresses of this machine that no other test has, so that every server can have port 3000. */
+/** Allocates unique loopback addresses, so that every node can use port 3000. */
 final class Loopback {
   private static final AtomicInteger NEXT = new AtomicInteger(1);
 
-  /** Another for each process, so that two builds on one machine keep apart. */
+  /** Depends on the process ID, so that parallel builds do not collide. */
   private static final long BLOCK = 8 + ProcessHandle.current().pid() % 90;
 
   private Loopback() {}

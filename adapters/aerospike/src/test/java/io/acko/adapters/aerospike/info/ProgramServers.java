@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Three processes of the server program that {@code AEROSPIKE_SERVER} names. */
+/** Three processes of the Aerospike binary in {@code AEROSPIKE_SERVER}. */
 final class ProgramServers implements ServerTrio {
   private static final String PROGRAM = "AEROSPIKE_SERVER";
 
@@ -30,10 +30,10 @@ final class ProgramServers implements ServerTrio {
     this.directory = directory;
   }
 
-  /** Starts them, or skips the test where no program is named. */
+  /** Starts the processes, or skips the test if the variable is unset. */
   static ProgramServers start() {
     String program = System.getenv(PROGRAM);
-    assumeTrue(program != null, PROGRAM + " names no server program: no test against a real one");
+    assumeTrue(program != null, PROGRAM + " is not set; skipping the test against real servers");
     try {
       ProgramServers servers = new ProgramServers(Files.createTempDirectory("acko-asd-"));
       try {
@@ -85,7 +85,7 @@ final class ProgramServers implements ServerTrio {
     return List.copyOf(addresses);
   }
 
-  /** Stops the process where it stands: the kernel goes on to accept connections for it. */
+  /** Suspends the process. The kernel still accepts its connections. */
   @Override
   public void mute(AerospikeEndpoint server) {
     long pid = Objects.requireNonNull(processes.get(server.pod())).pid();

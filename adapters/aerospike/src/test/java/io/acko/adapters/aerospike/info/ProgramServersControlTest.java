@@ -2,7 +2,6 @@ package io.acko.adapters.aerospike.info;
 
 import org.junit.jupiter.api.Tag;
 
-/** Processes of a real server are commanded by the contract of the port. */
 @Tag("integration")
 class ProgramServersControlTest extends TrioControlContract {
   @Override

@@ -8,11 +8,11 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** The info protocol keeps the contract of the control on some kind of servers. */
+/** Runs the commander contract over the info protocol. */
 abstract class TrioControlContract extends AerospikeCommanderContract {
   private ServerTrio servers;
 
-  /** Starts the servers, or skips the test where there are none of the kind. */
+  /** Starts the nodes, or skips the test if they are unavailable. */
   abstract ServerTrio start();
 
   @BeforeEach

@@ -20,7 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A cluster of simulated servers, named by node id. */
+/** Simulated Aerospike nodes that listen on TCP, by node ID. */
 final class WireServers implements ServerTrio {
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -34,7 +34,6 @@ final class WireServers implements ServerTrio {
   private final Map<String, InfoAnswers> answers = new LinkedHashMap<>();
   private final List<AerospikeEndpoint> addresses = new ArrayList<>();
 
-  /** Three of them. */
   static WireServers three() {
     WireServers servers = new WireServers();
     try {
@@ -101,7 +100,7 @@ final class WireServers implements ServerTrio {
     return servers.values().stream().mapToLong(server -> server.traffic().requests()).sum();
   }
 
-  /** Whether no connection is open any more; a server notices soon after its client. */
+  /** Waits briefly for all connections to close, and returns whether they did. */
   boolean connectionsGone() {
     long patience = System.nanoTime() + PATIENCE.toNanos();
     while (openConnections() > 0 && System.nanoTime() < patience) {

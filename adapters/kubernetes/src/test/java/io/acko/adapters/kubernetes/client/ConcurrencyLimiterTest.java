@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Before a server that answers {@code /slow} only when it is let, and throttles {@code /busy}. */
+/** The server blocks {@code /slow} until released and throttles {@code /busy}. */
 class ConcurrencyLimiterTest {
   private static final Duration LONG = Duration.ofMinutes(1);
 
@@ -63,7 +63,7 @@ class ConcurrencyLimiterTest {
   }
 
   @Test
-  void whatIsTooMuchWaitsAndGoesInTheOrderInWhichItCame() {
+  void queuesExcessRequestsInOrder() {
     ConcurrencyLimiter limit = withOneSlowOf(1);
     waiting(limit, "/a");
     waiting(limit, "/b");
@@ -77,7 +77,7 @@ class ConcurrencyLimiterTest {
   }
 
   @Test
-  void aSlowClusterHoldsOnePlaceAndNoOtherUp() {
+  void slowClusterUsesOnlyOnePermit() {
     ConcurrencyLimiter limit = withOneSlowOf(2);
 
     for (int i = 0; i < 5; i++) {
@@ -86,7 +86,7 @@ class ConcurrencyLimiterTest {
   }
 
   @Test
-  void whatGetsNoTurnInTimeIsNotSentAndNamesTheSetting() {
+  void queueTimeoutNamesTheOption() {
     ApiResponse answer = get(withOneSlowOf(1), "/late", Duration.ofMillis(200));
 
     assertThat(answer)
@@ -97,7 +97,7 @@ class ConcurrencyLimiterTest {
   }
 
   @Test
-  void whatWaitedWhileTheLeaseRanOutIsNotSentThoughAFollowerMayAsk() {
+  void dropsQueuedRequestAfterLeaseExpires() {
     ConcurrencyLimiter limit = withOneSlowOf(1);
     CompletableFuture<ApiResponse> stale = waiting(limit, "/stale");
 
@@ -110,7 +110,7 @@ class ConcurrencyLimiterTest {
   }
 
   @Test
-  void aLeaseThatEndsWhileAStepReadsLetsNoWriteFollowThoughAFollowerMayKeepKeys() {
+  void blocksLeaderWriteAfterLeaseExpiresDuringRead() {
     RestClient api = new RestClient(client, LONG, new ConcurrencyLimiter(1, leads::get));
     var settings =
         KubernetesSettings.usual(
@@ -136,8 +136,7 @@ class ConcurrencyLimiterTest {
 
   @ParameterizedTest
   @CsvSource({"7, PT7S", "soon,", "-1,", "99999999999999999999,"})
-  void theServersOwnLimitIsToldWithTheSecondsOfItsRetryAfter(
-      String header, @Nullable Duration wait) {
+  void parsesRetryAfterSeconds(String header, @Nullable Duration wait) {
     assertThat(get(ConcurrencyLimiter.none(), "/busy?" + header, LONG))
         .isInstanceOfSatisfying(
             ApiResponse.Rejected.class,

@@ -17,14 +17,14 @@ class DocumentsTest {
   private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
   @Test
-  void everyFormOfJsonIsReadAsItIs() {
+  void readsEveryJsonType() {
     String json = "{\"a\":[1,2.5,true,null,\"x\",{\"b\":[]}],\"big\":12345678901234567890}";
 
     assertThat(JsonPrinter.print(JsonConverter.parseObject(json))).isEqualTo(json);
   }
 
   @Test
-  void whatIsNoJsonObjectIsEmpty() {
+  void nonObjectIsEmpty() {
     assertThat(JsonConverter.parseObject("<html>")).isEqualTo(JsonObject.EMPTY);
     assertThat(JsonConverter.parseObject("")).isEqualTo(JsonObject.EMPTY);
     assertThat(JsonConverter.parseObject("[1]")).isEqualTo(JsonObject.EMPTY);
@@ -32,7 +32,7 @@ class DocumentsTest {
   }
 
   @Test
-  void aTypedObjectHasTheFormItHasOnTheWire() {
+  void typedObjectMatchesWireFormat() {
     String json =
         """
         {"apiVersion":"v1","kind":"Service","metadata":{"name":"a","namespace":"n",\
@@ -44,7 +44,7 @@ class DocumentsTest {
   }
 
   @Test
-  void quantitiesUnknownFieldsAndNumbersSurviveTheTypedForm() {
+  void roundTripKeepsQuantitiesUnknownFieldsAndNumbers() {
     String json =
         """
         {"apiVersion":"apps/v1","kind":"StatefulSet","metadata":{"name":"a","uid":"u",\
@@ -56,7 +56,7 @@ class DocumentsTest {
   }
 
   @Test
-  void oneVersionOfAnObjectIsConvertedOnce() {
+  void convertsEachVersionOnce() {
     ConversionCache cache = new ConversionCache();
     Service service =
         SERIALIZATION.unmarshal(

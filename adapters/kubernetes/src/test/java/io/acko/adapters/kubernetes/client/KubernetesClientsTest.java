@@ -44,7 +44,7 @@ class KubernetesClientsTest {
   }
 
   @Test
-  void aPodsTokenThatWasRenewedIsReadAgain() throws IOException {
+  void reloadsRotatedServiceAccountToken() throws IOException {
     Path token = Files.writeString(folder.resolve("token"), "an-old-one");
     inCluster.forEach(System::setProperty);
     System.setProperty(
@@ -63,7 +63,7 @@ class KubernetesClientsTest {
   }
 
   @Test
-  void aGivenFileIsUsedWhateverElseIsThere() {
+  void explicitKubeconfigTakesPrecedence() {
     System.setProperty(Config.KUBERNETES_MASTER_SYSTEM_PROPERTY, "https://127.0.0.1:1");
 
     try (KubernetesClient client =

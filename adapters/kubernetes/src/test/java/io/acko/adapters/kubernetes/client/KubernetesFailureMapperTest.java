@@ -167,8 +167,7 @@ class KubernetesFailureMapperTest {
 
   @ParameterizedTest
   @MethodSource("refusals")
-  void aRefusalIsAFailureWithTheServersWords(
-      int code, String body, FailureReason reason, String message) {
+  void rejectionKeepsServerMessage(int code, String body, FailureReason reason, String message) {
     assertThat(mapper.outcome(rejected(code, body)))
         .isInstanceOfSatisfying(
             StepOutcome.Failed.class,
@@ -179,14 +178,14 @@ class KubernetesFailureMapperTest {
   }
 
   @Test
-  void onlyWhatFollowsFromTheBodyIsPermanent() {
+  void onlyInvalidBodyIsPermanent() {
     assertThat(refusals().map(row -> (FailureReason) row.get()[2]))
         .filteredOn(reason -> reason.kind() == FailureKind.PERMANENT)
         .containsOnly(FailureReason.REFUSED_BY_API_SERVER);
   }
 
   @Test
-  void aPatchOfAWebhookThatMakesNoObjectIsNotTheBodysFault() {
+  void invalidWebhookPatchIsTransient() {
     String told = "Internal error occurred: unable to decode the patched object";
 
     assertThat(failure(mapper.outcome(rejected(500, status("InternalError", told)))).kind())
@@ -228,12 +227,12 @@ class KubernetesFailureMapperTest {
 
   @ParameterizedTest
   @MethodSource("lostRaces")
-  void aLostRaceIsNoFailure(int code, String body) {
+  void conflictIsNotFailure(int code, String body) {
     assertThat(mapper.outcome(rejected(code, body))).isInstanceOf(Conflict.class);
   }
 
   @Test
-  void aBudgetsRefusalNamesTheBudgetAndIsTriedAgainInAWhile() {
+  void pdbRejectionIsDeferredAndNamesPdb() {
     assertThat(
             mapper.outcome(
                 rejected(
@@ -248,7 +247,7 @@ class KubernetesFailureMapperTest {
   }
 
   @Test
-  void aThrottledRequestTellsHowLongToWait() {
+  void throttlingCarriesRetryAfter() {
     ApiResponse.Rejected header =
         new ApiResponse.Rejected(
             429,
@@ -280,7 +279,7 @@ class KubernetesFailureMapperTest {
 
   @ParameterizedTest
   @MethodSource("silences")
-  void silenceIsTransient(Throwable cause, FailureReason reason) {
+  void missingResponseIsTransient(Throwable cause, FailureReason reason) {
     Failure failure = failure(mapper.outcome(new ApiResponse.Unanswered(cause)));
 
     assertThat(failure.reason()).isEqualTo(reason);
@@ -289,7 +288,7 @@ class KubernetesFailureMapperTest {
   }
 
   @Test
-  void aMessageHasAnEnd() {
+  void truncatesLongMessage() {
     String body = status("Forbidden", "x".repeat(5_000));
 
     assertThat(failure(mapper.outcome(rejected(403, body))).message()).hasSize(1_024);

@@ -6,7 +6,6 @@ import java.net.URI;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A request is told by what it asks, as a Role has it, and never by a name. */
 class RequestKindTest {
 
   @ParameterizedTest
@@ -26,7 +25,7 @@ class RequestKindTest {
     "GET,/apis,get,apis",
     "GET,/,get,/",
   })
-  void isWhatARoleCallsIt(String method, String path, String verb, String resource) {
+  void mapsRequestToRbacVerbAndResource(String method, String path, String verb, String resource) {
     assertThat(RequestKind.of(method, URI.create("https://host" + path)))
         .isEqualTo(new RequestKind(verb, resource));
   }

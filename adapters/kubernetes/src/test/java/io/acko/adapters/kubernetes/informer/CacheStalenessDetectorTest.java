@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** B140: a watch that is dead without a word is told from one that has nothing to say. */
+/** Distinguishes a dead watch from an idle one. */
 class CacheStalenessDetectorTest {
   private Instant now = Instant.parse("2026-01-01T12:00:00Z");
   private final CacheStalenessDetector pods = new CacheStalenessDetector(now);
@@ -24,7 +24,7 @@ class CacheStalenessDetectorTest {
 
   @Test
   @Tag("B140")
-  void everyEventAndEveryBookmarkIsProof() {
+  void eventsAndBookmarksResetAge() {
     pods.at("7", now);
     later(Duration.ofMinutes(3));
     assertThat(pods.age(now)).isEqualTo(Duration.ofMinutes(3));
@@ -35,7 +35,7 @@ class CacheStalenessDetectorTest {
   }
 
   @Test
-  void aQuietCacheIsComparedOnceAMinuteAndABusyOneNever() {
+  void comparesOnlyIdleCacheOncePerMinute() {
     assertThat(pods.isDue(now)).isFalse();
     later(CacheStalenessDetector.QUIET);
     assertThat(pods.isDue(now)).isTrue();
@@ -48,7 +48,7 @@ class CacheStalenessDetectorTest {
   }
 
   @Test
-  void aListThatIsTheSameIsProofThatThereWasNothingToSay() {
+  void equalListResetsAge() {
     later(CacheStalenessDetector.QUIET);
     compare(Map.of("a", "1"), Map.of("a", "1"));
     assertThat(pods.age(now)).isZero();
@@ -56,7 +56,7 @@ class CacheStalenessDetectorTest {
   }
 
   @Test
-  void whatIsMissingInTwoListsNeverArrives() {
+  void missedUpdateInTwoListsIsStale() {
     later(CacheStalenessDetector.QUIET);
     compare(Map.of("a", "1", "b", "5"), Map.of("a", "1"));
     assertThat(pods.behind()).as("it may be on its way").isEmpty();
@@ -66,21 +66,21 @@ class CacheStalenessDetectorTest {
   }
 
   @Test
-  void whoseDeletionIsMissingInTwoListsIsNeverForgotten() {
+  void missedDeletionInTwoListsIsStale() {
     compare(Map.of(), Map.of("a", "1"));
     compare(Map.of(), Map.of("a", "1"));
     assertThat(pods.behind()).contains("a");
   }
 
   @Test
-  void anObjectThatChangesAllTheTimeIsNoProofOfADeadWatch() {
+  void frequentlyChangingObjectIsNotStale() {
     compare(Map.of("a", "2"), Map.of("a", "1"));
     compare(Map.of("a", "4"), Map.of("a", "3"));
     assertThat(pods.behind()).isEmpty();
   }
 
   @Test
-  void whatArrivesAfterAllMakesItWell() {
+  void lateEventClearsStaleness() {
     compare(Map.of("a", "2"), Map.of("a", "1"));
     compare(Map.of("a", "2"), Map.of("a", "1"));
     assertThat(pods.behind()).isPresent();
@@ -89,7 +89,7 @@ class CacheStalenessDetectorTest {
   }
 
   @Test
-  void aCacheThatStandsStillWhileItsObjectKeepsChangingIsBehind() {
+  void frozenCacheOfChangingObjectIsStale() {
     compare(Map.of("a", "2"), Map.of("a", "1"));
     compare(Map.of("a", "3"), Map.of("a", "1"));
     assertThat(pods.behind()).contains("a");

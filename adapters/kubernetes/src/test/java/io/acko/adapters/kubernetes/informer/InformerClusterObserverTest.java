@@ -98,7 +98,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
   }
 
   @Test
-  void nothingIsClearBeforeTheFirstList() {
+  void unknownBeforeInitialList() {
     KubernetesClient started = client;
     InformerClusterWatch running = watch;
     follow(Set.of());
@@ -112,16 +112,16 @@ class InformerClusterObserverTest extends ClusterObserverContract {
   }
 
   @Test
-  void aNamespaceThatIsNotWatchedIsNeverClear() {
+  void unknownInUnwatchedNamespace() {
     await().atMost(PATIENCE).until(watch::synced);
 
     assertThat(observer.observe(new ClusterKey("kube-system", "any")))
         .isEqualTo(new ReadResult.Unknown<>("the namespace kube-system is not watched"));
   }
 
-  /** The webhook asks this observer, and answers for all. */
+  /** The webhook uses this observer for the clusters of all shards. */
   @Test
-  void aClusterOfAnotherOperatorIsSeenAllTheSameAndBecomesOursWithItsLabel() {
+  void observesUnselectedClusterAndSelectsItByLabel() {
     KubernetesClient started = client;
     InformerClusterWatch running = watch;
     follow(Set.of(world.namespace()), ClusterSelector.parse("shard=east").orElseThrow());
@@ -149,7 +149,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
 
   @Test
   @Tag("F151")
-  void everyChangeOfWhatBelongsToAClusterMarksIt() {
+  void ownedObjectChangeEnqueuesCluster() {
     ClusterResource cluster = world.createCluster();
     marks(cluster);
     var set = world.create(cluster.key(), StatefulSets.of(cluster));
@@ -163,7 +163,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
   }
 
   @Test
-  void whatBelongsToNobodyMarksNobody() {
+  void unownedObjectEnqueuesNothing() {
     ClusterResource cluster = world.createCluster();
     marks(cluster);
     var stranger =
@@ -200,7 +200,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
         .isEmpty();
   }
 
-  /** Waits until the cluster was marked and then quiet. */
+  /** Waits until the cluster was enqueued and no further events arrive. */
   private void marks(ClusterResource cluster) {
     await().atMost(PATIENCE).until(() -> dirty.contains(cluster.key()));
     await()

@@ -16,7 +16,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Nothing is kept of what is in no cache; these are never started, and so empty. */
+/** The informers are never started, so their caches are empty. */
 class InformerClusterWatchTest {
   private final KubernetesClient client =
       new KubernetesClientBuilder().withConfig(Config.empty()).build();
@@ -39,12 +39,12 @@ class InformerClusterWatchTest {
   }
 
   @Test
-  void aClusterThatIsGoneIsNotSelectedThoughAllAre() {
+  void deletedClusterIsNotSelected() {
     assertThat(watch.isSelected(new ClusterKey("default", "gone"))).isFalse();
   }
 
   @Test
-  void whatAPassConvertedAfterItsDeletionIsSweptAway() {
+  void sweepEvictsDeletedObjects() {
     conversions.forget("u");
     ObservedObject late = conversions.read(ObjectKind.SERVICE, service);
 
@@ -54,7 +54,7 @@ class InformerClusterWatchTest {
   }
 
   @Test
-  void whatIsStillThereIsNotConvertedAgain() {
+  void keepsConversionOfExistingObject() {
     ObservedObject first = conversions.read(ObjectKind.SERVICE, service);
 
     conversions.keepOnly(Set.of("u"));

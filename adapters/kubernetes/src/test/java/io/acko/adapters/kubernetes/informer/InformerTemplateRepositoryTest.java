@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** Templates are found by name, and not known while they have not been listed. */
 @WithControlPlane
 class InformerTemplateRepositoryTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -27,7 +26,7 @@ class InformerTemplateRepositoryTest {
   }
 
   @Test
-  void aTemplateIsThereOnceItIsCreatedAndGoneOnceItIsDeleted() {
+  void tracksTemplateCreationAndDeletion() {
     try (KubernetesClient client = controlPlane.newClient()) {
       client.resource(CustomResourceDefinitions.TEMPLATES.parsed()).serverSideApply();
       InformerTemplateRepository catalog = new InformerTemplateRepository(client);
@@ -63,7 +62,7 @@ class InformerTemplateRepositoryTest {
       await()
           .atMost(PATIENCE)
           .until(() -> catalog.template("small") instanceof ReadResult.NotFound);
-      assertThat(changed).as("its end is told").hasSizeGreaterThan(told);
+      assertThat(changed).as("the deletion is reported").hasSizeGreaterThan(told);
       catalog.stop();
     }
   }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** B140 on a real API server: a watch ends without a word, and it is noticed and named. */
+/** Tests the detection of a silently dead watch against a real API server. */
 @WithControlPlane
 class SilentWatchTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -59,7 +59,7 @@ class SilentWatchTest {
   }
 
   @Test
-  void aWatchThatHasNothingToSayIsProvenByAList() {
+  void listVerifiesIdleWatch() {
     ClusterResource cluster = world.createCluster();
     await().atMost(PATIENCE).until(() -> caches.cluster(cluster.key()).isPresent());
     caches.check(now);
@@ -77,7 +77,7 @@ class SilentWatchTest {
   }
 
   @Test
-  void aWatchThatIsDeadIsNamedWithWhatItMissed() {
+  void deadWatchReportsMissedObject() {
     caches.check(now);
     caches.stop();
     ClusterResource missed = world.createCluster();
@@ -98,9 +98,9 @@ class SilentWatchTest {
         .isLessThan(CacheStalenessDetector.QUIET);
   }
 
-  /** A new process would find it as it is. */
+  /** Restarting the operator would not help. */
   @Test
-  void anApiServerThatDoesNotAnswerProvesNothingAndMakesNobodySick() {
+  void unreachableApiServerDoesNotMarkCacheStale() {
     caches.check(now);
     controlPlane.pauseApiServer();
 

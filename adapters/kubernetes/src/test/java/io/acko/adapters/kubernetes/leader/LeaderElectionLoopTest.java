@@ -52,7 +52,7 @@ class LeaderElectionLoopTest {
 
   @Test
   @Tag("B132")
-  void oneLeadsAndTheOtherTakesOverAtOnceWhenItEnds() {
+  void followerTakesOverImmediatelyAfterRelease() {
     try (Process a = new Process("a");
         Process b = new Process("b")) {
       a.begin();
@@ -75,7 +75,7 @@ class LeaderElectionLoopTest {
   }
 
   @Test
-  void neverTwoLeadAlthoughTheNetworkOfTheFirstFreezes() {
+  void neverTwoLeadersWhenNetworkFreezes() {
     AtomicBoolean both = new AtomicBoolean();
     try (Process a = new Process("a");
         Process b = new Process("b")) {
@@ -88,7 +88,8 @@ class LeaderElectionLoopTest {
               .start(
                   () -> {
                     while (!Thread.currentThread().isInterrupted()) {
-                      // The successor first: the other order could miss an overlap's end.
+                      // Check the successor first. The other order could miss the end of an
+                      // overlap.
                       if (b.leads() && a.leads()) {
                         both.set(true);
                       }
@@ -110,7 +111,7 @@ class LeaderElectionLoopTest {
   }
 
   @Test
-  void aLeaderStopsWhileTheServerIsFrozenAndGoesOnAfterwards() {
+  void leaderPausesWhileApiServerIsFrozen() {
     try (Process a = new Process("a")) {
       a.begin();
       await().atMost(PATIENCE).until(a::leads);
@@ -129,7 +130,7 @@ class LeaderElectionLoopTest {
     return client.leases().inNamespace(namespace.name()).withName("operator").get().getSpec();
   }
 
-  /** One operator process: its campaign, its network, and what it was told. */
+  /** One operator replica with its own connection. */
   private final class Process implements AutoCloseable {
     private final AtomicInteger started = new AtomicInteger();
     private final AtomicInteger lost = new AtomicInteger();
@@ -176,7 +177,7 @@ class LeaderElectionLoopTest {
     }
   }
 
-  /** A network whose requests can be held up for any time, and then still arrive. */
+  /** A store whose requests can be delayed indefinitely and still arrive. */
   private static final class Wire implements LeaseStore {
     private final LeaseStore store;
     private volatile CountDownLatch frozen = new CountDownLatch(0);

@@ -20,12 +20,12 @@ class LeaseElectorTest {
   private long now = 1_000_000_000L;
 
   @Test
-  void nobodyLeadsBeforeTheFirstAttempt() {
+  void noLeaderBeforeFirstAttempt() {
     assertThat(elector("a").holds()).isFalse();
   }
 
   @Test
-  void theFirstTakesTheLeaseAndTheSecondFollows() {
+  void firstAcquiresAndSecondFollows() {
     LeaseElector a = elector("a");
     LeaseElector b = elector("b");
 
@@ -37,7 +37,7 @@ class LeaseElectorTest {
   }
 
   @Test
-  void aLeaderThatIsSilentStopsBeforeAnotherMayStart() {
+  void leaderStopsBeforeAnotherCanStart() {
     LeaseElector a = elector("a");
     LeaseElector b = elector("b");
     a.attempt();
@@ -53,7 +53,7 @@ class LeaseElectorTest {
   }
 
   @Test
-  void aLeaderRestsForAThirdOfItsTenureAndThenTriesUntilItSucceeds() {
+  void renewsAfterThirdOfDeadline() {
     LeaseElector a = elector("a");
     assertThat(a.isDue()).isTrue();
     a.attempt();
@@ -71,7 +71,7 @@ class LeaseElectorTest {
   }
 
   @Test
-  void aRenewalCountsFromBeforeItWasSent() {
+  void leadershipCountsFromBeforeRenewalRequest() {
     LeaseElector a = elector("a");
     a.attempt();
     pass(Duration.ofSeconds(2));
@@ -85,7 +85,7 @@ class LeaseElectorTest {
   }
 
   @Test
-  void aLeaderWhoseLeaseWasTakenIsLostForGood() {
+  void lostLeaseIsFinal() {
     LeaseElector a = elector("a");
     LeaseElector b = elector("b");
     a.attempt();
@@ -101,7 +101,7 @@ class LeaseElectorTest {
   }
 
   @Test
-  void aTenureThatRanOutGoesOnIfNobodyTookTheLease() {
+  void resumesIfNoOtherReplicaAcquiredLease() {
     LeaseElector a = elector("a");
     a.attempt();
     store.silent = true;
@@ -116,7 +116,7 @@ class LeaseElectorTest {
   }
 
   @Test
-  void aRenewalThatCameThroughUnheardIsNotTakenForALoss() {
+  void survivesLostRenewalResponse() {
     LeaseElector a = elector("a");
     a.attempt();
     store.deaf = true;
@@ -129,7 +129,7 @@ class LeaseElectorTest {
 
   @Test
   @Tag("B132")
-  void aLeaseThatWasGivenUpIsTakenAtOnce() {
+  void acquiresReleasedLeaseImmediately() {
     LeaseElector a = elector("a");
     LeaseElector b = elector("b");
     a.attempt();
@@ -143,7 +143,7 @@ class LeaseElectorTest {
   }
 
   @Test
-  void aLeaseIsGivenUpAlsoAfterARenewalThatCameThroughUnheard() {
+  void releasesAfterLostRenewalResponse() {
     LeaseElector a = elector("a");
     LeaseElector b = elector("b");
     a.attempt();
@@ -158,7 +158,7 @@ class LeaseElectorTest {
   }
 
   @Test
-  void aLeaseThatAnotherTookMeanwhileIsNotGivenUpForIt() {
+  void doesNotReleaseAnotherHoldersLease() {
     LeaseElector a = elector("a");
     LeaseElector b = elector("b");
     a.attempt();
@@ -173,7 +173,7 @@ class LeaseElectorTest {
   }
 
   @Test
-  void aMissingNamespaceIsNotTakenForARival() {
+  void reportsMissingNamespace() {
     store.nowhere = true;
 
     assertThat(elector("a").attempt())
@@ -183,7 +183,7 @@ class LeaseElectorTest {
   }
 
   @Test
-  void aLeaderThatIsToldItsLeaseIsGoneHasLostIt() {
+  void deletedLeaseIsLost() {
     LeaseElector a = elector("a");
     a.attempt();
     store.lease = Optional.empty();
@@ -193,7 +193,7 @@ class LeaseElectorTest {
   }
 
   @Test
-  void theLongerOfTwoLeaseTimesIsWaitedOut() {
+  void waitsForLongerLeaseDuration() {
     store.lease =
         Optional.of(
             new Lease(new ResourceVersion("9"), "patient", Duration.ofSeconds(60), "", "t", 0));
@@ -209,7 +209,7 @@ class LeaseElectorTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 5, 8, 13, 21, 34})
   @Tag("B135")
-  void neverTwoLeadWhateverIsSilentDeafOrSlow(long seed) {
+  void neverTwoLeadersUnderRandomFaults(long seed) {
     Random chance = new Random(seed);
     LeaseElector[] electors = {elector("a"), elector("b"), elector("c")};
     int terms = 0;
@@ -224,7 +224,7 @@ class LeaseElectorTest {
         electors[who] = elector("process-" + i);
         terms++;
       }
-      // A network that is away for long now and then.
+      // Occasional long network outages.
       pass(Duration.ofMillis(chance.nextInt(40) == 0 ? 20_000 : chance.nextInt(800)));
       int leaders = 0;
       for (LeaseElector elector : electors) {
@@ -236,7 +236,7 @@ class LeaseElectorTest {
   }
 
   @Test
-  void settingsUnderWhichTwoCouldLeadAreRefused() {
+  void rejectsSettingsThatAllowTwoLeaders() {
     assertThatThrownBy(() -> settings("a", 10, 10, 2)).hasMessageContaining("renew deadline");
     assertThatThrownBy(() -> settings("a", 15, 10, 10)).hasMessageContaining("retry period");
     assertThatThrownBy(() -> settings("a", 15, 10, 0)).hasMessageContaining("retry period");
@@ -261,7 +261,7 @@ class LeaseElectorTest {
     now += time.toNanos();
   }
 
-  /** A store that can be silent, deaf (does it, but the answer is lost) or slow. */
+  /** A store that can drop requests, drop responses or be slow. */
   private final class Store implements LeaseStore {
     private Optional<Lease> lease = Optional.empty();
     private long version = 10;
@@ -298,7 +298,7 @@ class LeaseElectorTest {
         pass(answerTakes);
         return new Unknown("silence");
       }
-      // Half of the time on the way there, half on the way back.
+      // Half of the latency applies to the request and half to the response.
       pass(answerTakes.dividedBy(2));
       if (!allowed) {
         return new Raced();

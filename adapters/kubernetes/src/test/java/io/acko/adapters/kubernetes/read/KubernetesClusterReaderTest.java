@@ -29,7 +29,6 @@ import java.time.Instant;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** The real API server keeps the contract of the port. */
 @WithControlPlane
 class KubernetesClusterReaderTest extends ClusterReaderContract {
   @AutoClose private final ApiContractWorld world;
@@ -56,7 +55,7 @@ class KubernetesClusterReaderTest extends ClusterReaderContract {
   }
 
   @Test
-  void anEventSaysWhenItWasTold() {
+  void eventHasTimestamp() {
     ClusterResource cluster = world.createCluster();
     board()
         .tell(
@@ -66,7 +65,7 @@ class KubernetesClusterReaderTest extends ClusterReaderContract {
   }
 
   @Test
-  void anApiServerThatAcceptsAndNeverAnswersIsToldInWords() throws IOException {
+  void reportsUnresponsiveApiServer() throws IOException {
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         KubernetesClient client =
             new KubernetesClientBuilder()

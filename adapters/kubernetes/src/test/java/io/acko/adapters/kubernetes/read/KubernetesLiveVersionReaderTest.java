@@ -57,7 +57,7 @@ class KubernetesLiveVersionReaderTest extends LiveVersionReaderContract {
   }
 
   @Test
-  void itReadsWhatAWholeViewShows() {
+  void matchesObservedVersions() {
     ClusterResource cluster = world.createCluster();
     var set = world.create(cluster.key(), StatefulSets.of(cluster));
     world.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
@@ -73,9 +73,9 @@ class KubernetesLiveVersionReaderTest extends LiveVersionReaderContract {
         .satisfies(view -> assertThat(ObservedResourceVersions.of(view)).isEqualTo(latest));
   }
 
-  /** With 200 clusters in a namespace, all of which ask after an upgrade, that took gigabytes. */
+  /** Namespace-wide lists took gigabytes with 200 clusters after an operator upgrade. */
   @Test
-  void itListsNothingOfTheNeighbours() {
+  void doesNotListOtherClusters() {
     ClusterResource cluster = world.createCluster();
     var set = world.create(cluster.key(), StatefulSets.of(cluster));
     world.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
@@ -103,7 +103,7 @@ class KubernetesLiveVersionReaderTest extends LiveVersionReaderContract {
   }
 
   @Test
-  void aSetWhoseLabelSomebodyChangedIsReadAllTheSame() {
+  void readsRelabeledStatefulSet() {
     ClusterResource cluster = world.createCluster();
     var set = world.create(cluster.key(), StatefulSets.of(cluster));
     world.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
@@ -126,7 +126,7 @@ class KubernetesLiveVersionReaderTest extends LiveVersionReaderContract {
   }
 
   @Test
-  void anApiServerThatIsNotThereIsATransientFailure() {
+  void unreachableApiServerIsTransientFailure() {
     try (KubernetesClient nobody =
         new KubernetesClientBuilder()
             .withConfig(

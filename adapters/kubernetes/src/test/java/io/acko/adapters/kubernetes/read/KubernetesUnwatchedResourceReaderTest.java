@@ -18,7 +18,6 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** The real API server keeps the contract of the port. */
 @WithControlPlane
 class KubernetesUnwatchedResourceReaderTest extends UnwatchedResourceReaderContract {
   @AutoClose private final ApiContractWorld world;
@@ -39,7 +38,7 @@ class KubernetesUnwatchedResourceReaderTest extends UnwatchedResourceReaderContr
   }
 
   @Test
-  void aKindWhoseDefinitionIsNotInstalledIsUnknown() {
+  void reportsMissingCrdAsUnknownKind() {
     ClusterResource cluster = world.createCluster();
     var ref = cluster.names().serviceMonitor();
 

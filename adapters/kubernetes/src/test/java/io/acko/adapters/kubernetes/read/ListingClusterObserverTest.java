@@ -33,7 +33,6 @@ import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** An observer without a cache keeps the contract of one with a cache. */
 @WithControlPlane
 class ListingClusterObserverTest extends ClusterObserverContract {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -57,7 +56,7 @@ class ListingClusterObserverTest extends ClusterObserverContract {
   }
 
   @Test
-  void itSeesWhatTheInformersSee() {
+  void matchesInformerObserver() {
     ClusterResource cluster = world.createCluster();
     var set = world.create(cluster.key(), StatefulSets.of(cluster));
     world.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
@@ -88,7 +87,7 @@ class ListingClusterObserverTest extends ClusterObserverContract {
   }
 
   @Test
-  void itOnlyReads() {
+  void neverWrites() {
     ClusterResource cluster = world.createCluster();
     var log = controlPlane.auditLog();
     var mark = log.mark();
@@ -97,14 +96,14 @@ class ListingClusterObserverTest extends ClusterObserverContract {
 
     assertThat(log.entriesAfter(mark))
         .filteredOn(entry -> entry.namespace().equals(world.namespace()))
-        // The controller manager furnishes a new namespace meanwhile, by the same user.
+        // The controller manager writes to the new namespace as the same user.
         .filteredOn(entry -> entry.userAgent().startsWith("fabric8-kubernetes-client"))
         .isNotEmpty()
         .noneMatch(AuditEntry::isWrite);
   }
 
   @Test
-  void aRefusalIsToldAtOnceWithWhatIsMissing() {
+  void reportsForbiddenImmediately() {
     Path nobody = controlPlane.kubeconfigFor("nobody", "nobodies");
     try (KubernetesClient client = controlPlane.newClient(nobody)) {
       assertThat(observer(client).observe(new ClusterKey(world.namespace(), "any")))

@@ -10,7 +10,6 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which nodes a volume can be reached from. */
 class NodeAffinityMatcherTest {
   private static final List<JsonObject> NODES =
       List.of(node("a", "eu", "1"), node("b", "eu", "2"), node("c", "us", "3"));
@@ -50,7 +49,7 @@ class NodeAffinityMatcherTest {
     "matchFields, metadata.name, In, b, b",
     "matchFields, metadata.name, NotIn, b, a c"
   })
-  void aTermLetsThroughWhomItNames(
+  void termSelectsMatchingNodes(
       String field, String key, String operator, String value, String names) {
     assertThat(
             String.join(

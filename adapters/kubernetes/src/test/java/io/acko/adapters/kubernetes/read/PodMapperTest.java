@@ -37,10 +37,10 @@ class PodMapperTest {
           ports: [{name: fabric, containerPort: 3001}, {name: service, containerPort: 4000}]
       """;
 
-  /** Also beside a container that somebody put before the server's. */
+  /** The server container is not the first one in this pod. */
   @Test
   @Tag("B127")
-  void aRunningAndReadyPodIsReadWhole() {
+  void mapsReadyPod() {
     ObservedPod pod =
         read(
             """
@@ -82,7 +82,7 @@ class PodMapperTest {
   }
 
   @Test
-  void aPodThatIsNotReadySaysSinceWhen() {
+  void unreadyPodHasTransitionTime() {
     ObservedPod pod =
         read(
             """
@@ -115,7 +115,7 @@ class PodMapperTest {
           UNKNOWN | {phase: Running, conditions: [{type: Ready, status: "False"}, {type: ContainersReady, status: "True"}], containerStatuses: [{name: aerospike-server, ready: true, state: {running: {}}}]}
           READY   | {phase: Running, conditions: [{type: Ready, status: "False"}, {type: ContainersReady, status: "False"}], containerStatuses: [{name: sidecar, ready: false}, {name: aerospike-server, ready: true, state: {running: {}}}]}
           """)
-  void theServersContainerIsReadByItself(ServerContainerState wanted, String status) {
+  void mapsServerContainerState(ServerContainerState wanted, String status) {
     assertThat(read("status: " + status + "\n").server()).isEqualTo(wanted);
   }
 
@@ -131,7 +131,7 @@ class PodMapperTest {
           false | [{name: aerospike-init, state: {terminated: {exitCode: 0}}}]
           false | []
           """)
-  void volumesArePreparedWhenTheirContainerHasEndedWell(boolean carriedOut, String containers) {
+  void volumesAreInitializedAfterSuccessfulExit(boolean carriedOut, String containers) {
     String marked =
         POD.replace(
             "annotations: {",
@@ -150,7 +150,7 @@ class PodMapperTest {
     "0123456789abcdef, 1, '', c1",
     "0123456789abcdef, 0, run-1, c1"
   })
-  void theHashOfAFileThatWasCopiedCountsUntilALiveChange(
+  void usesCopiedConfigHashUntilDynamicChange(
       String message, int exit, String changedIn, String hash) {
     String status =
         "status: {initContainerStatuses: [{name: aerospike-init, state: {terminated:"
@@ -162,7 +162,7 @@ class PodMapperTest {
   }
 
   @Test
-  void aGateThatIsNotSatisfiedSaysNothingOfTheServer() {
+  void falseReadinessGateDoesNotAffectServerState() {
     String gated =
         POD.replace("spec:\n", "spec:\n  readinessGates: [{conditionType: lb/healthy}]\n");
     String status =
@@ -173,14 +173,14 @@ class PodMapperTest {
         .isEqualTo(ServerContainerState.READY);
   }
 
-  /** A kubelet takes note a moment later; who lost sight of the pod speaks later still. */
+  /** The kubelet updates Ready shortly after a gate. The node controller does so much later. */
   @ParameterizedTest
   @CsvSource({
     "12:00:05, 12:00:09, UNKNOWN",
     "12:00:05, 12:00:05, READY",
     "12:00:05, 12:00:01, READY"
   })
-  void aGateThatWasSatisfiedOnlyNowIsNoSignThatNobodyHearsOfThePod(
+  void recentlyPassedGateDoesNotMeanUnreachableKubelet(
       String gate, String ready, ServerContainerState wanted) {
     String gated =
         POD.replace(
@@ -198,7 +198,7 @@ class PodMapperTest {
   }
 
   @Test
-  void aReadyConditionDoesNotMakeAPodReadyThatHasEnded() {
+  void terminatedPodIsNotReady() {
     assertThat(
             read("status: {phase: Succeeded, conditions: [{type: Ready, status: \"True\"}]}")
                 .ready())
@@ -206,7 +206,7 @@ class PodMapperTest {
   }
 
   @Test
-  void aBarePodIsReadWithoutComplaint() {
+  void mapsMinimalPod() {
     ObservedPod pod =
         PodMapper.of(
             YAML.unmarshal(
@@ -219,7 +219,7 @@ class PodMapperTest {
   }
 
   @Test
-  void aPodOnItsWayOutIsTerminating() {
+  void deletedPodIsTerminating() {
     Pod pod = YAML.unmarshal(POD, Pod.class);
     pod.getMetadata().setDeletionTimestamp("2026-01-02T03:04:05Z");
 
@@ -239,13 +239,13 @@ class PodMapperTest {
           {terminated: {exitCode: 137, reason: OOMKilled}} | OOMKilled: s, exit code 137
           {terminated: {exitCode: 1}} | Terminated: s, exit code 1
           """)
-  void theStateOfAContainerIsTroubleOrNot(String state, String trouble) {
+  void classifiesContainerProblems(String state, String trouble) {
     assertThat(read("status: {containerStatuses: [{name: s, state: " + state + "}]}").problem())
         .isEqualTo(Optional.ofNullable(trouble));
   }
 
   @Test
-  void aCrashLoopTellsHowTheLastRunEnded() {
+  void crashLoopReportsLastExitCode() {
     assertThat(
             read("""
             status:
@@ -261,7 +261,7 @@ class PodMapperTest {
   }
 
   @Test
-  void aCrashLoopTellsTheServersLastWordsAndNotHowItWentDown() {
+  void crashLoopReportsCriticalLogLine() {
     assertThat(
             read("""
             status:
@@ -284,7 +284,7 @@ class PodMapperTest {
   }
 
   @Test
-  void aContainerThatIsCriticalOfNothingTellsItsLastLine() {
+  void fallsBackToLastLogLine() {
     assertThat(
             read("status: {containerStatuses: [{name: s, state: {terminated: {exitCode: 2,"
                     + " message: \"one\\ntwo\\n\\n\"}}}]}")
@@ -293,7 +293,7 @@ class PodMapperTest {
   }
 
   @Test
-  void aPodThatFitsNoNodeSaysWhy() {
+  void reportsUnschedulableReason() {
     assertThat(
             read("""
             status:
@@ -309,7 +309,7 @@ class PodMapperTest {
   }
 
   @Test
-  void anEvictedPodSaysWhy() {
+  void reportsEvictionReason() {
     assertThat(read("status: {phase: Failed, reason: Evicted, message: low on memory}").problem())
         .hasValue("Evicted: low on memory");
   }

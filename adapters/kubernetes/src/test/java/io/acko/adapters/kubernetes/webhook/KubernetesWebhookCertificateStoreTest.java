@@ -25,7 +25,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The real API server keeps the contract of the port. */
 @WithControlPlane
 class KubernetesWebhookCertificateStoreTest extends WebhookCertificateStoreContract {
   private final ControlPlane controlPlane;
@@ -110,7 +109,7 @@ class KubernetesWebhookCertificateStoreTest extends WebhookCertificateStoreContr
   }
 
   @Test
-  void aBundleThatCertManagerLooksAfterIsSomebodyElses() {
+  void detectsCertManagerInjection() {
     install();
     client
         .admissionRegistration()
@@ -131,7 +130,7 @@ class KubernetesWebhookCertificateStoreTest extends WebhookCertificateStoreContr
   }
 
   @Test
-  void whatMayNotBeReadIsUnknownAndNotAbsent() {
+  void forbiddenReadIsUnknown() {
     Path nobody = controlPlane.kubeconfigFor("nobody");
     try (KubernetesClient limited = controlPlane.newClient(nobody)) {
       assertThat(registry(limited).keys()).isInstanceOf(ReadResult.Unknown.class);
@@ -140,7 +139,7 @@ class KubernetesWebhookCertificateStoreTest extends WebhookCertificateStoreContr
   }
 
   @Test
-  void theKeysAreASecretThatOtherToolsUnderstand() {
+  void storesKeysInTlsSecret() {
     var entries = new java.util.TreeMap<>(java.util.Map.of("tls.crt", ONE, "tls.key", "k"));
     registry().keep(new WebhookCertificateStore.Keys(entries, Optional.empty()));
     var secret = client.secrets().inNamespace(namespace.name()).withName(names.secret()).get();

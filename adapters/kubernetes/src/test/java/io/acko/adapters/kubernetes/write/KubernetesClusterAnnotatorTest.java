@@ -9,7 +9,6 @@ import io.acko.application.port.kubernetes.ClusterAnnotator;
 import io.acko.application.port.kubernetes.ClusterAnnotatorContract;
 import org.junit.jupiter.api.AutoClose;
 
-/** The real API server keeps the contract of the port. */
 @WithControlPlane
 class KubernetesClusterAnnotatorTest extends ClusterAnnotatorContract {
   @AutoClose private final ApiContractWorld world;

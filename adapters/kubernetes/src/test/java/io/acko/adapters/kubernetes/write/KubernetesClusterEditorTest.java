@@ -9,7 +9,6 @@ import io.acko.application.port.kubernetes.ClusterEditor;
 import io.acko.application.port.kubernetes.ClusterEditorContract;
 import org.junit.jupiter.api.AutoClose;
 
-/** The real API server keeps the contract of the port. */
 @WithControlPlane
 class KubernetesClusterEditorTest extends ClusterEditorContract {
   @AutoClose private final ApiContractWorld world;

@@ -36,7 +36,7 @@ class KubernetesEventRecorderTest extends EventRecorderContract {
   }
 
   @Test
-  void theEventIsThePeersInItsSourceAndBelongsToTheResource() {
+  void eventHasAckoSourceAndInvolvedObject() {
     ClusterResource cluster = world.createCluster();
 
     board()
@@ -59,7 +59,7 @@ class KubernetesEventRecorderTest extends EventRecorderContract {
   }
 
   @Test
-  void aMessageIsCutBetweenCharacters() {
+  void truncatesAtCharacterBoundary() {
     String cut = KubernetesEventRecorder.cut("a" + "€".repeat(1_000));
 
     assertThat(cut.getBytes(StandardCharsets.UTF_8).length).isBetween(1_020, 1_024);

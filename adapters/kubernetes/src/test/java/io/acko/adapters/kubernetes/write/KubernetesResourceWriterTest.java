@@ -78,7 +78,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
   }
 
   @Test
-  void aServiceThatBreaksARuleIsRefusedForGoodWithTheServersWords() {
+  void invalidServiceIsPermanentFailure() {
     ClusterResource owner = world.createCluster();
     JsonObject port = JsonObject.build().put("name", "service").put("port", 70_000).build();
 
@@ -90,7 +90,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
   }
 
   @Test
-  void aFieldThatNoSchemaKnowsIsRefusedForGoodAlthoughTheServerCallsItAnErrorOfItsOwn() {
+  void unknownFieldIsPermanentDespiteStatus500() {
     ClusterResource owner = world.createCluster();
 
     Failure failure = failure(writer().write(owner, service(owner, "prots", JsonValue.of("none"))));
@@ -100,7 +100,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
   }
 
   @Test
-  void anObjectOfAnotherOwnerIsNamedWithThatOwner() {
+  void nameCollisionNamesOwner() {
     ClusterResource owner = world.createCluster();
     ClusterResource other = world.createCluster();
     ObjectRef name = owner.names().headlessService();
@@ -116,7 +116,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
 
   @Test
   @Tag("B151")
-  void whatIsBeingDeletedWithItsNamespaceIsNoFailure() {
+  void terminatingNamespaceIsNotFailure() {
     ClusterResource owner = world.createCluster(Map.of(), Set.of("example.com/hold"));
     world.client().namespaces().withName(world.namespace()).delete();
 
@@ -137,7 +137,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
   }
 
   @Test
-  void anObjectOfOursThatLostTheLabelByWhichTheCachesSelectGetsItBack() {
+  void restoresApplicationLabel() {
     ClusterResource owner = world.createCluster();
     Step.OnObject step = service(owner, "clusterIP", JsonValue.of("None"));
     writer().write(owner, step);
@@ -155,9 +155,9 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
         .containsEntry(ObjectNames.NAME_LABEL, ObjectNames.APPLICATION);
   }
 
-  /** Two ports of one name are refused, and the peer's would stay beside ours. */
+  /** Without the migration, ACKO's port would remain and be rejected as a duplicate. */
   @Test
-  void whatThePeerWroteGoesWithTheFirstApplyAndWhatOthersAddedStays() {
+  void firstApplyRemovesAckoFieldsAndKeepsOthers() {
     ClusterResource owner = world.createCluster();
     ApiPath path = ApiPath.of(owner.key(), owner.names().headlessService());
     Step.Apply before = service(owner, "publishNotReadyAddresses", JsonValue.of(true));
@@ -183,7 +183,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
   }
 
   @Test
-  void whatAProgramOfThePeersNameAddsToAnObjectOfOursStays() {
+  void doesNotMigrateFieldsAfterFirstApply() {
     ClusterResource owner = world.createCluster();
     Step.Apply step = service(owner, "clusterIP", JsonValue.of("None"));
     writer().write(owner, step);

@@ -15,7 +15,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** When a replica may be asked, and what is told of its certificates. */
 class CertificateReloaderTest {
   private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
   private static final CertificateIssuer ISSUER =
@@ -45,13 +44,13 @@ class CertificateReloaderTest {
   @Test
   @Tag("B096")
   @Tag("F167")
-  void aReplicaWithoutACertificateIsNotReadyAndSaysWhy() {
+  void notReadyWithoutCertificate() {
     keeper.look();
     assertThat(keeper.unreadiness().orElseThrow()).contains("no answer yet");
   }
 
   @Test
-  void aReplicaWithACertificateIsReadyUntilThatEnds() {
+  void readyUntilCertificateExpires() {
     CertifiedKey identity = offered();
     keeper.look();
     assertThat(keeper.unreadiness()).isEmpty();
@@ -60,7 +59,7 @@ class CertificateReloaderTest {
   }
 
   @Test
-  void whatIsServedStaysWhileNothingBetterIsOffered() {
+  void keepsCertificateWhenReloadFails() {
     CertifiedKey identity = offered();
     keeper.look();
     offer = CertificateLoadResult.nothing("no answer");
@@ -70,7 +69,7 @@ class CertificateReloaderTest {
   }
 
   @Test
-  void theEndOfEveryCertificateIsTold() {
+  void reportsValidityOfEveryCertificate() {
     CertifiedKey identity = offered();
     keeper.look();
     assertThat(told)
@@ -81,7 +80,7 @@ class CertificateReloaderTest {
   }
 
   @Test
-  void aLookThatFailsInAnyWayIsFollowedByAnother() throws InterruptedException {
+  void continuesAfterFailedReload() throws InterruptedException {
     offered();
     AtomicInteger looks = new AtomicInteger();
     CountDownLatch used = new CountDownLatch(1);

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Which move is due when, and that each is safe on its own. */
 class CertificateRotationTest {
   private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
   private static final CertificateTimes TIMES = CertificateTimes.USUAL;
@@ -34,19 +33,19 @@ class CertificateRotationTest {
   }
 
   @Test
-  void whereNothingIsKeysBegin() {
+  void beginsWithoutCertificates() {
     assertThat(due(CertificateSet.EMPTY, BEGIN)).isEqualTo(Step.BEGIN);
     assertThat(due(fresh, BEGIN)).isEqualTo(Step.NONE);
     assertThat(fresh.isServingCurrent()).isTrue();
   }
 
   @Test
-  void keysThatAreFineAreLeftAlone() {
+  void leavesValidCertificatesUnchanged() {
     assertThat(due(fresh, day(200))).isEqualTo(Step.NONE);
   }
 
   @Test
-  void anAuthorityIsFollowedByAnotherWhenTwoThirdsOfItsTimeAreOver() {
+  void preparesNextCaAfterTwoThirdsOfLifetime() {
     assertThat(due(fresh, day(244))).isEqualTo(Step.PREPARE);
     CertificateSet prepared = after(Step.PREPARE, fresh, day(244));
     assertThat(prepared.serving()).isEqualTo(fresh.serving());
@@ -55,13 +54,13 @@ class CertificateRotationTest {
   }
 
   @Test
-  void anAuthorityThatTheApiServerIsNotKnownToTrustNeverSigns() {
+  void doesNotPromoteUntrustedCa() {
     CertificateSet prepared = after(Step.PREPARE, fresh, day(244));
     assertThat(rotation.due(prepared, day(360), Optional.empty())).isEqualTo(Step.NONE);
   }
 
   @Test
-  void anAuthorityThatHasBeenTrustedForAWhileSigns() {
+  void promotesCaAfterPropagationDelay() {
     CertificateSet prepared = after(Step.PREPARE, fresh, day(244));
     Instant trusted = day(245);
     assertThat(rotation.due(prepared, trusted, Optional.of(trusted))).isEqualTo(Step.NONE);
@@ -74,7 +73,7 @@ class CertificateRotationTest {
   }
 
   @Test
-  void aFormerAuthorityStopsToBeTrustedADayAfterItsLastCertificateWasReplaced() {
+  void retiresFormerCaAfterOneDay() {
     CertificateSet promoted = after(Step.PROMOTE, after(Step.PREPARE, fresh, day(244)), day(245));
     assertThat(due(promoted, day(246).minusSeconds(1))).isEqualTo(Step.NONE);
     assertThat(due(promoted, day(246))).isEqualTo(Step.RETIRE);
@@ -85,7 +84,7 @@ class CertificateRotationTest {
   }
 
   @Test
-  void otherNamesAskForAnotherCertificateOfTheSameAuthority() {
+  void reissuesForNewNames() {
     CertificateRotation renamed = new CertificateRotation(ISSUER, TIMES, NAMES.and("10.1.2.3"));
     assertThat(renamed.due(fresh, BEGIN, Optional.empty())).isEqualTo(Step.REISSUE);
     CertificateSet reissued = renamed.after(Step.REISSUE, fresh, BEGIN, List.of());
@@ -95,23 +94,23 @@ class CertificateRotationTest {
   }
 
   @Test
-  void keysThatHaveEndedBeginAnew() {
+  void restartsAfterExpiry() {
     assertThat(due(fresh, day(366))).isEqualTo(Step.BEGIN);
   }
 
   @Test
-  void keysThatBeginAnewLeaveTrustedWhatWas() {
+  void restartKeepsTrustedCas() {
     List<X509Certificate> foreign = List.of(ISSUER.authority(BEGIN).certificate());
     CertificateSet begun = rotation.after(Step.BEGIN, CertificateSet.EMPTY, day(1), foreign);
     assertThat(begun.trusted()).hasSize(2).containsAll(foreign);
     assertThat(due(begun, day(2))).isEqualTo(Step.RETIRE);
     assertThat(rotation.after(Step.BEGIN, CertificateSet.EMPTY, day(400), foreign).trusted())
-        .as("what has ended helps nobody")
+        .as("expired CAs are dropped")
         .hasSize(1);
   }
 
   @Test
-  void keysOfWhichAPartIsLostAreMended() {
+  void repairsIncompleteCertificateSet() {
     CertificateSet noLeaf =
         new CertificateSet(Optional.empty(), fresh.authority(), Optional.empty(), List.of());
     assertThat(due(noLeaf, BEGIN)).isEqualTo(Step.REISSUE);
@@ -128,7 +127,7 @@ class CertificateRotationTest {
   }
 
   @Test
-  void keysAreTheSameAfterTheyWereKept() {
+  void survivesSerialization() {
     CertificateSet all =
         after(
             Step.PREPARE, after(Step.PROMOTE, after(Step.PREPARE, fresh, day(1)), day(2)), day(3));
@@ -139,7 +138,7 @@ class CertificateRotationTest {
   }
 
   @Test
-  void tenYearsHaveNoMomentWithoutTrust() {
+  void staysTrustedForTenYears() {
     CertificateSet keys = CertificateSet.EMPTY;
     Optional<Instant> trusted = Optional.empty();
     List<Step> moves = new ArrayList<>();
@@ -153,11 +152,11 @@ class CertificateRotationTest {
         assertThat(keys.serving().orElseThrow().certificate().getNotAfter().toInstant())
             .isAfter(now);
         assertThat(next.isServingTrusted()).as("%s at %s", move, now).isTrue();
-        // What the API server trusted before the write has to do for what is served after it.
+        // The old bundle must cover the new serving certificate.
         assertThat(keys.trusted().stream().anyMatch(next::isServedBy))
             .as("%s at %s", move, now)
             .isTrue();
-        // And what replicas still serve has to do with what is trusted after it.
+        // The new bundle must cover the certificate that replicas still serve.
         assertThat(move == Step.RETIRE || next.trusted().stream().anyMatch(keys::isServedBy))
             .as("%s at %s", move, now)
             .isTrue();
@@ -171,11 +170,11 @@ class CertificateRotationTest {
   }
 
   @Test
-  void keysThatWereMadeWhileAClockWasFarAheadBeginAnew() {
+  void restartsIfNotYetValid() {
     CertificateSet ahead = after(Step.BEGIN, CertificateSet.EMPTY, day(700));
     assertThat(due(ahead, day(1))).isEqualTo(Step.BEGIN);
     assertThat(rotation.after(Step.BEGIN, ahead, day(1), ahead.trusted()).former())
-        .as("nobody can be met with a certificate of it")
+        .as("a CA that is not yet valid is dropped")
         .isEmpty();
     CertificateSet leaf =
         new CertificateSet(
@@ -187,7 +186,7 @@ class CertificateRotationTest {
   }
 
   @Test
-  void aClockThatIsALittleAheadMakesKeysThatDo() {
+  void toleratesSmallClockSkew() {
     assertThat(due(fresh, BEGIN.minus(Duration.ofMinutes(59)))).isEqualTo(Step.NONE);
   }
 }

@@ -15,7 +15,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keys that somebody else makes. */
 class MountedCertificatesTest {
   private static final CertificateIssuer ISSUER =
       new CertificateIssuer(CertificateTimes.USUAL.lifetime());
@@ -50,7 +49,7 @@ class MountedCertificatesTest {
   }
 
   @Test
-  void whatIsMountedIsServedAndTrusted() throws IOException {
+  void servesAndTrustsMountedCertificate() throws IOException {
     CertifiedKey authority = ISSUER.authority(now);
     CertifiedKey leaf = mount(authority);
     assertThat(look().identity()).contains(leaf);
@@ -64,7 +63,7 @@ class MountedCertificatesTest {
   }
 
   @Test
-  void anotherAuthorityIsTrustedBesideTheOneBeforeUntilEveryReplicaHasSeenIt() throws IOException {
+  void trustsOldAndNewCaDuringOverlap() throws IOException {
     CertifiedKey former = ISSUER.authority(now);
     mount(former);
     look();
@@ -80,7 +79,7 @@ class MountedCertificatesTest {
   }
 
   @Test
-  void aKeyThatDoesNotFitYetChangesNothing() throws IOException {
+  void ignoresMismatchedKey() throws IOException {
     CertifiedKey authority = ISSUER.authority(now);
     mount(authority);
     look();
@@ -94,12 +93,12 @@ class MountedCertificatesTest {
   }
 
   @Test
-  void anEmptyDirectoryIsTroubleWithItsName() {
+  void reportsEmptyDirectory() {
     assertThat(look().trouble().orElseThrow()).contains(directory.toString());
   }
 
   @Test
-  void whereNoAuthorityIsMountedTrustIsSomebodyElses() throws IOException {
+  void leavesBundlesAloneWithoutCa() throws IOException {
     mount(ISSUER.authority(now));
     Files.delete(directory.resolve("ca.crt"));
     assertThat(look().identity()).isPresent();
@@ -107,14 +106,14 @@ class MountedCertificatesTest {
   }
 
   @Test
-  void aFollowerDoesNotWrite() throws IOException {
+  void followerDoesNotWrite() throws IOException {
     mount(ISSUER.authority(now));
     new MountedCertificates(directory, registry, () -> false).look(now, Optional.empty());
     assertThat(registry.writes()).isZero();
   }
 
   @Test
-  void anAuthorityThatCannotBeReadIsTold() throws IOException {
+  void reportsInvalidCa() throws IOException {
     CertifiedKey leaf = mount(ISSUER.authority(now));
     look();
     List<X509Certificate> before = trusted();

@@ -47,7 +47,7 @@ class PemTest {
     return new CertifiedKey(List.of(certificate), keys.getPrivate());
   }
 
-  /** As older tools write RSA keys, PKCS#1. */
+  /** Encodes an RSA key as PKCS#1. */
   private static String pkcs1(CertifiedKey identity) throws Exception {
     StringWriter text = new StringWriter();
     try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
@@ -56,7 +56,7 @@ class PemTest {
     return text.toString();
   }
 
-  /** As openssl writes keys on curves, SEC1. */
+  /** Encodes an EC key as SEC1. */
   private static String sec1(CertifiedKey identity) throws Exception {
     var secret = ((java.security.interfaces.ECPrivateKey) identity.key()).getS();
     StringWriter text = new StringWriter();
@@ -71,7 +71,7 @@ class PemTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"RSA", "EC"})
-  void whatIsWrittenIsRead(String algorithm) throws Exception {
+  void readsWrittenPem(String algorithm) throws Exception {
     CertifiedKey identity = selfSigned(algorithm);
     assertThat(Pem.text(identity.key())).startsWith("-----BEGIN PRIVATE KEY-----");
     assertThat(Pem.identity(Pem.text(identity.chain()), Pem.text(identity.key())))
@@ -79,7 +79,7 @@ class PemTest {
   }
 
   @Test
-  void keysOfTheOldFormsAreReadToo() throws Exception {
+  void readsPkcs1AndSec1Keys() throws Exception {
     CertifiedKey rsa = selfSigned("RSA");
     assertThat(pkcs1(rsa)).startsWith("-----BEGIN RSA PRIVATE KEY-----");
     assertThat(Pem.identity(Pem.text(rsa.chain()), pkcs1(rsa))).contains(rsa);
@@ -89,7 +89,7 @@ class PemTest {
   }
 
   @Test
-  void aKeyThatDoesNotFitIsNoIdentity() throws Exception {
+  void rejectsMismatchedKey() throws Exception {
     CertifiedKey one = selfSigned("EC");
     CertifiedKey other = selfSigned("EC");
     CertifiedKey third = selfSigned("RSA");
@@ -107,20 +107,20 @@ class PemTest {
         "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n",
         "-----BEGIN PRIVATE KEY-----\n!!\n-----END PRIVATE KEY-----\n"
       })
-  void whatCannotBeReadIsNothing(String text) {
+  void invalidPemIsEmpty(String text) {
     assertThat(Pem.certificates(text)).isEmpty();
     assertThat(Pem.identity(text, text)).isEmpty();
   }
 
   @Test
-  void severalCertificatesAreReadInTheirOrder() throws Exception {
+  void readsCertificatesInOrder() throws Exception {
     List<X509Certificate> both =
         List.of(selfSigned("EC").certificate(), selfSigned("RSA").certificate());
     assertThat(Pem.certificates(Pem.text(both))).isEqualTo(both);
   }
 
   @Test
-  void theTextOfAnIdentityTellsNoKey() throws GeneralSecurityException {
+  void toStringOmitsPrivateKey() throws GeneralSecurityException {
     CertifiedKey authority =
         new CertificateIssuer(CertificateTimes.USUAL.lifetime()).authority(NOW);
     assertThat(authority.toString()).contains("acko webhook CA").doesNotContain("PRIVATE");

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** A leader and its followers share keys, and the API server trusts whatever they serve. */
+/** The replicas share certificates, and the API server always trusts the ones they serve. */
 class SelfManagedCertificatesTest {
-  /** Far longer than in use: what is safe at this pace is safe at any. */
+  /** Much longer than the production interval, which makes the test stricter. */
   private static final Duration INTERVAL = Duration.ofMinutes(30);
 
   private final SimulatedWebhookCertificateStore registry = new SimulatedWebhookCertificateStore();
@@ -28,7 +28,6 @@ class SelfManagedCertificatesTest {
     registry.install("validating", 2);
   }
 
-  /** One process. */
   private final class Replica {
     private final boolean leads;
     private SelfManagedCertificates keys;
@@ -57,7 +56,7 @@ class SelfManagedCertificatesTest {
       return offer;
     }
 
-    /** Whether every webhook trusts what this serves. */
+    /** Returns whether every webhook trusts this replica's certificate. */
     boolean isTrusted() {
       return served
           .map(
@@ -86,29 +85,29 @@ class SelfManagedCertificatesTest {
     return CertificateSet.read(registry.keys().found().orElseThrow().entries());
   }
 
-  /** Both look, the follower first, and later. */
-  private void pass() {
+  /** Reloads the follower and then the leader, and advances the clock. */
+  private void reloadBoth() {
     follower.look();
     leader.look();
     now = now.plus(INTERVAL);
   }
 
   private void begun() {
-    pass();
-    pass();
+    reloadBoth();
+    reloadBoth();
     assertThat(leader.isTrusted()).isTrue();
     assertThat(follower.isTrusted()).isTrue();
   }
 
   @Test
-  void theLeaderBeginsAndTheFollowerServesTheSame() {
+  void followerServesLeadersCertificate() {
     assertThat(follower.look().trouble()).contains("the leader has not issued a certificate yet");
     begun();
     assertThat(follower.served).isEqualTo(leader.served);
   }
 
   @Test
-  void aFollowerNeverWrites() {
+  void followerNeverWrites() {
     begun();
     int writes = registry.writes();
     now = now.plus(Duration.ofDays(400));
@@ -119,22 +118,22 @@ class SelfManagedCertificatesTest {
   }
 
   @Test
-  void keysInOrderCostNoWrite() {
+  void validCertificatesCauseNoWrite() {
     begun();
     int writes = registry.writes();
     for (int i = 0; i < 20; i++) {
-      pass();
+      reloadBoth();
     }
     assertThat(registry.writes()).isEqualTo(writes);
   }
 
   @Test
-  void throughAWholeRotationWhateverIsServedIsTrusted() {
+  void staysTrustedThroughoutRotation() {
     begun();
     Optional<CertifiedKey> before = leader.served;
     now = now.plus(Duration.ofDays(250));
     for (int i = 0; i < 24 * 2 + 10; i++) {
-      pass();
+      reloadBoth();
       assertThat(leader.isTrusted()).as("leader at %s", now).isTrue();
       assertThat(follower.isTrusted()).as("follower at %s", now).isTrue();
     }
@@ -149,13 +148,13 @@ class SelfManagedCertificatesTest {
   }
 
   @Test
-  void aRotationGoesOnWhereANewLeaderFindsIt() {
+  void newLeaderContinuesRotation() {
     begun();
     now = now.plus(Duration.ofDays(250));
     for (int i = 0; i < 6; i++) {
       leader.restart();
       for (int j = 0; j < 12; j++) {
-        pass();
+        reloadBoth();
         assertThat(leader.isTrusted() && follower.isTrusted()).as("at %s", now).isTrue();
       }
     }
@@ -165,51 +164,51 @@ class SelfManagedCertificatesTest {
   }
 
   @Test
-  void aBundleThatSomebodyHasBrokenIsMended() {
+  void repairsCorruptedBundle() {
     begun();
     Registration first = registrations().getFirst();
     registry.trust(first, "");
     assertThat(leader.isTrusted()).isFalse();
-    pass();
+    reloadBoth();
     assertThat(leader.isTrusted()).isTrue();
   }
 
   @Test
-  void aBundleThatSomebodyElseLooksAfterIsLeftAlone() {
+  void leavesInjectedBundleAlone() {
     registry.inject("mutating", "theirs");
-    pass();
-    pass();
+    reloadBoth();
+    reloadBoth();
     assertThat(registrations().getFirst().bundles()).containsExactly("theirs");
   }
 
   @Test
-  void keysThatAreLostAreReplacedAndNobodyServesTheNewOnesTooEarly() {
+  void replacesLostKeysWithoutBreakingTrust() {
     begun();
     registry.loseKeys();
     leader.restart();
     for (int i = 0; i < 5; i++) {
-      pass();
+      reloadBoth();
       assertThat(follower.isTrusted()).as("pass %d", i).isTrue();
     }
     assertThat(follower.served).isEqualTo(leader.served);
   }
 
   @Test
-  void keysThatCannotBeReadAreReplaced() {
+  void replacesUnreadableKeys() {
     begun();
     Keys broken = registry.keys().found().orElseThrow();
     TreeMap<String, String> entries = new TreeMap<>(broken.entries());
     entries.replaceAll((_, _) -> "broken");
     registry.keep(new Keys(entries, broken.seen()));
     for (int i = 0; i < 5; i++) {
-      pass();
+      reloadBoth();
       assertThat(leader.isTrusted() && follower.isTrusted()).as("pass %d", i).isTrue();
     }
     assertThat(kept().isServingCurrent()).isTrue();
   }
 
   @Test
-  void whileNothingIsKnownNothingIsChangedAndServingGoesOn() {
+  void keepsServingWhileStoreIsUnavailable() {
     begun();
     Optional<CertifiedKey> before = leader.served;
     int writes = registry.writes();
@@ -219,12 +218,12 @@ class SelfManagedCertificatesTest {
     assertThat(leader.served).isEqualTo(before);
     registry.fallSilent(Optional.empty());
     assertThat(registry.writes()).isEqualTo(writes);
-    pass();
+    reloadBoth();
     assertThat(registry.writes()).isGreaterThan(writes);
   }
 
   @Test
-  void twoWhoBothThinkTheyLeadEndWithTheKeysOfOne() {
+  void twoLeadersConvergeOnOneCertificate() {
     Replica rival = new Replica(true);
     leader.look();
     rival.look();
@@ -235,15 +234,15 @@ class SelfManagedCertificatesTest {
   }
 
   @Test
-  void aClockThatJumpedAheadAndCameBackIsOverAtTheNextLook() {
+  void recoversFromTemporaryClockJump() {
     begun();
     Instant right = now;
     now = now.plus(Duration.ofDays(800));
-    pass();
-    pass();
+    reloadBoth();
+    reloadBoth();
     now = right;
-    pass();
-    pass();
+    reloadBoth();
+    reloadBoth();
     assertThat(leader.served.orElseThrow().certificate().getNotBefore().toInstant()).isBefore(now);
     assertThat(leader.isTrusted()).isTrue();
     assertThat(follower.isTrusted()).isTrue();

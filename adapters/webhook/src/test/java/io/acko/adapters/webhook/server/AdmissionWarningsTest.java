@@ -18,13 +18,13 @@ class AdmissionWarningsTest {
   }
 
   @Test
-  void aShortWarningIsOneLine() {
+  void shortWarningIsOneLine() {
     assertThat(AdmissionWarnings.of(List.of(warning("spec.image", "has no tag"))))
         .containsExactly("spec.image: has no tag; mend it [some-rule]");
   }
 
   @Test
-  void aLongWarningIsSeveralLinesAndLosesNoWord() {
+  void wrapsLongWarningWithoutLoss() {
     String words =
         IntStream.range(0, 80).mapToObj(n -> "word" + n).collect(Collectors.joining(" "));
     List<String> lines = AdmissionWarnings.of(List.of(warning("spec", words)));
@@ -35,14 +35,14 @@ class AdmissionWarningsTest {
   }
 
   @Test
-  void whatDoesNotFitIsCounted() {
+  void countsWarningsThatDoNotFit() {
     List<String> lines =
         AdmissionWarnings.of(Collections.nCopies(1_000, warning("spec.size", "is too large")));
     assertThat(lines.getLast()).isEqualTo("and " + (1_000 - lines.size() + 1) + " more warnings");
   }
 
   @Test
-  void everyLineKeepsTheLimitsOfTheApiWhateverItSays() {
+  void alwaysRespectsApiLimits() {
     Random chance = new Random(7);
     for (int i = 0; i < 300; i++) {
       List<Finding> findings =

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Bodies share a room; whatever happens to one, its part is free again. */
 class BodyReaderTest {
   private final BodyReader reader = new BodyReader();
 
@@ -18,7 +17,7 @@ class BodyReaderTest {
     return reader.read(new ByteArrayInputStream(new byte[length]));
   }
 
-  /** Fills the room with whole bodies, and tells how many of these it holds. */
+  /** Reads bodies until the memory budget is used up, and returns them. */
   private List<RequestBody.Whole> filled() throws IOException {
     List<RequestBody.Whole> held = new ArrayList<>();
     while (read(BodyReader.LONGEST) instanceof RequestBody.Whole whole) {
@@ -28,7 +27,7 @@ class BodyReaderTest {
   }
 
   @Test
-  void bodiesUpToTheLongestAreReadWhole() throws IOException {
+  void readsBodiesUpToLimit() throws IOException {
     for (int length : new int[] {0, 1, 65_535, 65_536, 65_537, BodyReader.LONGEST}) {
       assertThat(read(length))
           .isInstanceOfSatisfying(
@@ -42,7 +41,7 @@ class BodyReaderTest {
   }
 
   @Test
-  void whereThereIsNoRoomLeftABodyIsRefusedUntilAnotherIsReleased() throws IOException {
+  void rejectsBodyUntilBudgetIsReleased() throws IOException {
     List<RequestBody.Whole> held = filled();
     assertThat(held).hasSizeGreaterThan(3);
     assertThat(read(1)).isInstanceOf(RequestBody.NoRoom.class);
@@ -51,7 +50,7 @@ class BodyReaderTest {
   }
 
   @Test
-  void bodiesThatCameToNothingTakeNoRoom() throws IOException {
+  void failedReadsReleaseBudget() throws IOException {
     List<RequestBody.Whole> held = filled();
     held.forEach(reader::release);
     for (int i = 0; i < 50; i++) {
@@ -61,7 +60,7 @@ class BodyReaderTest {
     assertThat(filled()).hasSameSizeAs(held);
   }
 
-  /** Ends with a reset after three million bytes. */
+  /** Fails with a connection reset after three million bytes. */
   private static final class Broken extends InputStream {
     private int read;
 

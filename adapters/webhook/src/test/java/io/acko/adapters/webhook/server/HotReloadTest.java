@@ -13,7 +13,6 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Another certificate is for new connections; open ones notice nothing. */
 class HotReloadTest {
   private static final String REVIEW = JsonPrinter.print(Reviews.creation(Reviews.cluster(3)));
 
@@ -56,7 +55,7 @@ class HotReloadTest {
     return socket.getSession().getPeerCertificates()[0];
   }
 
-  /** Moves the clock until another certificate is served. */
+  /** Advances the clock until a new certificate is served. */
   private void rotate() {
     rig.now.updateAndGet(now -> now.plus(Duration.ofDays(250)));
     rig.keeper.look();
@@ -66,7 +65,7 @@ class HotReloadTest {
   }
 
   @Test
-  void anOpenConnectionOutlivesTheCertificateItBeganWith() throws IOException {
+  void openConnectionSurvivesRotation() throws IOException {
     try (SSLSocket old = rig.connect()) {
       assertThat(ask(old)).contains("200");
       Certificate before = certificate(old);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** Small damages of a document, each of which follows from chance alone. */
+/** Random mutations of a JSON document, for fuzzing. */
 final class Mutation {
   private static final List<JsonValue> STRANGE =
       List.of(
@@ -40,7 +40,7 @@ final class Mutation {
     return value;
   }
 
-  /** One node anywhere is replaced, renamed, doubled or taken away. */
+  /** Replaces, renames, duplicates or removes one node. */
   static JsonValue ofTree(JsonValue value, Random chance) {
     return switch (value) {
       case JsonObject map when !map.entries().isEmpty() && chance.nextInt(5) > 0 -> {
@@ -70,7 +70,7 @@ final class Mutation {
     };
   }
 
-  /** A bit is turned, or a stretch taken out, doubled or cut off. */
+  /** Flips a bit, or removes, duplicates or truncates a range of bytes. */
   static byte[] ofBytes(byte[] bytes, Random chance) {
     if (bytes.length == 0) {
       return new byte[] {(byte) chance.nextInt(256)};

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Requests that are no reviews are refused clearly, and in time. */
+/** Malformed HTTP requests get a clear and timely error. */
 class RequestTest {
   private static final Rig RIG = new Rig();
   private static final HttpClient CLIENT = RIG.client();
@@ -67,19 +67,19 @@ class RequestTest {
         "{\"apiVersion\":\"admission.k8s.io/v1\",\"kind\":\"Pod\",\"request\":{\"uid\":\"1\"}}",
         "<html></html>"
       })
-  void whatIsNoReviewIsABadRequest(String body) {
+  void rejectsNonReviewBody(String body) {
     assertThat(code(body)).isEqualTo(400);
   }
 
   @Test
-  void bytesThatAreNoTextAreABadRequest() {
+  void rejectsBinaryBody() {
     assertThat(code(new byte[] {(byte) 0xff, (byte) 0xfe, 0, 1, 2})).isEqualTo(400);
     assertThat(code(new byte[100_000])).isEqualTo(400);
   }
 
   @ParameterizedTest
   @CsvSource({"[,]", "{\"a\":,}"})
-  void aHundredThousandLevelsAreABadRequest(String open, String close) {
+  void rejectsDeepNesting(String open, String close) {
     int levels = 100_000;
     String deep =
         "{\"apiVersion\":\"admission.k8s.io/v1\",\"kind\":\"AdmissionReview\",\"request\":{\"uid\":\"1\",\"object\":"
@@ -92,7 +92,7 @@ class RequestTest {
   }
 
   @Test
-  void aNumberWhoseDigitsWouldFillTheHeapDoesNot() {
+  void survivesHugeNumber() {
     String review =
         new String(GOOD, StandardCharsets.UTF_8).replace("\"size\":3", "\"size\":1e999999999");
     assertThat(review).contains("1e999999999");
@@ -101,7 +101,7 @@ class RequestTest {
   }
 
   @Test
-  void tenMebibytesAreTooMuchAndTheirSenderHearsIt() {
+  void rejectsOversizedBodyWithResponse() {
     byte[] large = new byte[10 * 1024 * 1024];
     java.util.Arrays.fill(large, (byte) ' ');
     HttpResponse<String> response = RIG.post(CLIENT, Rig.CLUSTERS, large);
@@ -111,7 +111,7 @@ class RequestTest {
   }
 
   @Test
-  void tenMebibytesOfUnknownLengthAreTooMuchToo() {
+  void rejectsOversizedChunkedBody() {
     byte[] block = " ".repeat(1024 * 1024).getBytes(StandardCharsets.UTF_8);
     HttpRequest request =
         RIG.request(Rig.CLUSTERS)
@@ -123,7 +123,7 @@ class RequestTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"GET", "PUT", "DELETE", "PATCH", "OPTIONS", "HEAD"})
-  void onlyPostsAreTaken(String method) {
+  void acceptsOnlyPost(String method) {
     HttpRequest request =
         RIG.request(Rig.CLUSTERS)
             .header("Content-Type", "application/json")
@@ -137,7 +137,7 @@ class RequestTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"text/plain", "application/yaml", "application/x-www-form-urlencoded", "json"})
-  void onlyJsonIsTaken(String mediaType) {
+  void acceptsOnlyJson(String mediaType) {
     HttpRequest request =
         RIG.request(Rig.CLUSTERS)
             .header("Content-Type", mediaType)
@@ -150,7 +150,7 @@ class RequestTest {
   }
 
   @Test
-  void jsonWithACharacterSetIsJson() {
+  void acceptsJsonWithCharset() {
     HttpRequest request =
         RIG.request(Rig.CLUSTERS)
             .header("Content-Type", "Application/JSON; charset=utf-8")
@@ -161,12 +161,12 @@ class RequestTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/", "/validate", Rig.CLUSTERS + "/more", Rig.CLUSTERS + "s", "/%00"})
-  void onlyThePathsOfReviewsAreThere(String path) {
+  void rejectsUnknownPath(String path) {
     assertThat(RIG.post(CLIENT, path, GOOD).statusCode()).isEqualTo(404);
   }
 
   @Test
-  void whoSpeaksNoTlsIsCutOff() throws IOException {
+  void closesPlaintextConnection() throws IOException {
     try (Socket socket = new Socket("127.0.0.1", RIG.port())) {
       socket.setSoTimeout(Math.toIntExact(Rig.PATIENCE.toMillis()));
       socket
@@ -178,7 +178,7 @@ class RequestTest {
   }
 
   @Test
-  void whoSaysNothingAfterConnectingKeepsNobodyElseWaiting() throws IOException {
+  void idleConnectionDoesNotBlockOthers() throws IOException {
     List<Socket> silent = new ArrayList<>();
     for (int i = 0; i < 50; i++) {
       silent.add(new Socket("127.0.0.1", RIG.port()));
@@ -189,10 +189,10 @@ class RequestTest {
     }
   }
 
-  /** The limit of these tests is three seconds; a server without one would wait for ever. */
+  /** The tests set the request time limit to three seconds. */
   @ParameterizedTest
   @ValueSource(strings = {"headers", "body", "chunks"})
-  void whoSendsOneByteNowAndThenIsCutOffWhileOthersAreAnswered(String what) throws Exception {
+  void closesSlowConnectionWithoutBlockingOthers(String what) throws Exception {
     try (SSLSocket slow = RIG.connect()) {
       OutputStream out = slow.getOutputStream();
       out.write(beginning(what).getBytes(StandardCharsets.US_ASCII));
@@ -238,7 +238,7 @@ class RequestTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"-1", "x", "99999999999999999999"})
-  void aLengthThatIsNoneIsNoHang(String length) throws IOException {
+  void invalidContentLengthDoesNotHang(String length) throws IOException {
     try (SSLSocket socket = RIG.connect()) {
       socket
           .getOutputStream()

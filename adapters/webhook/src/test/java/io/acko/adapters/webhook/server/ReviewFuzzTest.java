@@ -13,7 +13,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whatever is made of a review, the answer is a review or a bad request. */
 class ReviewFuzzTest {
   private static final int MUTATIONS = 1_500;
   private static final List<String> PATHS =
@@ -36,7 +35,7 @@ class ReviewFuzzTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
-  void everyAnswerIsAReviewOrABadRequest(long seed) {
+  void mutatedReviewGetsReviewOrBadRequest(long seed) {
     Random chance = new Random(seed);
     HttpClient client = RIG.client();
     for (int i = 0; i < MUTATIONS; i++) {

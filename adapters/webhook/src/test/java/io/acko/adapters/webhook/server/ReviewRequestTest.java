@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the API server is told about what it asks. */
 class ReviewRequestTest {
   private static final Rig RIG = new Rig();
   private static final HttpClient CLIENT = RIG.client();
@@ -42,14 +41,14 @@ class ReviewRequestTest {
   }
 
   @Test
-  void aGoodClusterIsAllowedAndTheUidRepeated() {
+  void allowsValidClusterAndEchoesUid() {
     JsonObject response = validated(Reviews.creation(Reviews.cluster(3)));
     assertThat(allows(response)).isTrue();
     assertThat(response.text("uid")).contains(Reviews.UID);
   }
 
   @Test
-  void aWrongClusterIsRefusedWithEveryFindingAsALineAndACause() {
+  void deniesInvalidClusterWithAllCauses() {
     JsonObject response = validated(Reviews.creation(Reviews.cluster(9)));
     assertThat(allows(response)).isFalse();
     JsonObject status = response.map("status");
@@ -65,25 +64,25 @@ class ReviewRequestTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 8})
-  void aScaleWithinTheLimitIsAllowed(int size) {
+  void allowsScaleWithinLimit(int size) {
     assertThat(allows(validated(Reviews.scale(size)))).isTrue();
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void aScaleBelowTheNumberOfCopiesIsRefused(int size) {
+  void deniesScaleBelowReplicationFactor(int size) {
     assertThat(allows(validated(Reviews.scale(size)))).isFalse();
   }
 
   @Test
-  void aScaleBeyondTheLimitIsRefusedAsAnUpdateWouldBe() {
+  void deniesScaleAboveLimit() {
     JsonObject response = validated(Reviews.scale(9));
     assertThat(allows(response)).isFalse();
     assertThat(response.text("status", "message").orElseThrow()).contains("spec.size");
   }
 
   @Test
-  void aScaleWhoseSizeIsNoNumberIsRefused() {
+  void deniesNonNumericScale() {
     JsonObject review = Reviews.scale(3);
     JsonObject request = review.map("request");
     JsonObject scale =
@@ -94,14 +93,14 @@ class ReviewRequestTest {
   }
 
   @Test
-  void nothingHoldsADeletionBack() {
+  void allowsDeletion() {
     assertThat(allows(validated(Reviews.deletion(Reviews.cluster(9))))).isTrue();
     assertThat(allows(validated(Reviews.deletion(kept(Reviews.cluster(3), false))))).isTrue();
     assertThat(allows(validated(Reviews.deletion(dying(kept(Reviews.cluster(3), true)))))).isTrue();
   }
 
   @Test
-  void onlyTheDeletionOfWhatIsProtectedIsRefusedWithTheWayOut() {
+  void deniesProtectedDeletionWithRemedy() {
     JsonObject answer = validated(Reviews.deletion(kept(Reviews.cluster(3), true)));
     assertThat(allows(answer)).isFalse();
     assertThat(answer.toString())
@@ -115,7 +114,7 @@ class ReviewRequestTest {
   }
 
   @Test
-  void aBrokenResourceOnItsWayOutMayLoseItsFinalizersAndIsNotTouched() {
+  void allowsFinalizerRemovalOnInvalidResource() {
     JsonObject review = Reviews.update(dying(Reviews.cluster(9)), dying(Reviews.cluster(9)));
     assertThat(allows(validated(review))).isTrue();
     JsonObject mutated = RIG.answer(CLIENT, Rig.CLUSTER_DEFAULTS, review);
@@ -124,7 +123,7 @@ class ReviewRequestTest {
   }
 
   @Test
-  void whatWasWrongBeforeKeepsNobodyFromChangingSomethingElse() {
+  void existingErrorDoesNotBlockUnrelatedUpdate() {
     JsonObject before = Reviews.cluster(9);
     JsonObject after =
         before.with("metadata", before.map("metadata").with("labels", JsonObject.EMPTY));
@@ -134,7 +133,7 @@ class ReviewRequestTest {
   }
 
   @Test
-  void otherSubresourcesAreNobodysBusiness() {
+  void allowsOtherSubresources() {
     JsonObject review = Reviews.update(Reviews.cluster(9), Reviews.cluster(3));
     JsonObject status =
         review.with("request", review.map("request").with("subResource", JsonValue.of("status")));
@@ -142,14 +141,14 @@ class ReviewRequestTest {
   }
 
   @Test
-  void aTemplateIsJudgedAtItsOwnPath() {
+  void validatesTemplateAtItsOwnPath() {
     assertThat(allows(RIG.answer(CLIENT, Rig.TEMPLATES, Reviews.creationOfTemplate()))).isTrue();
     assertThat(allows(validated(Reviews.creationOfTemplate()))).isFalse();
   }
 
   @Test
   @Tag("B098")
-  void defaultsAreAPatchThatTouchesNothingElse() {
+  void patchContainsOnlyDefaults() {
     JsonObject spec =
         Clusters.specDocument(3)
             .with("monitoring", JsonObject.EMPTY.with("enabled", JsonValue.of(true)))
@@ -169,14 +168,14 @@ class ReviewRequestTest {
   }
 
   @Test
-  void whereNothingIsMissingThereIsNoPatch() {
+  void noPatchWithoutMissingDefaults() {
     JsonObject response =
         RIG.answer(CLIENT, Rig.CLUSTER_DEFAULTS, Reviews.creation(Reviews.cluster(3)));
     assertThat(response.entries()).containsOnlyKeys("uid", "allowed");
   }
 
   @Test
-  void whileNothingCanBeSeenAScaleIsRefused() {
+  void deniesScaleWhileCacheIsNotSynced() {
     AdmitResource blind =
         new AdmitResource(
             _ -> new ReadResult.Unknown<>("no list yet"),
@@ -189,7 +188,7 @@ class ReviewRequestTest {
   }
 
   @Test
-  void aMistakeOfTheOperatorIsARefusalThatTellsNothingOfItsInside() {
+  void internalErrorDoesNotLeakDetails() {
     AdmitResource mistaken =
         new AdmitResource(
             _ -> new ReadResult.NotFound<>(),

@@ -6,7 +6,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
 
-/** Reviews as an API server sends them. */
+/** Builds AdmissionReview requests as the API server sends them. */
 final class Reviews {
   static final String UID = "705ab4f5-6393-11e8-b7cc-42010a800002";
 
@@ -39,7 +39,7 @@ final class Reviews {
     return of("CREATE", "AerospikeClusterTemplate", template, JsonNull.NULL);
   }
 
-  /** What the scale subresource sends; Go leaves out a zero. */
+  /** Returns a Scale object. The API server omits zero replicas. */
   static JsonObject scale(int replicas) {
     JsonObjectBuilder spec = JsonObject.build();
     if (replicas != 0) {

@@ -33,7 +33,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
-/** A webhook server on the loopback address, and clients that trust whom the API server trusts. */
+/** A webhook server on the loopback address, with clients that trust its CA bundle. */
 final class Rig implements AutoCloseable {
   static final String CLUSTERS = "/validate-acko-io-v1alpha1-aerospikecluster";
   static final String CLUSTER_DEFAULTS = "/mutate-acko-io-v1alpha1-aerospikecluster";
@@ -55,7 +55,9 @@ final class Rig implements AutoCloseable {
   }
 
   /**
-   * @param limit of one judgement
+   * Starts the server.
+   *
+   * @param limit the timeout of one review
    */
   Rig(AdmitResource admission, Duration limit) {
     registry.install("mutating", 2);
@@ -79,7 +81,7 @@ final class Rig implements AutoCloseable {
     server.start();
   }
 
-  /** A cluster of three under one name, nothing under any other. */
+  /** Knows one cluster of three nodes. */
   private static ReadResult<ObservedCluster> observed(io.acko.domain.spec.ClusterKey key) {
     return key.equals(Clusters.KEY)
         ? new ReadResult.Found<>(Clusters.bare(Clusters.resource(Clusters.spec(3))))
@@ -128,7 +130,7 @@ final class Rig implements AutoCloseable {
         .build();
   }
 
-  /** A bare connection, the handshake done. */
+  /** Opens a TLS connection and completes the handshake. */
   SSLSocket connect() throws IOException {
     SSLSocket socket = (SSLSocket) trusting().getSocketFactory().createSocket("127.0.0.1", port());
     socket.setSoTimeout(Math.toIntExact(PATIENCE.toMillis()));
@@ -154,7 +156,7 @@ final class Rig implements AutoCloseable {
     return post(client, path, JsonPrinter.print(review).getBytes(StandardCharsets.UTF_8));
   }
 
-  /** The response inside the review that answers one. */
+  /** Sends a review and returns its response field. */
   JsonObject answer(HttpClient client, String path, JsonValue review) {
     return response(post(client, path, review).body());
   }

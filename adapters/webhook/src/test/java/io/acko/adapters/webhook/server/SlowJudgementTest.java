@@ -15,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** A judgement that does not end keeps nobody waiting, neither its own request nor others. */
 class SlowJudgementTest {
   private static final byte[] SLOW =
       review("\"size\":3,\"templateRef\":{\"name\":\"slow\"}").getBytes(StandardCharsets.UTF_8);
@@ -23,7 +22,7 @@ class SlowJudgementTest {
 
   private final AtomicBoolean stuck = new AtomicBoolean(true);
 
-  /** The template of one name is looked for by a thread that computes and cannot be interrupted. */
+  /** The lookup of one template spins and ignores interrupts. */
   private AdmitResource admission() {
     return new AdmitResource(
         _ -> {
@@ -36,7 +35,7 @@ class SlowJudgementTest {
   }
 
   @Test
-  void isToldInTimeAndOthersAreAnsweredMeanwhile() {
+  void stuckReviewTimesOutWithoutBlockingOthers() {
     try (Rig rig = new Rig(admission(), Duration.ofSeconds(1))) {
       HttpClient client = rig.client();
       List<CompletableFuture<HttpResponse<String>>> slow = new ArrayList<>();

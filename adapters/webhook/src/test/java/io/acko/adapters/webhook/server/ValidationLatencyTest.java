@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Reports how long validations take at 200 requests a second over loopback; asked for with {@code
- * -Dbenchmark=true}. It fails only if an answer is missing: times depend on the machine.
+ * Reports validation latency at 200 requests per second. Enable it with {@code -Dbenchmark=true}.
+ * It fails only on a missing response.
  */
 @Tag("benchmark")
 @EnabledIfSystemProperty(named = "benchmark", matches = "true")
@@ -33,7 +33,7 @@ class ValidationLatencyTest {
           .getBytes(StandardCharsets.UTF_8);
 
   @Test
-  void everyValidationIsAnsweredAtTwoHundredASecond() throws InterruptedException {
+  void answersTwoHundredRequestsPerSecond() throws InterruptedException {
     try (Rig rig = new Rig()) {
       HttpClient client = rig.client();
       run(rig, client, WARM_UP);
@@ -50,10 +50,7 @@ class ValidationLatencyTest {
     }
   }
 
-  /**
-   * The times from when each request was due, so that a slow answer that keeps later requests
-   * waiting counts for those too. A few connections, as an API server keeps them.
-   */
+  /** Measures from each request's scheduled time, to avoid coordinated omission. */
   private static List<Long> run(Rig rig, HttpClient client, Duration duration)
       throws InterruptedException {
     ConcurrentLinkedQueue<Long> nanos = new ConcurrentLinkedQueue<>();
