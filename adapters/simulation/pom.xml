@@ -95,7 +95,7 @@
           <failOnNoGitDirectory>false</failOnNoGitDirectory>
           <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
           <generateGitPropertiesFile>true</generateGitPropertiesFile>
-          <generateGitPropertiesFilename>${project.build.outputDirectory}/io/acko/adapters/simulation/scenario/campaign/commit.properties</generateGitPropertiesFilename>
+          <generateGitPropertiesFilename>${project.build.outputDirectory}/io/acko/adapters/simulation/scenario/seedrun/commit.properties</generateGitPropertiesFilename>
           <includeOnlyProperties>
             <property>git.commit.id.describe</property>
           </includeOnlyProperties>

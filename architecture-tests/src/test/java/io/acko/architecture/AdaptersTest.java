@@ -95,7 +95,7 @@ class AdaptersTest {
                   "SimulateCommand",
                   "EventLog"),
           "statuspage", Set.of("Overview", "StatusPageServer"),
-          "webhook", Set.of("WebhookKeys", "WebhookServer", "WebhookSettings"));
+          "webhook", Set.of("CertificateProvisioner", "WebhookServer", "WebhookSettings"));
 
   static ArchRule adaptersDoNotKnowEachOther(Layout layout) {
     return adapterRule(
@@ -210,35 +210,35 @@ class AdaptersTest {
 
   @Test
   void adaptersNeverDependOnEachOtherExceptOnSharedLibraries() {
-    Proof rule = Proof.of(AdaptersTest::adaptersDoNotKnowEachOther);
+    RuleCheck rule = RuleCheck.of(AdaptersTest::adaptersDoNotKnowEachOther);
     rule.holds();
     rule.isBrokenBy("adapters", "adapters.webhook.KnowsAnotherAdapter");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   @Test
   void adaptersReachTheCoreThroughPortsOnly() {
-    Proof rule = Proof.of(AdaptersTest::adaptersReachTheCoreThroughPorts);
+    RuleCheck rule = RuleCheck.of(AdaptersTest::adaptersReachTheCoreThroughPorts);
     rule.holds();
     rule.isBrokenBy(
         "adapters", "adapters.kubernetes.DrivesThePass", "adapters.webhook.CallsReconcileCluster");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   @Test
   void adaptersDoNotDependOnBootstrap() {
-    Proof rule = Proof.of(AdaptersTest::adaptersDoNotKnowBootstrap);
+    RuleCheck rule = RuleCheck.of(AdaptersTest::adaptersDoNotKnowBootstrap);
     rule.holds();
     rule.isBrokenBy("adapters", "adapters.kubernetes.KnowsBootstrap");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   @Test
   void onlyModulesAndEntryTypesAreUsedFromOutside() {
-    Proof rule = Proof.of(AdaptersTest::adaptersAreUsedThroughEntryTypes);
+    RuleCheck rule = RuleCheck.of(AdaptersTest::adaptersAreUsedThroughEntryTypes);
     rule.holds();
     rule.isBrokenBy("adapters", "bootstrap.UsesInternalType");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   @Test
@@ -283,10 +283,10 @@ class AdaptersTest {
 
   @Test
   void onlyBootstrapSeesMoreThanOneAdapter() {
-    Proof rule = Proof.of(AdaptersTest::onlyBootstrapSeesSeveralAdapters);
+    RuleCheck rule = RuleCheck.of(AdaptersTest::onlyBootstrapSeesSeveralAdapters);
     rule.holds();
     rule.isBrokenBy("adapters", "adapters.crd.SeesTwo");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   private static Set<String> adaptersWithoutOneModule(Layout layout, JavaClasses classes) {

@@ -150,23 +150,23 @@ class CoreDependsOnNothingTest {
 
   @Test
   void domainDependsOnJavaBaseAndItself() {
-    Proof rule = Proof.of(CoreDependsOnNothingTest::domainNeedsJavaBaseOnly);
+    RuleCheck rule = RuleCheck.of(CoreDependsOnNothingTest::domainNeedsJavaBaseOnly);
     rule.holds();
     rule.isBrokenBy("core", "domain.SpeaksSql", "domain.KnowsItsUseCase", "domain.ReadsInternals");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   @Test
   void applicationDependsOnDomainAndJdk() {
-    Proof rule = Proof.of(CoreDependsOnNothingTest::applicationNeedsDomainAndJdkOnly);
+    RuleCheck rule = RuleCheck.of(CoreDependsOnNothingTest::applicationNeedsDomainAndJdkOnly);
     rule.holds();
     rule.isBrokenBy("core", "application.KnowsGuice", "application.KnowsAnAdapter");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   @Test
   void coreHasNoSideEffects() {
-    Proof rule = Proof.of(CoreDependsOnNothingTest::coreIsPure);
+    RuleCheck rule = RuleCheck.of(CoreDependsOnNothingTest::coreIsPure);
     rule.holds();
     rule.isBrokenBy(
         "core",
@@ -181,7 +181,7 @@ class CoreDependsOnNothingTest {
         "application.OpensAFile",
         "application.OpensASocket",
         "application.Logs");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   @Test

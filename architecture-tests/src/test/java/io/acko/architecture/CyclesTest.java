@@ -17,9 +17,9 @@ class CyclesTest {
 
   @Test
   void packagesHaveNoCycles() {
-    Proof rule = Proof.of(CyclesTest::packagesAreFreeOfCycles);
+    RuleCheck rule = RuleCheck.of(CyclesTest::packagesAreFreeOfCycles);
     rule.holds();
     rule.isBrokenBy("cycles", "left.KnowsRight", "right.KnowsLeft");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 }

@@ -52,9 +52,9 @@ class DisruptionsTest {
 
   @Test
   void everyDisruptionNeedsAPrecondition() {
-    Proof rule = Proof.of(DisruptionsTest::stepsButApplyHaveAPrecondition);
+    RuleCheck rule = RuleCheck.of(DisruptionsTest::stepsButApplyHaveAPrecondition);
     rule.holds();
     rule.isBrokenBy("disruptions", "Step$NoPrecondition", "Step$OptionalPrecondition");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 }

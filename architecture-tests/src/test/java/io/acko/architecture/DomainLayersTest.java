@@ -71,10 +71,10 @@ class DomainLayersTest {
 
   @Test
   void domainPackagesUseOnlyLowerLayers() {
-    Proof rule = Proof.of(DomainLayersTest::packagesUseOnlyLowerLayers);
+    RuleCheck rule = RuleCheck.of(DomainLayersTest::packagesUseOnlyLowerLayers);
     rule.holds();
     rule.isBrokenBy("layers", "domain.json.UsesPolicy", "domain.misc.Unlisted");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   @Test

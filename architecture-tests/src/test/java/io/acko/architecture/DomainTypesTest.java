@@ -75,7 +75,7 @@ class DomainTypesTest {
 
   @Test
   void domainTypesAreImmutableAndClosed() {
-    Proof rule = Proof.of(DomainTypesTest::domainTypesAreValues);
+    RuleCheck rule = RuleCheck.of(DomainTypesTest::domainTypesAreValues);
     rule.holds();
     rule.isBrokenBy(
         "types",
@@ -83,7 +83,7 @@ class DomainTypesTest {
         "domain.OpenClass",
         "domain.ChangingClass",
         "domain.SharedCounter");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   @Test

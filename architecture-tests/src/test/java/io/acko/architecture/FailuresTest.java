@@ -76,7 +76,7 @@ class FailuresTest {
     new TreePathScanner<Void, Void>() {
       @Override
       public Void visitCatch(CatchTree handler, Void none) {
-        findings.judged();
+        findings.markChecked();
         return super.visitCatch(handler, none);
       }
 
@@ -137,19 +137,19 @@ class FailuresTest {
 
   @Test
   void noThrowableInACoreSignature() {
-    Proof rule = Proof.of(FailuresTest::coreSignaturesKnowNoThrowable);
+    RuleCheck rule = RuleCheck.of(FailuresTest::coreSignaturesKnowNoThrowable);
     rule.holds();
     rule.isBrokenBy(
         "failures", "domain.ThrowsChecked", "domain.KeepsACause", "application.TakesAThrowable");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   @Test
   void onlyFailureMappersTurnAThrowableIntoAFailure() {
-    Proof rule = Proof.of(FailuresTest::onlyMappersTakeThrowablesAndGiveFailures);
+    RuleCheck rule = RuleCheck.of(FailuresTest::onlyMappersTakeThrowablesAndGiveFailures);
     rule.holds();
     rule.isBrokenBy("failures", "adapters.kubernetes.MapsOnTheSide");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   @Test

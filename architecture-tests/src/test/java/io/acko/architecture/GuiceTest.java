@@ -63,18 +63,18 @@ class GuiceTest {
 
   @Test
   void onlyBootstrapAndModulesUseGuice() {
-    Proof rule = Proof.of(GuiceTest::guiceStaysInBootstrapAndModules);
+    RuleCheck rule = RuleCheck.of(GuiceTest::guiceStaysInBootstrapAndModules);
     rule.holds();
     rule.isBrokenBy("guice", "adapters.kubernetes.Injected");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   @Test
   void oneClassCreatesAllInjectors() {
-    Proof rule = Proof.of(GuiceTest::onlyOneClassUsesTheInjector);
+    RuleCheck rule = RuleCheck.of(GuiceTest::onlyOneClassUsesTheInjector);
     rule.holds();
     rule.isBrokenBy("guice", "bootstrap.LooksThingsUp");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   @Test

@@ -76,26 +76,26 @@ class LibrariesTest {
 
   @Test
   void theKubernetesClientStaysInItsAdapters() {
-    Proof rule = Proof.of(Library.KUBERNETES_CLIENT::isConfined);
+    RuleCheck rule = RuleCheck.of(Library.KUBERNETES_CLIENT::isConfined);
     rule.holds();
     rule.isBrokenBy("libraries", "adapters.webhook.ReadsPods", "adapters.simulation.ReadsPods");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   @Test
   void theAerospikeClientStaysInItsAdapter() {
-    Proof rule = Proof.of(Library.AEROSPIKE_CLIENT::isConfined);
+    RuleCheck rule = RuleCheck.of(Library.AEROSPIKE_CLIENT::isConfined);
     rule.holds();
     rule.isBrokenBy("libraries", "adapters.kubernetes.AsksTheServer");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   @Test
   void onlyServingAdaptersUseAnHttpServer() {
-    Proof rule = Proof.of(Library.HTTP_SERVER::isConfined);
+    RuleCheck rule = RuleCheck.of(Library.HTTP_SERVER::isConfined);
     rule.holds();
     rule.isBrokenBy("libraries", "adapters.kubernetes.ServesHttp");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   @Test

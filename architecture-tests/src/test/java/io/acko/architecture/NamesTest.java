@@ -48,7 +48,7 @@ class NamesTest {
   /** Returns the words of a name in lower case, with vague plurals in the singular. */
   private static Stream<String> words(String name) {
     return WORD_BOUNDARY
-        .splitAsStream(name.replace(KUBERNETES_TERM, "Field"))
+        .splitAsStream(name.replace(KUBERNETES_TERM, "CrdField"))
         .map(word -> word.toLowerCase(Locale.ROOT))
         .map(
             word ->
@@ -57,11 +57,11 @@ class NamesTest {
 
   @Test
   void namesContainNoVagueWord() {
-    Proof rule = Proof.of(NamesTest::namesAreSpecific);
+    RuleCheck rule = RuleCheck.of(NamesTest::namesAreSpecific);
     rule.holds();
     rule.isBrokenBy(
         "names", "QuantityUtils", "PodManager", "BaseStep", "common.Anything", "Outer$StepImpl");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   @Test

@@ -72,7 +72,7 @@ class PolicyRulesTest {
     CompilationUnitTree unit = source.unit();
     String name = String.valueOf(unit.getPackageName());
     if (source.name().endsWith("package-info.java") && name.contains(".domain.policy.")) {
-      findings.judged();
+      findings.markChecked();
       @Nullable String doc =
           source.trees().getDocComment(new TreePath(new TreePath(unit), unit.getPackage()));
       if (doc == null || !doc.strip().contains(".")) {
@@ -92,10 +92,10 @@ class PolicyRulesTest {
 
   @Test
   void noPolicyDependsOnAnotherPolicy() {
-    Proof rule = Proof.of(PolicyRulesTest::policiesAreIndependent);
+    RuleCheck rule = RuleCheck.of(PolicyRulesTest::policiesAreIndependent);
     rule.holds();
     rule.isBrokenBy("policies", "domain.policy.nosy.NosyPolicy");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   @Test

@@ -34,8 +34,8 @@ class PollingTest {
   }
 
   private ReconcileResult pass(ObservedCluster view, Instant at) {
-    ReconcileDecision decision = reconciliation.decide(view, at);
-    return reconciliation.settle(decision, List.of(), at);
+    ReconcileDecision decision = reconciliation.plan(view, at);
+    return reconciliation.complete(decision, List.of(), at);
   }
 
   @Test
@@ -43,10 +43,10 @@ class PollingTest {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
     ObservedCluster running =
         Clusters.withPods(
-            Clusters.after(bare, reconciliation.decide(bare, NOON).plan().steps()), 3, 3);
+            Clusters.after(bare, reconciliation.plan(bare, NOON).plan().steps()), 3, 3);
     ObservedCluster settled = with(running, pass(running, NOON).status().orElseThrow());
     assertThat(pass(settled, LATER).requeue().at()).contains(LATER.plus(Duration.ofMinutes(1)));
-    assertThat(reconciliation.inquiry(settled, LATER)).hasSize(3);
+    assertThat(reconciliation.nodesToQuery(settled, LATER)).hasSize(3);
   }
 
   @Test
@@ -54,9 +54,9 @@ class PollingTest {
     JsonObject config = Clusters.config().with("xdr", JsonObject.EMPTY);
     ClusterSpec spec = ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", config));
     ObservedCluster running = Clusters.withPods(Clusters.bare(Clusters.resource(spec)), 3, 3);
-    assertThat(reconciliation.inquiry(running, NOON)).hasSize(3);
+    assertThat(reconciliation.nodesToQuery(running, NOON)).hasSize(3);
     ClusterStatus open = pass(running, NOON).status().orElseThrow();
     assertThat(open.breaker()).isNotEqualTo(CircuitBreaker.NEW);
-    assertThat(reconciliation.inquiry(with(running, open), LATER)).isEmpty();
+    assertThat(reconciliation.nodesToQuery(with(running, open), LATER)).isEmpty();
   }
 }

@@ -100,8 +100,8 @@ class PortContractsTest {
   void everyPortContractRunsOnBothAdapters() {
     assertThat(ports()).isNotEmpty();
     assertThat(without(ports(), testClasses(Sources.parsedTests())))
-        .as(NotYet.TAKE_OFF)
-        .isEqualTo(NotYet.PORTS_WITHOUT_A_CONTRACT);
+        .as(KnownGaps.TAKE_OFF)
+        .isEqualTo(KnownGaps.PORTS_WITHOUT_A_CONTRACT);
   }
 
   @Test

@@ -61,18 +61,18 @@ class PortsTest {
 
   @Test
   void portsArePublicInterfaces() {
-    Proof rule = Proof.of(PortsTest::portsAreInterfaces);
+    RuleCheck rule = RuleCheck.of(PortsTest::portsAreInterfaces);
     rule.holds();
     rule.isBrokenBy("ports", "application.port.PortWithABody");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   @Test
   void portsUseOnlyDomainTypes() {
-    Proof rule = Proof.of(PortsTest::portsSpeakOfDomainTypes);
+    RuleCheck rule = RuleCheck.of(PortsTest::portsSpeakOfDomainTypes);
     rule.holds();
     rule.isBrokenBy(
         "ports", "application.port.SpeaksOfALibrary", "application.port.SpeaksOfAUseCase");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 }

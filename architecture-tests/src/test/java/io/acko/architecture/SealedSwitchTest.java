@@ -55,10 +55,10 @@ class SealedSwitchTest {
     private void judge(Tree tree, ExpressionTree selector, List<? extends CaseTree> cases) {
       TypeMirror type = source.trees().getTypeMirror(new TreePath(getCurrentPath(), selector));
       if (type == null || type.getKind() == TypeKind.ERROR) {
-        findings.judged();
+        findings.markChecked();
         findings.violation(source.at(tree) + " switches over an unresolved type");
       } else if (isSealed(type)) {
-        findings.judged();
+        findings.markChecked();
         for (CaseTree one : cases) {
           if (one.getLabels().stream().anyMatch(label -> matchesAll(label, one, type))) {
             findings.violation(

@@ -10,16 +10,16 @@ import java.util.List;
 /** A rule that checks source files. */
 @FunctionalInterface
 interface SourceRule {
-  void judge(Source source, Findings findings);
+  void check(Source source, Findings findings);
 
   /** Counts the checked elements and collects violations. */
   final class Findings {
-    private int judged;
+    private int markChecked;
     private final List<String> violations = new ArrayList<>();
 
     /** Counts an element that the rule applies to. */
-    void judged() {
-      judged++;
+    void markChecked() {
+      markChecked++;
     }
 
     void violation(String what) {
@@ -29,13 +29,13 @@ interface SourceRule {
 
   default Findings in(Sources sources) {
     Findings findings = new Findings();
-    sources.all().forEach(source -> judge(source, findings));
+    sources.all().forEach(source -> check(source, findings));
     return findings;
   }
 
   default void holdsIn(Sources sources) {
     Findings findings = in(sources);
-    assertThat(findings.judged).as("elements checked by this rule").isPositive();
+    assertThat(findings.markChecked).as("elements checked by this rule").isPositive();
     assertThat(findings.violations).isEmpty();
   }
 

@@ -55,10 +55,10 @@ class TypedSpecTest {
 
   @Test
   void onlyListedClassesReadTheSpecAsJson() {
-    Proof rule = Proof.of(TypedSpecTest::specJsonIsReadOnlyByListedClasses);
+    RuleCheck rule = RuleCheck.of(TypedSpecTest::specJsonIsReadOnlyByListedClasses);
     rule.holds();
     rule.isBrokenBy("spec", "domain.ReadsSpecJson", "application.ReadsUnmergedSpec");
-    rule.failsOnNothing();
+    rule.failsWithoutClasses();
   }
 
   @Test

@@ -26,7 +26,7 @@ public final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    OperatorSettings settings = OperatorSettings.read(SettingOptions.given(spec));
+    OperatorSettings settings = OperatorSettings.read(SettingOptions.values(spec));
     LogSetup.apply(settings);
     CountDownLatch lost = new CountDownLatch(1);
     Operator operator =

@@ -17,7 +17,7 @@ class CompletionTest {
   @Test
   void bashCompletesCommandsAndOptions(@TempDir Path folder)
       throws IOException, InterruptedException {
-    Acko.Result script = new Acko().run("completion", "bash");
+    CliRunner.Result script = new CliRunner().run("completion", "bash");
     assertThat(script.code()).isZero();
     Path file = Files.writeString(folder.resolve("completion"), script.out());
 
@@ -28,8 +28,8 @@ class CompletionTest {
 
   @Test
   void supportsZshAndRejectsOtherShells() {
-    assertThat(new Acko().run("completion", "zsh").out()).startsWith("autoload").contains("acko");
-    assertThat(new Acko().run("completion", "fish").code()).isEqualTo(2);
+    assertThat(new CliRunner().run("completion", "zsh").out()).startsWith("autoload").contains("acko");
+    assertThat(new CliRunner().run("completion", "fish").code()).isEqualTo(2);
   }
 
   @Test
@@ -48,7 +48,7 @@ class CompletionTest {
   private static String offered(String... typed) {
     List<String> words = new ArrayList<>(List.of("__complete", "--"));
     words.addAll(List.of(typed));
-    Acko.Result result = new Acko().run(words.toArray(String[]::new));
+    CliRunner.Result result = new CliRunner().run(words.toArray(String[]::new));
     assertThat(result.code()).as(result.err()).isZero();
     return result.out();
   }

@@ -33,8 +33,8 @@ class ConnectionTest {
   @ParameterizedTest
   @ValueSource(strings = {"status", "pause", "resume", "restart", "force-reconcile"})
   void usesAckoKubeconfigAndContextNamespace(String command) {
-    Acko.Result result =
-        new Acko()
+    CliRunner.Result result =
+        new CliRunner()
             .with("ACKO_KUBECONFIG", kubeconfig)
             .with("ACKO_REQUEST_TIMEOUT", "2s")
             .run(command, "demo");
@@ -46,8 +46,8 @@ class ConnectionTest {
 
   @Test
   void optionsOverrideEnvironmentAndContext() {
-    Acko.Result result =
-        new Acko()
+    CliRunner.Result result =
+        new CliRunner()
             .with("ACKO_KUBECONFIG", "no/such/file")
             .run("status", "demo", "-n", "other", "--kubeconfig", kubeconfig);
 
@@ -58,7 +58,7 @@ class ConnectionTest {
   @ParameterizedTest
   @ValueSource(strings = {"status", "pause", "force-reconcile"})
   void rejectsMisspelledVariableBeforeConnecting(String command) {
-    Acko.Result result = new Acko().with("ACKO_KUBECONFG", kubeconfig).run(command, "demo");
+    CliRunner.Result result = new CliRunner().with("ACKO_KUBECONFG", kubeconfig).run(command, "demo");
 
     assertThat(result.code()).isEqualTo(2);
     assertThat(result.err()).hasLineCount(1).contains("did you mean ACKO_KUBECONFIG?");

@@ -47,7 +47,7 @@ class GoldenTest {
   void outputMatchesGoldenFile(String name, int code, String words) throws IOException {
     String given = words.replace("GIVEN", RESOURCES + "given");
 
-    Acko.Result result = new Acko().run(given.split(" +"));
+    CliRunner.Result result = new CliRunner().run(given.split(" +"));
 
     String text = "$ acko " + words + "\n" + result.out() + result.err();
     Path golden = Path.of(RESOURCES, "golden", name + ".txt");

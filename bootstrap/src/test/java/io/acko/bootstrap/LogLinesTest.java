@@ -61,17 +61,17 @@ class LogLinesTest {
                 bind(LeaderStatus.class).toInstance(() -> true);
                 bind(WorkQueueStats.class)
                     .toInstance(
-                        () -> new WorkQueueStats.Standing(0, 0, 0, Duration.ZERO, Duration.ZERO));
+                        () -> new WorkQueueStats.QueueSnapshot(0, 0, 0, Duration.ZERO, Duration.ZERO));
                 bind(HealthCheck.class)
                     .toInstance(
                         new HealthCheck() {
                           @Override
-                          public Optional<String> illness() {
+                          public Optional<String> livenessFailure() {
                             return Optional.empty();
                           }
 
                           @Override
-                          public Optional<String> unreadiness() {
+                          public Optional<String> readinessFailure() {
                             return Optional.empty();
                           }
                         });
@@ -146,12 +146,12 @@ class LogLinesTest {
   private JsonObject line(JsonObject spec) throws Exception {
     Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
     ReconcileDecision decision =
-        reconciliation.decide(
+        reconciliation.plan(
             Clusters.bare(Clusters.resource(ClusterSpec.read(spec))), Clusters.NOON);
     StepOutcome refused =
         new StepOutcome.Failed(new Failure.Rejected(FailureReason.FORBIDDEN, "no\nno"));
     written.reset();
-    journal.passed(
+    journal.onReconciled(
         new ReconcileReport(
             Clusters.KEY,
             Optional.of(decision),

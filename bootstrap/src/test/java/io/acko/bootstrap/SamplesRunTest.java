@@ -2,21 +2,6 @@ package io.acko.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.crd.schema.SchemaDefaults;
-import io.acko.adapters.crd.yaml.ParsedResource;
-import io.acko.adapters.crd.yaml.UnreadableTextException;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.adapters.simulation.scenario.story.PlanSimulation;
-import io.acko.domain.Surroundings;
-import io.acko.domain.admission.AdmissionOperation;
-import io.acko.domain.admission.AdmissionRequest;
-import io.acko.domain.admission.SpecDefaulter;
-import io.acko.domain.admission.rules.ResourceKind;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ConditionType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +14,21 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.crd.schema.SchemaDefaults;
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.simulation.scenario.demo.PlanSimulation;
+import io.acko.domain.ExternalTestFiles;
+import io.acko.domain.admission.AdmissionOperation;
+import io.acko.domain.admission.AdmissionRequest;
+import io.acko.domain.admission.SpecDefaulter;
+import io.acko.domain.admission.rules.ResourceKind;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ConditionType;
 
 /**
  * Checks that every sample becomes ready.
@@ -40,15 +40,15 @@ class SamplesRunTest {
 
   @Test
   @Tag("F182")
-  void ownSamplesBecomeReady() throws IOException, UnreadableTextException {
+  void ownSamplesBecomeReady() throws IOException, InvalidYamlException {
     assertThat(outcomes(Path.of("samples")).values()).isNotEmpty().containsOnly(COMPLETED);
   }
 
   // Two of ACKO's templates need host volumes.
   @Test
   @Tag("F093")
-  void ackoSamplesBecomeReadyWithTheirTemplates() throws IOException, UnreadableTextException {
-    Optional<Path> samples = Surroundings.find("samples");
+  void ackoSamplesBecomeReadyWithTheirTemplates() throws IOException, InvalidYamlException {
+    Optional<Path> samples = ExternalTestFiles.find("samples");
     Assumptions.assumeTrue(samples.isPresent(), "ACKO's samples are not available");
 
     assertThat(outcomes(samples.get()))
@@ -60,7 +60,7 @@ class SamplesRunTest {
    * Returns the outcome of each cluster in a directory: ready, or the Ready condition's message.
    */
   private static Map<String, String> outcomes(Path directory)
-      throws IOException, UnreadableTextException {
+      throws IOException, InvalidYamlException {
     Map<String, String> outcomes = new TreeMap<>();
     List<ParsedResource> all = read(directory);
     for (ParsedResource given : all) {
@@ -72,7 +72,7 @@ class SamplesRunTest {
   }
 
   private static List<ParsedResource> read(Path directory)
-      throws IOException, UnreadableTextException {
+      throws IOException, InvalidYamlException {
     List<ParsedResource> all = new ArrayList<>();
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.sorted().toList()) {
@@ -83,14 +83,14 @@ class SamplesRunTest {
   }
 
   private static JsonObject values(ParsedResource template) {
-    return SchemaDefaults.complete(CustomResourceDefinitions.TEMPLATES, template.object())
+    return SchemaDefaults.apply(CustomResourceDefinitions.TEMPLATES, template.object())
         .map("spec");
   }
 
   private static String end(ParsedResource given, List<ParsedResource> beside) {
-    JsonObject object = SchemaDefaults.complete(CustomResourceDefinitions.CLUSTERS, given.object());
+    JsonObject object = SchemaDefaults.apply(CustomResourceDefinitions.CLUSTERS, given.object());
     JsonObject stored =
-        SpecDefaulter.complete(
+        SpecDefaulter.applyDefaults(
             AdmissionRequest.of(
                 AdmissionOperation.CREATE, ResourceKind.CLUSTER, Optional.empty(), object));
     PlanSimulation rehearsal = new PlanSimulation(new ClusterKey("data", given.name()), 1);

@@ -55,7 +55,7 @@ class SimulateCommandTest {
 
   @Test
   void reportsProgressForMultipleSeeds() {
-    Acko.Result result = new Acko().run("simulate", "--profile", "swarm", "--seeds", "20");
+    CliRunner.Result result = new CliRunner().run("simulate", "--profile", "swarm", "--seeds", "20");
     assertThat(result.out())
         .startsWith("20 seeds from 1: 0 failed\n")
         .contains(" seeds/s, virtual:real ", "  swarm ");
@@ -67,8 +67,8 @@ class SimulateCommandTest {
 
   @Test
   void runsMixedProfileFromGivenSeed() {
-    Acko.Result result =
-        new Acko().run("simulate", "--profile", "mixed", "--seeds", "3", "--from", "19");
+    CliRunner.Result result =
+        new CliRunner().run("simulate", "--profile", "mixed", "--seeds", "3", "--from", "19");
     assertThat(result.code()).isZero();
     assertThat(result.out())
         .startsWith("3 seeds from 19: 0 failed")
@@ -77,15 +77,15 @@ class SimulateCommandTest {
 
   @Test
   void doesNotShrinkPassingSeed() {
-    Acko.Result result =
-        new Acko().run("simulate", "--profile", "basic", "--seed", "2", "--shrink");
+    CliRunner.Result result =
+        new CliRunner().run("simulate", "--profile", "basic", "--seed", "2", "--shrink");
     assertThat(result.code()).isZero();
     assertThat(result.out()).contains("This seed passes");
   }
 
   @Test
   void shrinkRequiresSingleSeedAndProfile() {
-    Acko.Result result = new Acko().run("simulate", "--shrink");
+    CliRunner.Result result = new CliRunner().run("simulate", "--shrink");
     assertThat(result.code()).isEqualTo(2);
     assertThat(result.err()).contains("--shrink requires --profile");
   }
@@ -98,14 +98,14 @@ class SimulateCommandTest {
     "--seeds 5 --from 9223372036854775806, exceed the largest possible seed"
   })
   void rejectsInvalidSeedRanges(String options, String told) {
-    Acko.Result result = new Acko().run(("simulate " + options).split(" ", -1));
+    CliRunner.Result result = new CliRunner().run(("simulate " + options).split(" ", -1));
     assertThat(result.code()).isEqualTo(2);
     assertThat(result.err()).hasLineCount(1).contains(told);
   }
 
   @Test
   void rejectsScenarioFileCombinedWithProfile() {
-    Acko.Result result = new Acko().run("simulate", "file.yaml", "--profile", "durability");
+    CliRunner.Result result = new CliRunner().run("simulate", "file.yaml", "--profile", "durability");
     assertThat(result.code()).isEqualTo(2);
     assertThat(result.err()).hasLineCount(1).contains("mutually exclusive");
   }

@@ -75,7 +75,7 @@ public final class Clusters {
   }
 
   /** Returns a spec with data files on PVCs that have cascadeDelete. */
-  public static ClusterSpec kept(int size) {
+  public static ClusterSpec persistent(int size) {
     JsonObject engine =
         JsonObject.build()
             .put("type", "device")
@@ -87,7 +87,7 @@ public final class Clusters {
     return ClusterSpec.read(
         specDocument(size)
             .with("aerospikeConfig", config().with("namespaces", JsonArray.of(namespace)))
-            .with("storage", StoredClaims.storage("10Gi", true)));
+            .with("storage", PvcFixtures.storage("10Gi", true)));
   }
 
   public static ClusterResource resource(ClusterSpec spec) {
@@ -115,7 +115,7 @@ public final class Clusters {
   /** Returns an observation that contains only the AerospikeCluster. */
   public static ObservedCluster bare(ClusterResource resource) {
     Map<ObjectKind, ResourceVersion> seen = new EnumMap<>(ObjectKind.class);
-    for (ObjectKind kind : ObjectKind.followed()) {
+    for (ObjectKind kind : ObjectKind.watched()) {
       seen.put(kind, new ResourceVersion("100"));
     }
     return ObservedCluster.of(resource, new TreeMap<>(), List.of(), seen);

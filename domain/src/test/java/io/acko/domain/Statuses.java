@@ -12,11 +12,11 @@ import java.util.Optional;
 public final class Statuses {
   private Statuses() {}
 
-  public static ClusterStatus remembering(ClusterStatus status, OperatorState ledger) {
-    return status.toBuilder().ledger(ledger).build();
+  public static ClusterStatus withOperatorState(ClusterStatus status, OperatorState ledger) {
+    return status.toBuilder().operatorState(ledger).build();
   }
 
-  public static ClusterStatus observing(ClusterStatus status, long generation) {
+  public static ClusterStatus withObservedGeneration(ClusterStatus status, long generation) {
     return status.toBuilder().observedGeneration(generation).build();
   }
 
@@ -24,7 +24,7 @@ public final class Statuses {
     return status.toBuilder().appliedSpec(Optional.of(spec)).build();
   }
 
-  public static ClusterStatus keeping(ClusterStatus status, TemplateSnapshot copy) {
+  public static ClusterStatus withTemplateSnapshot(ClusterStatus status, TemplateSnapshot copy) {
     return status.toBuilder().templateSnapshot(Optional.of(copy)).build();
   }
 

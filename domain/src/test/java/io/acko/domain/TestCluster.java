@@ -63,23 +63,23 @@ public final class TestCluster {
     private int runs = 1;
     private Optional<String> configHash = Optional.empty();
     private Optional<String> changedIn = Optional.empty();
-    private Optional<String> told = Optional.empty();
+    private Optional<String> withAddresses = Optional.empty();
     private Optional<ObservedVolumeInit> volumes = Optional.empty();
     private boolean gated;
     private boolean satisfied;
     private String machine = "";
     private final TreeMap<String, String> settings = new TreeMap<>();
-    private Optional<ServerFacts> answers;
+    private Optional<FakeInfoResponses> responses;
 
-    private Pod(String name, Making made, Optional<ServerFacts> answers) {
+    private Pod(String name, Making made, Optional<FakeInfoResponses> answers) {
       this.name = name;
       this.made = made;
       this.uid = "uid-" + name;
-      this.answers = answers;
+      this.responses = answers;
     }
 
     private Pod copy() {
-      Pod copy = new Pod(name, made, answers.map(ServerFacts::copy));
+      Pod copy = new Pod(name, made, responses.map(FakeInfoResponses::copy));
       copy.uid = uid;
       copy.server = server;
       copy.terminating = terminating;
@@ -87,7 +87,7 @@ public final class TestCluster {
       copy.runs = runs;
       copy.configHash = configHash;
       copy.changedIn = changedIn;
-      copy.told = told;
+      copy.withAddresses = withAddresses;
       copy.volumes = volumes;
       copy.gated = gated;
       copy.satisfied = satisfied;
@@ -110,7 +110,7 @@ public final class TestCluster {
     public Pod has(String command, String value) {
       settings.put(command, value);
       if (command.endsWith(";namespace=test;replication-factor=")) {
-        answers.ifPresent(facts -> facts.set("namespace/test/replication-factor", value));
+        responses.ifPresent(facts -> facts.set("namespace/test/replication-factor", value));
       }
       return this;
     }
@@ -125,7 +125,7 @@ public final class TestCluster {
     }
 
     /** Restarts the server container. */
-    public Pod startedAgain() {
+    public Pod restartContainer() {
       runs++;
       return this;
     }
@@ -137,8 +137,8 @@ public final class TestCluster {
     }
 
     /** Sets the access address annotation. */
-    public Pod told(String addresses) {
-      told = Optional.of(addresses);
+    public Pod withAddresses(String addresses) {
+      withAddresses = Optional.of(addresses);
       return this;
     }
 
@@ -166,17 +166,17 @@ public final class TestCluster {
       return this;
     }
 
-    public Pod silent() {
-      answers = Optional.empty();
+    public Pod unreachable() {
+      responses = Optional.empty();
       return this;
     }
 
     public boolean isAnswering() {
-      return answers.isPresent();
+      return responses.isPresent();
     }
 
-    public ServerFacts answers() {
-      return answers.orElseThrow();
+    public FakeInfoResponses responses() {
+      return responses.orElseThrow();
     }
 
     private ObservedPod observed() {
@@ -193,8 +193,8 @@ public final class TestCluster {
                   Optional.of("10.0.0." + (1 + Math.floorMod(name.hashCode(), 250))),
                   Optional.of("192.168.0.1"),
                   3000,
-                  told.isPresent(),
-                  told.flatMap(Pod::nonEmpty)))
+                  withAddresses.isPresent(),
+                  withAddresses.flatMap(Pod::nonEmpty)))
           .containers(
               new ObservedPod.Containers(
                   server, nonEmpty(trouble), Optional.of("run-" + runs), changedIn))
@@ -225,7 +225,7 @@ public final class TestCluster {
 
   private final TreeMap<String, Pod> pods = new TreeMap<>();
   private final TreeMap<String, String> annotations = new TreeMap<>();
-  private final TreeMap<String, Integer> born = new TreeMap<>();
+  private final TreeMap<String, Integer> addPod = new TreeMap<>();
   private Set<ObjectKind> unserved = Set.of();
   private final TreeMap<String, Reading<KubernetesNodeAddresses>> hosts = new TreeMap<>();
   private final TreeMap<String, Integer> replicas = new TreeMap<>();
@@ -239,9 +239,9 @@ public final class TestCluster {
   private long generation = 1;
   private boolean setsSettled = true;
   private boolean deleting;
-  private UnwatchedResources surroundings = UnwatchedResources.UNASKED;
+  private UnwatchedResources withUnwatched = UnwatchedResources.NOT_QUERIED;
   private Instant now = Clusters.NOON;
-  private Optional<ReconcileResult> settled = Optional.empty();
+  private Optional<ReconcileResult> lastResult = Optional.empty();
 
   private TestCluster(ClusterSpec spec) {
     this(spec, spec.size() > 1 ? 2 : 1);
@@ -253,17 +253,17 @@ public final class TestCluster {
   }
 
   /** Returns an up-to-date cluster that has been stable for an hour. */
-  public static TestCluster calm(ClusterSpec spec) {
+  public static TestCluster stable(ClusterSpec spec) {
     TestCluster world = fresh(spec);
     TreeMap<String, Uid> names = new TreeMap<>();
     world.pods.forEach((name, pod) -> names.put(name, new Uid(pod.uid)));
     StableClusterSnapshot calm =
         new StableClusterSnapshot(KEY, names, Clusters.NOON.minus(Duration.ofHours(1)));
-    return world.ledger(OperatorState.EMPTY.withDisruption(state -> state.withStable(calm)));
+    return world.operatorState(OperatorState.EMPTY.withDisruption(state -> state.withStable(calm)));
   }
 
-  public static TestCluster calm(int size) {
-    return calm(spec(size));
+  public static TestCluster stable(int size) {
+    return stable(spec(size));
   }
 
   /** Returns a {@code rackConfig} with one explicit rack. */
@@ -275,11 +275,11 @@ public final class TestCluster {
 
   /** Returns a spec with replication factor 2, or 1 for a single node. */
   public static ClusterSpec spec(int size) {
-    return size > 1 ? Clusters.spec(size) : withCopies(Clusters.spec(size), 1);
+    return size > 1 ? Clusters.spec(size) : withReplicationFactor(Clusters.spec(size), 1);
   }
 
   /** A spec with another replication factor. */
-  public static ClusterSpec withCopies(ClusterSpec spec, int copies) {
+  public static ClusterSpec withReplicationFactor(ClusterSpec spec, int copies) {
     JsonObject config = spec.aerospikeConfig().orElseThrow();
     JsonObject namespace =
         config
@@ -296,18 +296,18 @@ public final class TestCluster {
   public static TestCluster fresh(ClusterSpec spec) {
     TestCluster world = new TestCluster(spec);
     world.rebuild();
-    for (RackStatefulSet set : RackTopology.of(world.view()).sets()) {
-      set.pods().forEach(name -> world.born(name, set.id(), KEY));
+    for (RackStatefulSet set : RackTopology.of(world.observed()).statefulSets()) {
+      set.pods().forEach(name -> world.addPod(name, set.id(), KEY));
     }
     return world.observedGeneration(1);
   }
 
   /** Adds an up-to-date pod that is a stable member. */
-  public Pod born(String name, int rack, String key) {
+  public Pod addPod(String name, int rack, String key) {
     int size = Math.max(spec.size(), 1);
-    ServerFacts answers = ServerFacts.atRest("A" + name.hashCode(), size, key, copies);
+    FakeInfoResponses answers = FakeInfoResponses.stable("A" + name.hashCode(), size, key, copies);
     Pod pod = new Pod(name, Making.of(spec, rack), Optional.of(answers));
-    int births = born.merge(name, 1, Integer::sum);
+    int births = addPod.merge(name, 1, Integer::sum);
     pod.uid = births == 1 ? pod.uid : pod.uid + "-" + births;
     pods.put(name, pod);
     return pod;
@@ -337,26 +337,26 @@ public final class TestCluster {
     pods.values()
         .forEach(
             pod ->
-                pod.answers =
+                pod.responses =
                     Optional.of(
-                        ServerFacts.atRest("A" + pod.name.hashCode(), (int) members, key, copies)));
+                        FakeInfoResponses.stable("A" + pod.name.hashCode(), (int) members, key, copies)));
     return this;
   }
 
   /** Changes the spec and applies it to the StatefulSets. */
-  public TestCluster wanting(ClusterSpec other) {
+  public TestCluster withSpec(ClusterSpec other) {
     spec = other;
     generation++;
-    status = Statuses.observing(status, generation);
+    status = Statuses.withObservedGeneration(status, generation);
     rebuild();
     return this;
   }
 
   /** Changes the spec without applying it. */
-  public TestCluster wantingOnly(ClusterSpec other) {
+  public TestCluster withUnappliedSpec(ClusterSpec other) {
     spec = other;
     generation++;
-    status = Statuses.observing(status, generation);
+    status = Statuses.withObservedGeneration(status, generation);
     return this;
   }
 
@@ -380,9 +380,9 @@ public final class TestCluster {
   }
 
   /** Creates the PVCs of all existing pods. */
-  public TestCluster claimed() {
-    for (RackStatefulSet set : RackTopology.of(view()).sets()) {
-      set.pods().forEach(pod -> StoredClaims.of(set.object(), pod).forEach(this::withObject));
+  public TestCluster withPvcs() {
+    for (RackStatefulSet set : RackTopology.of(observed()).statefulSets()) {
+      set.pods().forEach(pod -> PvcFixtures.of(set.object(), pod).forEach(this::withObject));
     }
     return this;
   }
@@ -396,7 +396,7 @@ public final class TestCluster {
 
   /** Returns the replica count of a StatefulSet. */
   public int replicasOf(String set) {
-    return RackTopology.of(view()).named(set).map(RackStatefulSet::replicas).orElse(0);
+    return RackTopology.of(observed()).named(set).map(RackStatefulSet::replicas).orElse(0);
   }
 
   /** Returns the spec with a changed configuration. */
@@ -412,14 +412,14 @@ public final class TestCluster {
     TestCluster copy = new TestCluster(spec, copies);
     pods.forEach((name, pod) -> copy.pods.put(name, pod.copy()));
     copy.annotations.putAll(annotations);
-    copy.born.putAll(born);
+    copy.addPod.putAll(addPod);
     copy.replicas.putAll(replicas);
     copy.status = status;
     copy.objects = objects;
     copy.generation = generation;
     copy.setsSettled = setsSettled;
     copy.deleting = deleting;
-    copy.surroundings = surroundings;
+    copy.withUnwatched = withUnwatched;
     copy.now = now;
     return copy;
   }
@@ -430,7 +430,7 @@ public final class TestCluster {
         ObservedCluster.of(resource(), new TreeMap<>(objects), List.of(), Map.of());
     List<Step> steps =
         new Reconciler("test", CircuitBreakerConfig.DEFAULT)
-            .decide(bare, Clusters.NOON).plan().steps().stream()
+            .plan(bare, Clusters.NOON).plan().steps().stream()
                 .filter(step -> !isBudgetThatIsThere(step))
                 .toList();
     objects = Clusters.after(bare, steps).objects();
@@ -452,8 +452,8 @@ public final class TestCluster {
     return this;
   }
 
-  public TestCluster ledger(OperatorState ledger) {
-    status = Statuses.remembering(status, ledger);
+  public TestCluster operatorState(OperatorState ledger) {
+    status = Statuses.withOperatorState(status, ledger);
     return this;
   }
 
@@ -466,12 +466,12 @@ public final class TestCluster {
     return status;
   }
 
-  public OperatorState ledger() {
-    return status.ledger();
+  public OperatorState operatorState() {
+    return status.operatorState();
   }
 
   public TestCluster observedGeneration(long seen) {
-    status = Statuses.observing(status, seen);
+    status = Statuses.withObservedGeneration(status, seen);
     return this;
   }
 
@@ -482,20 +482,20 @@ public final class TestCluster {
   }
 
   /** Sets the unwatched resources. */
-  public TestCluster surroundings(UnwatchedResources found) {
-    surroundings = found;
+  public TestCluster withUnwatched(UnwatchedResources found) {
+    withUnwatched = found;
     return this;
   }
 
   /** Sets the schedulable Kubernetes nodes and the nodes that can access each volume. */
-  public TestCluster machines(Set<String> open, Map<String, Set<String>> reach) {
+  public TestCluster withKubernetesNodes(Set<String> open, Map<String, Set<String>> reach) {
     TreeMap<String, Reading<SortedSet<String>>> reached = new TreeMap<>();
     reach.forEach((volume, from) -> reached.put(volume, new Reading.Known<>(new TreeSet<>(from))));
-    return surroundings(
+    return withUnwatched(
         new UnwatchedResources(new TreeMap<>(), new Reading.Known<>(new TreeSet<>(open)), reached));
   }
 
-  public TestCluster unsettled() {
+  public TestCluster withUnobservedStatefulSets() {
     setsSettled = false;
     return this;
   }
@@ -531,42 +531,42 @@ public final class TestCluster {
    * Runs one reconcile in which all steps succeed, and stores its status. The test must simulate
    * the effects on pods.
    */
-  public ReconcileDecision pass() {
-    return pass(new StepOutcome.Done(new ResourceVersion("900")));
+  public ReconcileDecision reconcile() {
+    return reconcile(new StepOutcome.Done(new ResourceVersion("900")));
   }
 
   /** Runs one reconcile in which every step has this outcome. */
-  public ReconcileDecision pass(StepOutcome outcome) {
+  public ReconcileDecision reconcile(StepOutcome outcome) {
     Reconciler operator = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
-    ReconcileDecision decision = operator.decide(view(), now);
+    ReconcileDecision decision = operator.plan(observed(), now);
     List<StepOutcome> outcomes =
         decision.plan().steps().stream().limit(1).map(_ -> outcome).toList();
     if (outcome instanceof StepOutcome.Done) {
       outcomes = decision.plan().steps().stream().map(_ -> outcome).toList();
     }
     if (outcome instanceof StepOutcome.Done) {
-      objects = Clusters.after(view(), decision.plan().steps()).objects();
+      objects = Clusters.after(observed(), decision.plan().steps()).objects();
       // Applying a StatefulSet also sets its replica count.
       decision.plan().steps().stream()
           .filter(Step.Apply.class::isInstance)
           .forEach(step -> replicas.remove(step.target().name()));
     }
-    settled = Optional.of(operator.settle(decision, outcomes, now));
-    settled.get().status().ifPresent(this::status);
+    lastResult = Optional.of(operator.complete(decision, outcomes, now));
+    lastResult.get().status().ifPresent(this::status);
     return decision;
   }
 
   /** Returns the result of the last reconcile. */
-  public ReconcileResult settled() {
-    return settled.orElseThrow();
+  public ReconcileResult lastResult() {
+    return lastResult.orElseThrow();
   }
 
-  public ReconcileContext situation() {
-    return new ReconcileContext(view(), now);
+  public ReconcileContext context() {
+    return new ReconcileContext(observed(), now);
   }
 
   /** Returns what the operator observes. */
-  public ObservedCluster view() {
+  public ObservedCluster observed() {
     List<ObservedPod> seen = new ArrayList<>();
     pods.values().forEach(pod -> seen.add(pod.observed()));
     Duration up = Duration.between(Clusters.NOON.minus(Duration.ofHours(2)), now);
@@ -577,7 +577,7 @@ public final class TestCluster {
         nodes.put(
             pod.name(),
             pods.get(pod.name())
-                .answers
+                .responses
                 .<Reading<AerospikeNodeInfo>>map(
                     facts -> new Reading.Known<>(facts.observed((int) asked, up)))
                 .orElseGet(() -> new Reading.Unknown<>("connection refused")));
@@ -590,7 +590,7 @@ public final class TestCluster {
             .withNodes(nodes)
             .withUnserved(unserved)
             .withHosts(hosts)
-            .withSurroundings(surroundings);
+            .withUnwatched(withUnwatched);
     return GetConfigQuery.of(view).map(some -> view.withSettings(told(some))).orElse(view);
   }
 

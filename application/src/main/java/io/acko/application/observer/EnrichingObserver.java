@@ -26,6 +26,6 @@ public final class EnrichingObserver implements ClusterObserver {
     UnwatchedResourceQuery query = UnwatchedResourceQuery.of(cluster);
     return query.isEmpty()
         ? cluster
-        : cluster.withSurroundings(unwatched.survey(cluster.resource().key(), query));
+        : cluster.withUnwatched(unwatched.read(cluster.resource().key(), query));
   }
 }

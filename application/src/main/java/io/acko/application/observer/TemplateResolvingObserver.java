@@ -29,12 +29,12 @@ public final class TemplateResolvingObserver implements ClusterObserver {
   public ReadResult<ObservedCluster> observe(ClusterKey key) {
     return clusters
         .observe(key)
-        .map(cluster -> cluster.withResource(completed(cluster.resource())));
+        .map(cluster -> cluster.withResource(resolve(cluster.resource())));
   }
 
   /** Returns the resource with its template applied, as a reconcile sees it. */
-  public ClusterResource completed(ClusterResource resource) {
-    TemplateResolver resolver = resource.templateChoice();
+  public ClusterResource resolve(ClusterResource resource) {
+    TemplateResolver resolver = resource.templateResolver();
     ReadResult<JsonObject> live =
         resource.spec().templateName().map(templates::template).orElse(NONE);
     return resource.with(resolver.with(live, time.now()));

@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * The effect that a proposed spec would have on a cluster.
  *
- * @param seen the observed cluster with its stored spec; empty if it would be created
+ * @param observed the observed cluster with its stored spec; empty if it would be created
  * @param next the first reconcile after the change
  * @param then the second reconcile, assuming that the API server accepted every step of the first;
  *     empty if it cannot be predicted
@@ -19,22 +19,22 @@ import java.util.Optional;
  */
 public record ChangePreview(
     ClusterKey key,
-    Optional<ObservedCluster> seen,
-    ClusterSpec wanted,
+    Optional<ObservedCluster> observed,
+    ClusterSpec desired,
     ReconcileDecision next,
     Optional<ReconcileDecision> then,
     Optional<Failure> rejection,
     List<ConfigChangeImpact> configuration,
     List<PodImpact> pods,
-    List<ChangeRisk> dangers) {
+    List<ChangeRisk> risks) {
   public ChangePreview {
     configuration = List.copyOf(configuration);
     pods = List.copyOf(pods);
-    dangers = List.copyOf(dangers);
+    risks = List.copyOf(risks);
   }
 
   /** Returns whether the proposed spec enables dynamic configuration updates. */
   public boolean isDynamic() {
-    return PodImpactAnalyzer.isDynamic(wanted);
+    return PodImpactAnalyzer.isDynamic(desired);
   }
 }

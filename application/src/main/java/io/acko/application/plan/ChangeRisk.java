@@ -6,13 +6,13 @@ package io.acko.application.plan;
  * @param where the affected pods, Aerospike namespace or parameter
  * @param what a description of the consequence
  */
-public record ChangeRisk(Type harm, String where, String what) {
+public record ChangeRisk(Type type, String where, String what) {
 
   /** The kind of risk. */
   public enum Type {
     /** Reads and writes are temporarily unavailable. */
-    SERVICE,
+    DOWNTIME,
     /** Data could be lost. */
-    RECORDS
+    DATA_LOSS
   }
 }

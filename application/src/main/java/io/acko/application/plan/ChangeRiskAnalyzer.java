@@ -35,25 +35,25 @@ public final class ChangeRiskAnalyzer {
         impact -> impact.change().map(ConfigChangeSet::changes).ifPresent(this::changes));
     List<NamespaceStorage> now = storageOf(before);
     for (NamespaceStorage data : now) {
-      if (data.copies() == 1) {
-        removals(data, select(pods, PodImpact.Action.REMOVED));
+      if (data.replicas() == 1) {
+        removals(data, select(pods, PodImpact.Action.REMOVE));
         restarts(data, select(pods, PodImpact.Action.RESTART));
       }
     }
     for (NamespaceStorage data : storageOf(desired)) {
-      if (data.copies() == 1) {
-        now.stream().filter(data::hasFewerCopiesThan).findFirst().ifPresent(_ -> lastReplica(data));
+      if (data.replicas() == 1) {
+        now.stream().filter(data::hasFewerReplicasThan).findFirst().ifPresent(_ -> lastReplica(data));
       }
     }
-    hibernation(now, select(pods, PodImpact.Action.SLEEPS));
+    hibernation(now, select(pods, PodImpact.Action.HIBERNATE));
     return List.copyOf(found);
   }
 
   private void changes(List<ParameterChange> changes) {
     for (ParameterChange change : changes) {
-      if (change.kind() == ChangeImpact.NEW_VOLUME_OR_WIPE
-          || change.kind() == ChangeImpact.FORBIDDEN) {
-        found.add(new ChangeRisk(ChangeRisk.Type.RECORDS, change.where(), change.why()));
+      if (change.impact() == ChangeImpact.NEW_VOLUME_OR_WIPE
+          || change.impact() == ChangeImpact.FORBIDDEN) {
+        found.add(new ChangeRisk(ChangeRisk.Type.DATA_LOSS, change.path(), change.reason()));
       }
     }
   }
@@ -62,12 +62,12 @@ public final class ChangeRiskAnalyzer {
     if (!stopped.isEmpty()) {
       found.add(
           new ChangeRisk(
-              ChangeRisk.Type.SERVICE,
+              ChangeRisk.Type.DOWNTIME,
               String.join(", ", stopped),
               "stop at the same time: the cluster is unavailable until "
                   + "spec.lifecycle.hibernated is removed and all pods are ready"));
       now.stream()
-          .filter(data -> !data.survives())
+          .filter(data -> !data.persistent())
           .forEach(
               data ->
                   addDataRisk(
@@ -88,7 +88,7 @@ public final class ChangeRiskAnalyzer {
     if (!restarted.isEmpty()) {
       addDataRisk(
           data,
-          data.survives()
+          data.persistent()
               ? "has replication factor 1: a pod's records are unavailable while it restarts"
               : "has replication factor 1 and no persistent storage: each restart permanently"
                   + " loses that pod's records");
@@ -99,13 +99,13 @@ public final class ChangeRiskAnalyzer {
     addDataRisk(
         data,
         "drops to replication factor 1: "
-            + (data.survives()
+            + (data.persistent()
                 ? "a pod's records are unavailable while it is down"
                 : "a pod that restarts or fails permanently loses its records"));
   }
 
   private void addDataRisk(NamespaceStorage data, String what) {
-    found.add(new ChangeRisk(ChangeRisk.Type.RECORDS, "namespace " + data.namespace(), what));
+    found.add(new ChangeRisk(ChangeRisk.Type.DATA_LOSS, "namespace " + data.namespace(), what));
   }
 
   /** Returns the distinct namespace storage settings of all racks. */
@@ -118,6 +118,6 @@ public final class ChangeRiskAnalyzer {
   }
 
   private static List<String> select(List<PodImpact> pods, PodImpact.Action action) {
-    return pods.stream().filter(pod -> pod.fate() == action).map(PodImpact::pod).toList();
+    return pods.stream().filter(pod -> pod.action() == action).map(PodImpact::pod).toList();
   }
 }

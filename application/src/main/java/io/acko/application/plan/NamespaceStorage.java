@@ -19,23 +19,23 @@ import java.util.Optional;
 /**
  * How an Aerospike namespace stores its data, according to the configuration and the volumes.
  *
- * @param copies the effective replication factor, which is at most the cluster size
- * @param survives whether the data survives a pod restart
+ * @param replicas the effective replication factor, which is at most the cluster size
+ * @param persistent whether the data survives a pod restart
  */
-record NamespaceStorage(String namespace, int copies, boolean survives) {
+record NamespaceStorage(String namespace, int replicas, boolean persistent) {
   private static final String NAMESPACE = "namespace";
   private static final String FACTOR = "replication-factor";
 
   static List<NamespaceStorage> of(
       ServerConfig config, ClusterSpec spec, Rack rack, ObjectNames names) {
-    return config.review(names, spec).conf().blocks(NAMESPACE).stream()
+    return config.validate(names, spec).conf().blocks(NAMESPACE).stream()
         .map(block -> of(block, spec, rack))
         .toList();
   }
 
   /** Returns whether this is the same namespace as {@code before}, with fewer replicas. */
-  boolean hasFewerCopiesThan(NamespaceStorage before) {
-    return before.namespace().equals(namespace) && copies < before.copies();
+  boolean hasFewerReplicasThan(NamespaceStorage before) {
+    return before.namespace().equals(namespace) && replicas < before.replicas();
   }
 
   private static NamespaceStorage of(ConfBlock block, ClusterSpec spec, Rack rack) {
@@ -49,13 +49,13 @@ record NamespaceStorage(String namespace, int copies, boolean survives) {
     return new NamespaceStorage(
         String.join(" ", block.label()),
         Math.min(factor, Math.max(1, spec.size())),
-        survives(block, spec, rack));
+        persistent(block, spec, rack));
   }
 
   private static Optional<String> defaultFactor(ClusterSpec spec) {
     return ParameterTable.of(ServerVersion.ofImage(spec.image()))
         .parameter(NAMESPACE, FACTOR)
-        .map(ConfigParameter::fallback)
+        .map(ConfigParameter::defaultValue)
         .flatMap(ParameterDefault::literal);
   }
 
@@ -64,7 +64,7 @@ record NamespaceStorage(String namespace, int copies, boolean survives) {
   }
 
   /** Returns whether there are devices or files, and each of them or its shadow is on a PVC. */
-  private static boolean survives(ConfBlock namespace, ClusterSpec spec, Rack rack) {
+  private static boolean persistent(ConfBlock namespace, ClusterSpec spec, Rack rack) {
     List<List<String>> locations =
         namespace.block("storage-engine").stream()
             .flatMap(engine -> engine.items().stream())
@@ -83,7 +83,7 @@ record NamespaceStorage(String namespace, int copies, boolean survives) {
     return spec.storageOf(rack).volumes().stream()
         .filter(volume -> containsPath(volume, path))
         .reduce((one, other) -> mount(one).length() >= mount(other).length() ? one : other)
-        .filter(volume -> volume.source() instanceof VolumeSource.Claim)
+        .filter(volume -> volume.source() instanceof VolumeSource.PvcTemplate)
         .isPresent();
   }
 

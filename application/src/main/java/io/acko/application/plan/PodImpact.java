@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param why the reasons, one clause each
  */
-public record PodImpact(String pod, int rack, Action fate, List<String> why) {
+public record PodImpact(String pod, int rack, Action action, List<String> why) {
   public PodImpact {
     why = List.copyOf(why);
   }
@@ -15,16 +15,16 @@ public record PodImpact(String pod, int rack, Action fate, List<String> why) {
   /** What happens to the pod, from least to most disruptive. */
   public enum Action {
     /** The pod is not affected. */
-    STAYS,
+    UNCHANGED,
     /** The pod is created. */
-    MADE,
+    CREATE,
     /** The Aerospike node is reconfigured without a restart. */
-    LIVE,
+    RECONFIGURE,
     /** The pod stops for hibernation and keeps its PVCs. */
-    SLEEPS,
+    HIBERNATE,
     /** The pod is recreated. */
     RESTART,
     /** The pod is removed, with its replicas of the data. */
-    REMOVED
+    REMOVE
   }
 }

@@ -59,7 +59,7 @@ public final class PodImpactAnalyzer {
 
   private static PodImpact hibernated(ObservedPod pod) {
     return new PodImpact(
-        pod.name(), pod.rack(), PodImpact.Action.SLEEPS, List.of("the cluster hibernates"));
+        pod.name(), pod.rack(), PodImpact.Action.HIBERNATE, List.of("the cluster hibernates"));
   }
 
   private List<PodImpact> whenRunning() {
@@ -73,7 +73,7 @@ public final class PodImpactAnalyzer {
         ObservedPod pod = existing.remove(name);
         all.add(
             pod == null
-                ? new PodImpact(name, rack.id(), PodImpact.Action.MADE, List.of())
+                ? new PodImpact(name, rack.id(), PodImpact.Action.CREATE, List.of())
                 : of(pod, rack));
       }
     }
@@ -86,7 +86,7 @@ public final class PodImpactAnalyzer {
     return new PodImpact(
         pod.name(),
         pod.rack(),
-        PodImpact.Action.REMOVED,
+        PodImpact.Action.REMOVE,
         List.of(listed ? "the cluster scales down" : "its rack was removed from the spec"));
   }
 
@@ -94,7 +94,7 @@ public final class PodImpactAnalyzer {
     List<String> why =
         new ArrayList<>(template(pod, names.statefulSet(rack.id())).stream().toList());
     operation
-        .filter(run -> run.isDue(pod.name(), pod.uid()))
+        .filter(run -> run.isPending(pod.name(), pod.uid()))
         .ifPresent(run -> why.add("operation " + run.id() + " requests a restart"));
     boolean restart = !why.isEmpty();
     Optional<ConfigChangeImpact> config =
@@ -103,7 +103,7 @@ public final class PodImpactAnalyzer {
     PodImpact.Action action =
         restart
             ? PodImpact.Action.RESTART
-            : config.map(this::action).orElse(PodImpact.Action.STAYS);
+            : config.map(this::action).orElse(PodImpact.Action.UNCHANGED);
     return new PodImpact(pod.name(), rack.id(), action, why);
   }
 
@@ -124,8 +124,8 @@ public final class PodImpactAnalyzer {
 
   private PodImpact.Action action(ConfigChangeImpact impact) {
     boolean live =
-        impact.change().map(ConfigChangeSet::kind).filter(this::needsNoRestart).isPresent();
-    return live ? PodImpact.Action.LIVE : PodImpact.Action.RESTART;
+        impact.change().map(ConfigChangeSet::impact).filter(this::needsNoRestart).isPresent();
+    return live ? PodImpact.Action.RECONFIGURE : PodImpact.Action.RESTART;
   }
 
   private boolean needsNoRestart(ChangeImpact kind) {
@@ -137,7 +137,7 @@ public final class PodImpactAnalyzer {
   }
 
   private String reason(ConfigChangeImpact impact) {
-    Optional<ChangeImpact> kind = impact.change().map(ConfigChangeSet::kind);
+    Optional<ChangeImpact> kind = impact.change().map(ConfigChangeSet::impact);
     if (kind.isEmpty()) {
       return "its current configuration is unknown";
     }

@@ -35,7 +35,7 @@ public final class ProjectedClusterState {
         case Step.PatchMetadata(_, MetadataPatch patch, _) ->
             cluster = cluster.withResource(patched(cluster.resource(), patch));
         case Step.Delete(ObjectRef target, _, _) -> cluster = without(cluster, target);
-        case Step.Annotate note when note.revokes() -> {}
+        case Step.Annotate note when note.isFence() -> {}
         case Step.Scale _,
             Step.RestartPod _,
             Step.RecordConfigHash _,
@@ -89,6 +89,6 @@ public final class ProjectedClusterState {
       case MetadataPatch.RemoveFinalizer(String finalizer) -> finalizers.remove(finalizer);
       case MetadataPatch.RemoveAnnotation(String name, _) -> annotations.remove(name);
     }
-    return resource.bearing(finalizers, annotations);
+    return resource.withMetadata(finalizers, annotations);
   }
 }

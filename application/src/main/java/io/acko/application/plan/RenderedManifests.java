@@ -30,17 +30,17 @@ import java.util.Optional;
 /**
  * The objects that the first reconcile of a cluster would apply, in order.
  *
- * @param awaited what that reconcile would wait for before applying more
+ * @param waitReasons what that reconcile would wait for before applying more
  * @param rejection why the spec is invalid; there are no objects in that case
  */
 public record RenderedManifests(
-    List<Manifest> objects, List<WaitReason> awaited, Optional<Failure> rejection) {
+    List<Manifest> objects, List<WaitReason> waitReasons, Optional<Failure> rejection) {
   /** A placeholder for the cluster's UID in owner references. */
   public static final Uid NOT_CREATED_YET = new Uid("00000000-0000-0000-0000-000000000000");
 
   public RenderedManifests {
     objects = List.copyOf(objects);
-    awaited = List.copyOf(awaited);
+    waitReasons = List.copyOf(waitReasons);
   }
 
   /** Renders a cluster that does not exist yet. */
@@ -53,21 +53,21 @@ public record RenderedManifests(
     ClusterObserver none = _ -> new ReadResult.NotFound<>();
     ClusterResource created =
         new TemplateResolvingObserver(none, templates, () -> now)
-            .completed(fresh(key, NOT_CREATED_YET, spec));
+            .resolve(fresh(key, NOT_CREATED_YET, spec));
     return of(reconciler, created, now);
   }
 
   /** Renders the resource as if it were new. Ignores {@code spec.paused}. */
   public static RenderedManifests of(Reconciler reconciler, ClusterResource resource, Instant now) {
-    ClusterSpec spec = ClusterSpec.read(resource.written().without("paused"));
+    ClusterSpec spec = ClusterSpec.read(resource.rawSpec().without("paused"));
     ClusterResource running = fresh(resource.key(), resource.uid(), spec).with(resource.template());
-    ReconcileDecision decision = reconciler.decide(bare(running), now);
+    ReconcileDecision decision = reconciler.plan(withoutObjects(running), now);
     List<Manifest> objects =
         decision.plan().steps().stream()
             .filter(Step.Apply.class::isInstance)
             .map(step -> ((Step.Apply) step).manifest())
             .toList();
-    return switch (decision.course()) {
+    return switch (decision.mode()) {
       case ReconcileMode.Invalid(Failure failure) ->
           new RenderedManifests(List.of(), List.of(), Optional.of(failure));
       case ReconcileMode.Active(List<WaitReason> awaited) ->
@@ -106,7 +106,7 @@ public record RenderedManifests(
         ClusterStatus.NONE);
   }
 
-  public static ObservedCluster bare(ClusterResource resource) {
+  public static ObservedCluster withoutObjects(ClusterResource resource) {
     return ObservedCluster.of(resource, Collections.emptySortedMap(), List.of(), Map.of());
   }
 }

@@ -22,7 +22,7 @@ import java.util.TreeMap;
  */
 public final class ReconcileLoop {
   /** The longest timer. It bounds the delay after the wall clock jumps forward. */
-  static final Duration CLOCK_WATCH = Duration.ofMinutes(1);
+  static final Duration MAX_TIMER = Duration.ofMinutes(1);
 
   private final ReconcileCluster reconcile;
   private final ReconcileExecutor executor;
@@ -61,8 +61,8 @@ public final class ReconcileLoop {
   }
 
   /** Enqueues a cluster without the debounce delay, after this replica has become the leader. */
-  public synchronized void takeUp(ClusterKey key) {
-    queue.dueAtOnce(key, time.now());
+  public synchronized void enqueueNow(ClusterKey key) {
+    queue.enqueueNow(key, time.now());
     dispatch();
   }
 
@@ -94,9 +94,9 @@ public final class ReconcileLoop {
       }
       dispatch();
     }
-    listener.passed(end.finish().report());
+    listener.onReconciled(end.finish().report());
     if (gone) {
-      listener.forgotten(key);
+      listener.onRemoved(key);
     }
   }
 
@@ -111,7 +111,7 @@ public final class ReconcileLoop {
       executor.start(key, () -> ended(key, reconcile.run(key, memoryOf(key))));
       due = queue.take(now);
     }
-    Instant latestWakeUp = now.plus(CLOCK_WATCH);
+    Instant latestWakeUp = now.plus(MAX_TIMER);
     queue
         .nextDue()
         .map(at -> at.isAfter(latestWakeUp) ? latestWakeUp : at)

@@ -19,10 +19,10 @@ import java.util.stream.Stream;
  */
 public final class WorkQueue {
   /** How long a change waits for related changes. */
-  static final Duration GATHERING = Duration.ofMillis(100);
+  static final Duration DEBOUNCE = Duration.ofMillis(100);
 
   /** A larger backward step of the clock is treated as a clock adjustment. */
-  static final Duration BACKWARDS = Duration.ofSeconds(5);
+  static final Duration CLOCK_STEP_THRESHOLD = Duration.ofSeconds(5);
 
   private final Map<ClusterKey, Entry> entries = new TreeMap<>();
 
@@ -69,7 +69,7 @@ public final class WorkQueue {
   }
 
   /** Enqueues a cluster without the debounce delay. */
-  public void dueAtOnce(ClusterKey key, Instant now) {
+  public void enqueueNow(ClusterKey key, Instant now) {
     changed(key, now);
     Optional.ofNullable(entries.get(key))
         .filter(entry -> !entry.running())
@@ -152,7 +152,7 @@ public final class WorkQueue {
    * size of the adjustment, which may be days.
    */
   private void adjustForClock(Instant now) {
-    if (now.isBefore(latest) && now.isBefore(latest.minus(BACKWARDS))) {
+    if (now.isBefore(latest) && now.isBefore(latest.minus(CLOCK_STEP_THRESHOLD))) {
       Duration back = Duration.between(now, latest);
       new TreeMap<>(entries).forEach((key, entry) -> put(key, entry.earlierBy(back)));
       latest = now;
@@ -165,7 +165,7 @@ public final class WorkQueue {
   }
 
   private Instant afterChange(Entry entry, Instant now) {
-    Instant debounced = now.plus(GATHERING);
+    Instant debounced = now.plus(DEBOUNCE);
     if (entry.started().equals(Instant.MIN)) {
       return debounced;
     }

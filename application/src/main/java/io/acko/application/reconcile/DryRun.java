@@ -18,7 +18,7 @@ final class DryRun {
   static List<Step.Apply> of(List<Step> plan) {
     List<Step.Apply> objects =
         plan.stream()
-            .filter(step -> !step.isAside())
+            .filter(step -> !step.isBestEffort())
             .filter(Step.Apply.class::isInstance)
             .map(Step.Apply.class::cast)
             .toList();
@@ -26,8 +26,8 @@ final class DryRun {
   }
 
   /** Combines the permanent rejections. Transient ones are left for the real write to report. */
-  static Optional<Failure> permanent(List<PortResponse.Refusal> refusals) {
-    List<PortResponse.Refusal> permanent =
+  static Optional<Failure> permanent(List<PortResponse.Rejection> refusals) {
+    List<PortResponse.Rejection> permanent =
         refusals.stream()
             .filter(refusal -> refusal.failure().kind() == FailureKind.PERMANENT)
             .toList();

@@ -1,7 +1,7 @@
 package io.acko.application.reconcile;
 
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
-import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.Question;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.CallType;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedResourceVersions;
@@ -24,52 +24,52 @@ public sealed interface PortRequest {
   /** Returns the request that executes a step. */
   static PortRequest of(ClusterResource owner, Step step) {
     return switch (step) {
-      case Step.OnObject write -> new Write(owner, write);
-      case Step.SendInfoCommands commands -> new Instruct(commands, ReconcileTimeouts.NODE_REQUEST);
+      case Step.ApiWrite write -> new Write(owner, write);
+      case Step.SendInfoCommands commands -> new SendCommands(commands, ReconcileTimeouts.NODE_REQUEST);
     };
   }
 
   /** Returns the call type for the reconcile report. */
-  default Question question() {
+  default CallType callType() {
     return switch (this) {
-      case Observe _ -> Question.OBSERVE;
-      case Probe _ -> Question.PROBE;
-      case Consult _ -> Question.CONSULT;
-      case Rehearse _ -> Question.REHEARSE;
-      case Recheck _ -> Question.RECHECK;
-      case Write _, Instruct _ -> Question.STEP;
-      case Tell _ -> Question.TELL;
-      case Publish _ -> Question.PUBLISH;
+      case Observe _ -> CallType.OBSERVE;
+      case ReadNodes _ -> CallType.READ_NODES;
+      case ReadConfig _ -> CallType.READ_CONFIG;
+      case DryRunApply _ -> CallType.DRY_RUN;
+      case VerifyVersions _ -> CallType.VERIFY_VERSIONS;
+      case Write _, SendCommands _ -> CallType.STEP;
+      case RecordEvent _ -> CallType.RECORD_EVENT;
+      case UpdateStatus _ -> CallType.UPDATE_STATUS;
       case Finish _ -> throw new IllegalStateException("Finish is not a port call");
     };
   }
 
-  /** Reads the informer caches. The response is {@link PortResponse.Sighted}. */
+  /** Reads the informer caches. The response is {@link PortResponse.Observed}. */
   record Observe() implements PortRequest {}
 
-  /** Reads the state of the Aerospike nodes. The response is {@link PortResponse.Probed}. */
-  record Probe(List<AerospikeEndpoint> nodes, Duration within) implements PortRequest {}
+  /** Reads the state of the Aerospike nodes. The response is {@link PortResponse.NodesRead}. */
+  record ReadNodes(List<AerospikeEndpoint> nodes, Duration timeout) implements PortRequest {}
 
-  /** Reads the runtime configuration. The response is {@link PortResponse.Consulted}. */
-  record Consult(GetConfigQuery inquiry, Duration within) implements PortRequest {}
+  /** Reads the runtime configuration. The response is {@link PortResponse.ConfigRead}. */
+  record ReadConfig(GetConfigQuery query, Duration timeout) implements PortRequest {}
 
-  /** Runs a server-side dry run. The response is {@link PortResponse.Rehearsed}. */
-  record Rehearse(ClusterResource owner, List<Step.Apply> steps) implements PortRequest {}
+  /** Runs a server-side dry run. The response is {@link PortResponse.DryRunCompleted}. */
+  record DryRunApply(ClusterResource owner, List<Step.Apply> steps) implements PortRequest {}
 
-  /** Reads resource versions without a cache. The response is {@link PortResponse.Rechecked}. */
-  record Recheck(ObservedResourceVersions seen) implements PortRequest {}
+  /** Reads resource versions without a cache. The response is {@link PortResponse.VersionsRead}. */
+  record VerifyVersions(ObservedResourceVersions seen) implements PortRequest {}
 
-  /** Executes a step against the API server. The response is {@link PortResponse.Ran}. */
-  record Write(ClusterResource owner, Step.OnObject step) implements PortRequest {}
+  /** Executes a step against the API server. The response is {@link PortResponse.Executed}. */
+  record Write(ClusterResource owner, Step.ApiWrite step) implements PortRequest {}
 
-  /** Sends commands to Aerospike nodes. The response is {@link PortResponse.Ran}. */
-  record Instruct(Step.SendInfoCommands step, Duration within) implements PortRequest {}
+  /** Sends commands to Aerospike nodes. The response is {@link PortResponse.Executed}. */
+  record SendCommands(Step.SendInfoCommands step, Duration timeout) implements PortRequest {}
 
-  /** Records an Event. The response is {@link PortResponse.Told}. */
-  record Tell(ClusterResource about, ClusterEvent notice) implements PortRequest {}
+  /** Records an Event. The response is {@link PortResponse.EventRecorded}. */
+  record RecordEvent(ClusterResource about, ClusterEvent event) implements PortRequest {}
 
-  /** Updates the status. The response is {@link PortResponse.Ran}. */
-  record Publish(ClusterResource resource, ResourceVersion version, ClusterStatus status)
+  /** Updates the status. The response is {@link PortResponse.Executed}. */
+  record UpdateStatus(ClusterResource resource, ResourceVersion version, ClusterStatus status)
       implements PortRequest {}
 
   /** Ends the reconcile. There is no response. */

@@ -1,6 +1,6 @@
 package io.acko.application.reconcile;
 
-import io.acko.application.port.kubernetes.LiveVersionReader.Latest;
+import io.acko.application.port.kubernetes.LiveVersionReader.Result;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
@@ -14,21 +14,21 @@ import java.util.SortedMap;
 
 /** The response to a {@link PortRequest}. */
 public sealed interface PortResponse {
-  record Sighted(ReadResult<ObservedCluster> sighting) implements PortResponse {}
+  record Observed(ReadResult<ObservedCluster> result) implements PortResponse {}
 
-  record Probed(SortedMap<String, Reading<AerospikeNodeInfo>> nodes) implements PortResponse {}
+  record NodesRead(SortedMap<String, Reading<AerospikeNodeInfo>> nodes) implements PortResponse {}
 
-  record Consulted(ObservedRuntimeConfig settings) implements PortResponse {}
+  record ConfigRead(ObservedRuntimeConfig settings) implements PortResponse {}
 
   /** The objects that the dry run rejected, in plan order. */
-  record Rehearsed(List<Refusal> refusals) implements PortResponse {}
+  record DryRunCompleted(List<Rejection> rejections) implements PortResponse {}
 
   /** Why the dry run rejected an object. */
-  record Refusal(ObjectRef object, Failure failure) {}
+  record Rejection(ObjectRef object, Failure failure) {}
 
-  record Rechecked(Latest latest) implements PortResponse {}
+  record VersionsRead(Result result) implements PortResponse {}
 
-  record Ran(StepOutcome outcome) implements PortResponse {}
+  record Executed(StepOutcome outcome) implements PortResponse {}
 
-  record Told() implements PortResponse {}
+  record EventRecorded() implements PortResponse {}
 }

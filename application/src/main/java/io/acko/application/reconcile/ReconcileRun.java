@@ -1,7 +1,7 @@
 package io.acko.application.reconcile;
 
-import io.acko.application.port.kubernetes.LiveVersionReader.Stored;
-import io.acko.application.port.kubernetes.LiveVersionReader.Unread;
+import io.acko.application.port.kubernetes.LiveVersionReader.Read;
+import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.CallTime;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
@@ -86,7 +86,7 @@ public final class ReconcileRun {
     this.backoff = memory.backoff();
     this.usedTokens = new ArrayList<>(memory.usedTokens());
     this.request = new PortRequest.Observe();
-    this.onResponse = response -> observe((PortResponse.Sighted) response);
+    this.onResponse = response -> observe((PortResponse.Observed) response);
   }
 
   /** Returns the pending request. It stays the same until {@link #feed} is called. */
@@ -96,7 +96,7 @@ public final class ReconcileRun {
 
   /** Handles the response to the pending request, received at {@code at}. */
   public void feed(PortResponse response, Instant at) {
-    calls.add(new CallTime(request.question(), now, at));
+    calls.add(new CallTime(request.callType(), now, at));
     now = at;
     onResponse.accept(response);
   }
@@ -115,8 +115,8 @@ public final class ReconcileRun {
 
   // Phase 1: observe.
 
-  private void observe(PortResponse.Sighted response) {
-    switch (response.sighting()) {
+  private void observe(PortResponse.Observed response) {
+    switch (response.result()) {
       case ReadResult.NotFound<ObservedCluster> _ ->
           finish(Requeue.ON_CHANGE, "the cluster was deleted or belongs to another shard");
       case ReadResult.Unknown(String why) -> finish(after(ReconcileTimeouts.CACHE_LAG), why);
@@ -146,7 +146,7 @@ public final class ReconcileRun {
   }
 
   private void readNodes(ObservedCluster cluster) {
-    List<AerospikeEndpoint> nodes = reconciler.inquiry(cluster, now);
+    List<AerospikeEndpoint> nodes = reconciler.nodesToQuery(cluster, now);
     if (nodes.isEmpty()) {
       // The caches were read at some point since the start.
       plan(cluster, started, now);
@@ -154,19 +154,19 @@ public final class ReconcileRun {
     }
     Instant requested = now;
     send(
-        new PortRequest.Probe(nodes, ReconcileTimeouts.NODE_REQUEST),
-        PortResponse.Probed.class,
+        new PortRequest.ReadNodes(nodes, ReconcileTimeouts.NODE_REQUEST),
+        PortResponse.NodesRead.class,
         response -> readRuntimeConfig(cluster.withNodes(response.nodes()), requested, now));
   }
 
   private void readRuntimeConfig(ObservedCluster cluster, Instant requested, Instant answered) {
     reconciler
-        .settingsInquiry(cluster)
+        .runtimeConfigQuery(cluster)
         .ifPresentOrElse(
             inquiry ->
                 send(
-                    new PortRequest.Consult(inquiry, ReconcileTimeouts.NODE_REQUEST),
-                    PortResponse.Consulted.class,
+                    new PortRequest.ReadConfig(inquiry, ReconcileTimeouts.NODE_REQUEST),
+                    PortResponse.ConfigRead.class,
                     response ->
                         plan(cluster.withSettings(response.settings()), requested, answered)),
             () -> plan(cluster, requested, answered));
@@ -176,7 +176,7 @@ public final class ReconcileRun {
 
   /** The nodes' state was read between {@code requested} and {@code answered}. */
   private void plan(ObservedCluster cluster, Instant requested, Instant answered) {
-    ReconcileDecision decision = reconciler.decide(cluster, answered);
+    ReconcileDecision decision = reconciler.plan(cluster, answered);
     planned = Optional.of(decision);
     if (StaleCacheGuard.isTooSlow(Duration.between(requested, answered), decision.plan().steps())) {
       finish(after(ReconcileTimeouts.OUTDATED_PLAN), "the Aerospike nodes responded too slowly");
@@ -194,10 +194,10 @@ public final class ReconcileRun {
       return;
     }
     send(
-        new PortRequest.Rehearse(resource(decision), objects),
-        PortResponse.Rehearsed.class,
+        new PortRequest.DryRunApply(resource(decision), objects),
+        PortResponse.DryRunCompleted.class,
         response ->
-            DryRun.permanent(response.refusals())
+            DryRun.permanent(response.rejections())
                 .ifPresentOrElse(
                     failure -> reportFailure(decision, failure), () -> verifyVersions(decision)));
   }
@@ -209,12 +209,12 @@ public final class ReconcileRun {
     }
     ObservedResourceVersions cached = ObservedResourceVersions.of(decision.observed());
     send(
-        new PortRequest.Recheck(cached),
-        PortResponse.Rechecked.class,
+        new PortRequest.VerifyVersions(cached),
+        PortResponse.VersionsRead.class,
         response -> {
-          switch (response.latest()) {
-            case Unread(Failure failure) -> reportFailure(decision, failure);
-            case Stored(ObservedResourceVersions live) ->
+          switch (response.result()) {
+            case Failed(Failure failure) -> reportFailure(decision, failure);
+            case Read(ObservedResourceVersions live) ->
                 cached
                     .firstDifference(live)
                     .ifPresentOrElse(
@@ -249,7 +249,7 @@ public final class ReconcileRun {
   private void runStep(ClusterResource owner, Step step, Consumer<StepOutcome> then) {
     send(
         PortRequest.of(owner, step),
-        PortResponse.Ran.class,
+        PortResponse.Executed.class,
         response -> {
           StepOutcome outcome = step.effectiveOutcome(response.outcome());
           steps.add(new StepRun(step, outcome));
@@ -266,9 +266,9 @@ public final class ReconcileRun {
   // Phase 5: report.
 
   private void report(ReconcileDecision decision, List<StepOutcome> outcomes) {
-    ReconcileResult result = reconciler.settle(decision, outcomes, now);
+    ReconcileResult result = reconciler.complete(decision, outcomes, now);
     completed = Optional.of(result);
-    recordEvents(resource(decision), result, result.notices().iterator());
+    recordEvents(resource(decision), result, result.events().iterator());
   }
 
   private void reportFailure(ReconcileDecision decision, Failure failure) {
@@ -279,8 +279,8 @@ public final class ReconcileRun {
       ClusterResource resource, ReconcileResult result, Iterator<ClusterEvent> events) {
     if (events.hasNext()) {
       send(
-          new PortRequest.Tell(resource, events.next()),
-          PortResponse.Told.class,
+          new PortRequest.RecordEvent(resource, events.next()),
+          PortResponse.EventRecorded.class,
           _ -> recordEvents(resource, result, events));
     } else {
       updateStatus(resource, result);
@@ -301,7 +301,7 @@ public final class ReconcileRun {
       // The circuit breaker is not used during deletion, so it does not store a Retry-After.
       backoff = backoff.withRetryAfter(outcomes(), resource, now);
     }
-    List<Step.OnObject> removals = new ArrayList<>(result.epilogue());
+    List<Step.ApiWrite> removals = new ArrayList<>(result.postStatusSteps());
     usedTokens.forEach(
         token ->
             removals.add(
@@ -315,7 +315,7 @@ public final class ReconcileRun {
   /** Remembers a token that cannot be removed, or it would force a trial in every reconcile. */
   private void removeTokens(
       ClusterResource resource,
-      Iterator<Step.OnObject> removals,
+      Iterator<Step.ApiWrite> removals,
       Requeue requeue,
       ReconcileReport summary) {
     if (!removals.hasNext()) {
@@ -354,8 +354,8 @@ public final class ReconcileRun {
   /** Writes the status conditionally. Ends the reconcile if the write does not succeed. */
   private void writeStatus(ClusterResource resource, ClusterStatus status, Runnable onSuccess) {
     send(
-        new PortRequest.Publish(resource, writtenVersion.orElse(resource.version()), status),
-        PortResponse.Ran.class,
+        new PortRequest.UpdateStatus(resource, writtenVersion.orElse(resource.version()), status),
+        PortResponse.Executed.class,
         response -> {
           StepOutcome outcome = response.outcome();
           if (!status.equals(resource.status())) {

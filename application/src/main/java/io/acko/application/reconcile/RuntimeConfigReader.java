@@ -27,12 +27,12 @@ public final class RuntimeConfigReader {
       List<DynamicSetting> settings =
           query.settings().stream().filter(setting -> setting.context().equals(context)).toList();
       Map<String, Reading<InfoFields>> responses =
-          commander.settings(query.nodes(), context, timeout);
+          commander.getConfig(query.nodes(), context, timeout);
       responses.forEach(
           (pod, fields) -> {
             SortedMap<String, Reading<String>> values =
                 all.computeIfAbsent(pod, _ -> new TreeMap<>());
-            settings.forEach(setting -> values.put(setting.beginning(), fields.then(setting::in)));
+            settings.forEach(setting -> values.put(setting.commandPrefix(), fields.flatMap(setting::in)));
           });
     }
     return new ObservedRuntimeConfig(all);

@@ -51,7 +51,7 @@ public record StaleCacheGuard(
   }
 
   StaleCacheGuard afterWrite(ObjectRef ref, ResourceVersion version) {
-    if (ref.kind().isLookedUp()) {
+    if (ref.kind().isUnwatched()) {
       return this; // This kind is read without a cache.
     }
     SortedMap<ObjectRef, ResourceVersion> all = new TreeMap<>(written);
@@ -90,9 +90,9 @@ public record StaleCacheGuard(
         .anyMatch(
             step ->
                 hasRegressed(cluster)
-                    || step.restsOnTheView()
+                    || step.requiresFreshRead()
                     || (step instanceof Step.Apply apply
-                        && ScaleUpCalculator.takesSharedRoom(
+                        && ScaleUpCalculator.scalesUpExistingCluster(
                             cluster, apply.target(), apply.manifest().body())));
   }
 

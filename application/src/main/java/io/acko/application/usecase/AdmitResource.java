@@ -30,19 +30,19 @@ public final class AdmitResource {
   }
 
   /** Validates a request. */
-  public AdmissionResult judge(AdmissionRequest request) {
-    return SpecValidator.judge(withTemplates(request));
+  public AdmissionResult validate(AdmissionRequest request) {
+    return SpecValidator.validate(withTemplates(request));
   }
 
   /** Returns the requested object with its defaults filled in. */
   public JsonObject withDefaults(AdmissionRequest request) {
-    return SpecDefaulter.complete(withTemplates(request));
+    return SpecDefaulter.applyDefaults(withTemplates(request));
   }
 
   /** Validates an update of the scale subresource. */
   public AdmissionResult scale(ClusterKey key, int size) {
     return switch (clusters.observe(key)) {
-      case ReadResult.Found(var cluster) -> judge(AdmissionRequest.scale(cluster.resource(), size));
+      case ReadResult.Found(var cluster) -> validate(AdmissionRequest.scale(cluster.resource(), size));
       case ReadResult.NotFound<ObservedCluster> _ -> new AdmissionResult.Allowed(List.of());
       case ReadResult.Unknown(String why) -> AdmissionResult.unknown("spec.size", why);
     };

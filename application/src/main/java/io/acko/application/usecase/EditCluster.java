@@ -31,24 +31,24 @@ public final class EditCluster {
   }
 
   /** Applies the edit to the stored resource. */
-  public EditResult ask(ClusterKey key, SpecEdit edit) {
+  public EditResult apply(ClusterKey key, SpecEdit edit) {
     for (int i = 0; i < MAX_ATTEMPTS; i++) {
       Optional<EditResult> now = attempt(key, edit);
       if (now.isPresent()) {
         return now.get();
       }
     }
-    return new EditResult.Refused("was modified concurrently", "try again");
+    return new EditResult.Rejected("was modified concurrently", "try again");
   }
 
   /** Returns empty after a conflict. */
   private Optional<EditResult> attempt(ClusterKey key, SpecEdit edit) {
     return switch (reader.stored(key)) {
       case ReadResult.Unknown<JsonObject>(String why) ->
-          Optional.of(new EditResult.Refused("cannot be read: " + why, "nothing was changed"));
+          Optional.of(new EditResult.Rejected("cannot be read: " + why, "nothing was changed"));
       case ReadResult.NotFound<JsonObject> _ ->
           Optional.of(
-              new EditResult.Refused(
+              new EditResult.Rejected(
                   "does not exist", "list clusters with: kubectl get asc --all-namespaces"));
       case ReadResult.Found(JsonObject stored) -> applyIntent(key, stored, edit.on(stored));
     };
@@ -57,8 +57,8 @@ public final class EditCluster {
   private Optional<EditResult> applyIntent(
       ClusterKey key, JsonObject stored, SpecEdit.Intent intent) {
     return switch (intent) {
-      case SpecEdit.Keep(String why) -> Optional.of(new EditResult.Already(why));
-      case SpecEdit.Refuse(String why, String fix) -> Optional.of(new EditResult.Refused(why, fix));
+      case SpecEdit.Keep(String why) -> Optional.of(new EditResult.Unchanged(why));
+      case SpecEdit.Reject(String why, String fix) -> Optional.of(new EditResult.Rejected(why, fix));
       case SpecEdit.Change(JsonObject spec, String message) -> write(key, stored, spec, message);
     };
   }
@@ -74,7 +74,7 @@ public final class EditCluster {
       case StepOutcome.Done _, StepOutcome.Unchanged _ -> Optional.of(new EditResult.Done(message));
       case StepOutcome.Conflict _, StepOutcome.Deferred _ -> Optional.empty();
       case StepOutcome.Failed(Failure failure) ->
-          Optional.of(new EditResult.Refused(failure.message(), fix(failure)));
+          Optional.of(new EditResult.Rejected(failure.message(), fix(failure)));
     };
   }
 

@@ -4,15 +4,15 @@ package io.acko.application.usecase;
 public sealed interface EditResult {
 
   /** The spec was updated. The operator acts on it asynchronously. */
-  record Done(String told) implements EditResult {}
+  record Done(String message) implements EditResult {}
 
   /** The spec was already in the requested state. */
-  record Already(String why) implements EditResult {}
+  record Unchanged(String why) implements EditResult {}
 
   /**
    * The edit was rejected or failed.
    *
    * @param fix what the user can do about it
    */
-  record Refused(String why, String fix) implements EditResult {}
+  record Rejected(String why, String fix) implements EditResult {}
 }

@@ -74,15 +74,15 @@ public final class PlanCluster {
   private ChangePreview creation(ClusterKey key, ClusterSpec desiredSpec) {
     Instant now = time.now();
     ClusterResource created =
-        clusters.completed(
+        clusters.resolve(
             RenderedManifests.fresh(key, RenderedManifests.NOT_CREATED_YET, desiredSpec));
-    ObservedCluster nothing = RenderedManifests.bare(created);
+    ObservedCluster nothing = RenderedManifests.withoutObjects(created);
     RenderedManifests after = RenderedManifests.of(reconciler, created, now);
     return new ChangePreview(
         key,
         Optional.empty(),
         created.spec(),
-        reconciler.decide(nothing, now),
+        reconciler.plan(nothing, now),
         Optional.empty(),
         after.rejection(),
         List.of(),
@@ -94,11 +94,11 @@ public final class PlanCluster {
   private ChangePreview change(ObservedCluster cluster, ClusterSpec given) {
     Instant now = time.now();
     ClusterResource stored = cluster.resource();
-    ClusterResource desired = clusters.completed(with(stored, given));
+    ClusterResource desired = clusters.resolve(with(stored, given));
     ClusterSpec desiredSpec = desired.spec();
     ObservedCluster withNodeInfo = withNodeInfo(cluster.withResource(desired), now);
     ObservedCluster observed = withNodeInfo.withResource(stored);
-    ReconcileDecision next = reconciler.decide(withNodeInfo, now);
+    ReconcileDecision next = reconciler.plan(withNodeInfo, now);
     RenderedManifests after = RenderedManifests.of(reconciler, desired, now);
     List<ConfigChangeImpact> configuration =
         ConfigChangeImpact.of(stored, desiredSpec, observed.pods());
@@ -109,7 +109,7 @@ public final class PlanCluster {
                 RenderedManifests.of(reconciler, stored, now),
                 after,
                 configuration,
-                next.ledger().operation())
+                next.stateAlways().operation())
             .all();
     return new ChangePreview(
         stored.key(),
@@ -129,7 +129,7 @@ public final class PlanCluster {
         ? Optional.empty()
         : ProjectedClusterState.after(cluster, next.plan())
             .map(projected -> withStatusAfter(projected, next, now))
-            .map(projected -> reconciler.decide(withRuntimeConfig(projected), now));
+            .map(projected -> reconciler.plan(withRuntimeConfig(projected), now));
   }
 
   /** Returns the state with the status that follows if every step succeeds. */
@@ -138,22 +138,22 @@ public final class PlanCluster {
     StepOutcome done = new StepOutcome.Done(projected.resource().version());
     List<StepOutcome> outcomes = Collections.nCopies(next.plan().steps().size(), done);
     return reconciler
-        .settle(next, outcomes, now)
+        .complete(next, outcomes, now)
         .status()
         .map(status -> projected.withResource(projected.resource().withStatus(status)))
         .orElse(projected);
   }
 
   private ObservedCluster withNodeInfo(ObservedCluster cluster, Instant now) {
-    List<AerospikeEndpoint> nodes = reconciler.inquiry(cluster, now);
+    List<AerospikeEndpoint> nodes = reconciler.nodesToQuery(cluster, now);
     return nodes.isEmpty()
         ? cluster
-        : withRuntimeConfig(cluster.withNodes(infoReader.ask(nodes, NODE_TIMEOUT)));
+        : withRuntimeConfig(cluster.withNodes(infoReader.read(nodes, NODE_TIMEOUT)));
   }
 
   private ObservedCluster withRuntimeConfig(ObservedCluster cluster) {
     return reconciler
-        .settingsInquiry(cluster)
+        .runtimeConfigQuery(cluster)
         .map(
             inquiry ->
                 cluster.withSettings(RuntimeConfigReader.read(commander, inquiry, NODE_TIMEOUT)))
@@ -164,7 +164,7 @@ public final class PlanCluster {
    * Returns the resource as the API server would store it: a new spec increments the generation.
    */
   private static ClusterResource with(ClusterResource stored, ClusterSpec desiredSpec) {
-    boolean same = stored.written().equals(desiredSpec.document());
+    boolean same = stored.rawSpec().equals(desiredSpec.document());
     return new ClusterResource(
         stored.key(),
         stored.uid(),

@@ -100,55 +100,55 @@ public final class ReconcileCluster {
   /** Performs one request through the ports. */
   public PortResponse perform(ClusterKey key, PortRequest request) {
     return switch (request) {
-      case PortRequest.Observe _ -> new PortResponse.Sighted(observer.observe(key));
-      case PortRequest.Probe(var nodes, var timeout) ->
-          new PortResponse.Probed(infoReader.ask(nodes, timeout));
-      case PortRequest.Consult(var query, var timeout) ->
-          new PortResponse.Consulted(RuntimeConfigReader.read(commander, query, timeout));
+      case PortRequest.Observe _ -> new PortResponse.Observed(observer.observe(key));
+      case PortRequest.ReadNodes(var nodes, var timeout) ->
+          new PortResponse.NodesRead(infoReader.read(nodes, timeout));
+      case PortRequest.ReadConfig(var query, var timeout) ->
+          new PortResponse.ConfigRead(RuntimeConfigReader.read(commander, query, timeout));
 
-      case PortRequest.Rehearse(var owner, var steps) ->
-          new PortResponse.Rehearsed(rejections(owner, steps));
-      case PortRequest.Recheck(var seen) -> new PortResponse.Rechecked(versionReader.of(key, seen));
+      case PortRequest.DryRunApply(var owner, var steps) ->
+          new PortResponse.DryRunCompleted(rejections(owner, steps));
+      case PortRequest.VerifyVersions(var seen) -> new PortResponse.VersionsRead(versionReader.read(key, seen));
       case PortRequest.Write(var owner, var step) -> fenced(() -> writer.write(owner, step));
-      case PortRequest.Instruct(var step, var timeout) -> fenced(() -> sendCommands(step, timeout));
-      case PortRequest.Publish(var resource, var version, var status) ->
-          fenced(() -> statusWriter.publish(resource, version, status));
-      case PortRequest.Tell(var about, var event) -> {
-        if (leader.holds()) {
-          recorder.tell(about, event);
+      case PortRequest.SendCommands(var step, var timeout) -> fenced(() -> sendCommands(step, timeout));
+      case PortRequest.UpdateStatus(var resource, var version, var status) ->
+          fenced(() -> statusWriter.update(resource, version, status));
+      case PortRequest.RecordEvent(var about, var event) -> {
+        if (leader.isLeader()) {
+          recorder.record(about, event);
         }
-        yield new PortResponse.Told();
+        yield new PortResponse.EventRecorded();
       }
       case PortRequest.Finish _ -> throw new IllegalStateException("Finish is not a port call");
     };
   }
 
-  private List<PortResponse.Refusal> rejections(ClusterResource owner, List<Step.Apply> steps) {
-    List<PortResponse.Refusal> rejections = new ArrayList<>();
+  private List<PortResponse.Rejection> rejections(ClusterResource owner, List<Step.Apply> steps) {
+    List<PortResponse.Rejection> rejections = new ArrayList<>();
     Instant end = time.now().plus(ReconcileTimeouts.DRY_RUN);
     for (Step.Apply step : steps) {
       if (time.now().isAfter(end)) {
         return rejections;
       }
       writer
-          .rehearse(owner, step)
-          .ifPresent(failure -> rejections.add(new PortResponse.Refusal(step.target(), failure)));
+          .dryRun(owner, step)
+          .ifPresent(failure -> rejections.add(new PortResponse.Rejection(step.target(), failure)));
     }
     return rejections;
   }
 
   /** Skips the write if this replica may have lost the Lease. */
   private PortResponse fenced(Supplier<StepOutcome> write) {
-    return new PortResponse.Ran(leader.holds() ? write.get() : NOT_LEADER);
+    return new PortResponse.Executed(leader.isLeader() ? write.get() : NOT_LEADER);
   }
 
   /** Sends the commands in order. Stops if a node fails or the Lease is lost. */
   private StepOutcome sendCommands(Step.SendInfoCommands step, Duration timeout) {
-    for (AdminCommand order : step.orders()) {
-      if (!leader.holds()) {
+    for (AdminCommand order : step.commands()) {
+      if (!leader.isLeader()) {
         return NOT_LEADER;
       }
-      for (var response : commander.order(step.nodes(), order, timeout).entrySet()) {
+      for (var response : commander.execute(step.nodes(), order, timeout).entrySet()) {
         Optional<String> problem = problem(order, response.getKey(), response.getValue());
         if (problem.isPresent()) {
           return new StepOutcome.Deferred(problem.get(), ReconcileTimeouts.COMMAND_RETRY);
@@ -163,7 +163,7 @@ public final class ReconcileCluster {
       AdminCommand order, String pod, InfoCommandOutcome outcome) {
     return switch (outcome) {
       case InfoCommandOutcome.Done _ -> Optional.empty();
-      case InfoCommandOutcome.Refused(var _, String text) ->
+      case InfoCommandOutcome.Rejected(var _, String text) ->
           order instanceof AdminCommand.SetConfig(var change)
               ? Optional.of(pod + " rejected " + change.text() + ": " + text)
               : Optional.empty();

@@ -33,7 +33,7 @@ public record RestartEdit(String id, List<String> pods) implements SpecEdit {
     Set<String> unknownPods = new TreeSet<>(pods);
     unknownPods.removeAll(stored.map("status").map("pods").entries().keySet());
     if (!unknownPods.isEmpty()) {
-      return new Refuse(
+      return new Reject(
           "has no pod " + String.join(", ", unknownPods) + " in its status",
           "specify one of " + names(stored) + ", or omit the names to restart all pods");
     }
@@ -58,7 +58,7 @@ public record RestartEdit(String id, List<String> pods) implements SpecEdit {
   private static Intent running(OnDemandOperation operation, JsonObject stored) {
     JsonObject progress = stored.map("status").map("operationStatus");
     boolean started = progress.text("id").equals(Optional.of(operation.id()));
-    return new Refuse(
+    return new Reject(
         "has an operation in progress: "
             + operation.kind().text()
             + " "

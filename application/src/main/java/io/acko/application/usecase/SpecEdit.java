@@ -14,9 +14,9 @@ public sealed interface SpecEdit permits PauseEdit, ResumeEdit, RestartEdit {
   /**
    * Replace the spec.
    *
-   * @param told a message for the user that describes what happens next
+   * @param message a message for the user that describes what happens next
    */
-  record Change(JsonObject spec, String told) implements Intent {}
+  record Change(JsonObject spec, String message) implements Intent {}
 
   /** The spec is already in the requested state. */
   record Keep(String why) implements Intent {}
@@ -26,5 +26,5 @@ public sealed interface SpecEdit permits PauseEdit, ResumeEdit, RestartEdit {
    *
    * @param fix what the user can do instead
    */
-  record Refuse(String why, String fix) implements Intent {}
+  record Reject(String why, String fix) implements Intent {}
 }

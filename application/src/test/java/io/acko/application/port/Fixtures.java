@@ -28,7 +28,7 @@ public final class Fixtures {
   }
 
   /** Returns a ConfigMap with the cluster's name and labels but no owner. */
-  public static Manifest strangersConfigMap(ClusterResource owner) {
+  public static Manifest unownedConfigMap(ClusterResource owner) {
     JsonObject metadata =
         JsonObject.build()
             .put("name", settings(owner).name())
@@ -46,8 +46,8 @@ public final class Fixtures {
   }
 
   /** Returns a PVC as a StatefulSet creates it. */
-  public static Manifest claim(ClusterResource owner) {
-    ObjectRef ref = ObjectNames.claim("data", owner.names().pod(0, 0));
+  public static Manifest pvc(ClusterResource owner) {
+    ObjectRef ref = ObjectNames.pvc("data", owner.names().pod(0, 0));
     JsonObject requests = JsonObject.build().put("storage", "1Gi").build();
     return new Manifest(
         ref,
@@ -70,7 +70,7 @@ public final class Fixtures {
             .build());
   }
 
-  /** Returns a StatefulSet without pods. See {@link ContractWorld#createPod}. */
+  /** Returns a StatefulSet without pods. See {@link ContractEnvironment#createPod}. */
   public static Manifest statefulSet(ClusterResource owner) {
     JsonObject labels = JsonObject.ofTexts(owner.names().selector());
     JsonObject container =

@@ -2,15 +2,23 @@ package io.acko.application.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.LiveVersionReader;
 import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.application.port.kubernetes.StatusWriter;
 import io.acko.application.port.runtime.ReconcileExecutor;
 import io.acko.application.port.runtime.ReconcileListener;
-import io.acko.application.reconcile.ObedientServers;
+import io.acko.application.reconcile.AcceptingWriter;
+import io.acko.application.reconcile.FakeCommander;
 import io.acko.application.reconcile.ReconcileMemory;
-import io.acko.application.reconcile.WillingWriter;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.CircuitBreakerConfig;
@@ -20,14 +28,6 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.reconcile.Reconciler;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ResourceVersion;
-import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
 
 /** Tests the loop with a manually driven executor. */
 class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener {
@@ -111,7 +111,7 @@ class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener
 
   private ReconcileLoop loop() {
     ResourceWriter writer =
-        new WillingWriter(
+        new AcceptingWriter(
             () -> {
               writes++;
               return new StepOutcome.Done(new ResourceVersion("500"));
@@ -125,9 +125,9 @@ class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener
         new ReconcileCluster(
             new Reconciler("test", CircuitBreakerConfig.DEFAULT),
             key -> observer.observe(key),
-            (_, _) -> new LiveVersionReader.Stored(ObservedResourceVersions.NONE),
+            (_, _) -> new LiveVersionReader.Read(ObservedResourceVersions.NONE),
             (_, _) -> new TreeMap<>(),
-            new ObedientServers(),
+            new FakeCommander(),
             writer,
             statusWriter,
             (_, _) -> writes++,
@@ -150,12 +150,12 @@ class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener
   }
 
   @Override
-  public void passed(ReconcileReport report) {
+  public void onReconciled(ReconcileReport report) {
     reports.add(report);
   }
 
   @Override
-  public void forgotten(ClusterKey key) {
+  public void onRemoved(ClusterKey key) {
     gone.add(key);
   }
 }

@@ -2,11 +2,18 @@ package io.acko.application.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import io.acko.application.port.kubernetes.LiveVersionReader;
 import io.acko.application.port.runtime.ReconcileExecutor;
 import io.acko.application.port.runtime.ReconcileListener;
-import io.acko.application.reconcile.ObedientServers;
-import io.acko.application.reconcile.WillingWriter;
+import io.acko.application.reconcile.AcceptingWriter;
+import io.acko.application.reconcile.FakeCommander;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.CircuitBreakerConfig;
@@ -18,13 +25,6 @@ import io.acko.domain.reconcile.Reconciler;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ResourceVersion;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
 
 /** Tests the loop with a manual clock and executor. */
 class ReconcileLoopTest {
@@ -79,7 +79,7 @@ class ReconcileLoopTest {
     loop.changed(Clusters.KEY);
     wakeWhenDue();
     started.getFirst().run();
-    assertThat(wakeAt).contains(now.plus(ReconcileLoop.CLOCK_WATCH));
+    assertThat(wakeAt).contains(now.plus(ReconcileLoop.MAX_TIMER));
     now = now.plus(Duration.ofDays(1));
     wake.run();
     assertThat(keys).hasSize(2);
@@ -143,10 +143,10 @@ class ReconcileLoopTest {
         _ ->
             new ReadResult.Found<>(
                 Clusters.withPods(Clusters.bare(Clusters.resource(spec())), 3, 3)),
-        (_, _) -> new LiveVersionReader.Stored(ObservedResourceVersions.NONE),
+        (_, _) -> new LiveVersionReader.Read(ObservedResourceVersions.NONE),
         (_, _) -> new TreeMap<>(),
-        new ObedientServers(),
-        new WillingWriter(
+        new FakeCommander(),
+        new AcceptingWriter(
             () -> {
               calls.add("write");
               return done;
@@ -167,12 +167,12 @@ class ReconcileLoopTest {
   private static ReconcileListener journal() {
     return new ReconcileListener() {
       @Override
-      public void passed(ReconcileReport report) {
+      public void onReconciled(ReconcileReport report) {
         assertThat(report.took()).isEqualTo(Duration.ZERO);
       }
 
       @Override
-      public void forgotten(ClusterKey key) {}
+      public void onRemoved(ClusterKey key) {}
     };
   }
 }

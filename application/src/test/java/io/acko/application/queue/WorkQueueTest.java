@@ -28,7 +28,7 @@ class WorkQueueTest {
     for (int i = 0; i < 100; i++) {
       queue.changed(A, T0);
     }
-    Instant due = T0.plus(WorkQueue.GATHERING);
+    Instant due = T0.plus(WorkQueue.DEBOUNCE);
     assertThat(queue.take(T0)).isEmpty();
     assertThat(queue.take(due)).contains(A);
     assertThat(queue.take(due)).isEmpty();
@@ -37,7 +37,7 @@ class WorkQueueTest {
   @Test
   void requeuesClusterThatChangedWhileRunning() {
     queue.changed(A, T0);
-    Instant due = T0.plus(WorkQueue.GATHERING);
+    Instant due = T0.plus(WorkQueue.DEBOUNCE);
     queue.take(due);
     queue.changed(A, due);
     assertThat(queue.take(due.plusSeconds(60))).isEmpty();
@@ -48,12 +48,12 @@ class WorkQueueTest {
   @Test
   void spacesReconcilesPerCluster() {
     queue.changed(A, T0);
-    Instant began = T0.plus(WorkQueue.GATHERING);
+    Instant began = T0.plus(WorkQueue.DEBOUNCE);
     queue.take(began);
     queue.finished(A, Requeue.ON_CHANGE, began);
     queue.changed(A, began);
     queue.changed(B, began);
-    Instant soon = began.plus(WorkQueue.GATHERING);
+    Instant soon = began.plus(WorkQueue.DEBOUNCE);
     assertThat(queue.take(soon)).contains(B);
     assertThat(queue.take(soon)).isEmpty();
     assertThat(queue.take(began.plus(SPACING))).contains(A);
@@ -74,7 +74,7 @@ class WorkQueueTest {
   @Test
   void preservesDelaysWhenClockIsSetBack() {
     queue.changed(A, T0);
-    Instant began = T0.plus(WorkQueue.GATHERING);
+    Instant began = T0.plus(WorkQueue.DEBOUNCE);
     queue.take(began);
     queue.finished(A, Requeue.at(began.plusSeconds(60)), began);
     Instant yesterday = began.minus(Duration.ofDays(1));
@@ -92,7 +92,7 @@ class WorkQueueTest {
     queue.changed(A, T0);
     queue.changed(B, T0);
     assertThat(queue.state(T0).waiting()).isZero();
-    Instant due = T0.plus(WorkQueue.GATHERING);
+    Instant due = T0.plus(WorkQueue.DEBOUNCE);
     queue.take(due);
     assertThat(queue.state(due.plusSeconds(7)))
         .isEqualTo(new WorkQueueState(2, 1, 1, Duration.ofSeconds(7), Duration.ofSeconds(7)));

@@ -40,7 +40,7 @@ class BestEffortStepsTest {
       assertThat(step.effectiveOutcome(FORBIDDEN))
           .isInstanceOfSatisfying(
               StepOutcome.Deferred.class,
-              postponed -> assertThat(postponed.why()).contains("demo", "not for you"));
+              postponed -> assertThat(postponed.message()).contains("demo", "not for you"));
     }
   }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** The Lease can expire in the middle of a step. */
 class DeposedLeaderTest {
-  private final ObedientServers servers = new ObedientServers();
+  private final FakeCommander servers = new FakeCommander();
 
   @Test
   void sendsNoFurtherCommandAfterLeaseExpires() {
@@ -33,20 +33,20 @@ class DeposedLeaderTest {
 
     PortResponse answer =
         leadingForOneOrder()
-            .perform(Clusters.KEY, new PortRequest.Instruct(step, Duration.ofSeconds(1)));
+            .perform(Clusters.KEY, new PortRequest.SendCommands(step, Duration.ofSeconds(1)));
 
-    assertThat(servers.told()).containsExactly(orders.getFirst());
+    assertThat(servers.sent()).containsExactly(orders.getFirst());
     assertThat(answer).asString().contains("no longer the leader");
   }
 
   private record Idle() implements ResourceWriter {
     @Override
-    public StepOutcome write(ClusterResource owner, Step.OnObject step) {
+    public StepOutcome write(ClusterResource owner, Step.ApiWrite step) {
       return new StepOutcome.Unchanged();
     }
 
     @Override
-    public Optional<Failure> rehearse(ClusterResource owner, Step.Apply step) {
+    public Optional<Failure> dryRun(ClusterResource owner, Step.Apply step) {
       return Optional.empty();
     }
   }
@@ -63,7 +63,7 @@ class DeposedLeaderTest {
         new Idle(),
         (_, _, _) -> new StepOutcome.Unchanged(),
         (_, _) -> {},
-        () -> servers.told().isEmpty(),
+        () -> servers.sent().isEmpty(),
         () -> Clusters.NOON);
   }
 }

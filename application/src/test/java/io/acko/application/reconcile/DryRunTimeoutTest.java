@@ -34,16 +34,16 @@ class DryRunTimeoutTest {
     ObservedCluster fresh = Clusters.bare(Clusters.resource(Clusters.spec(3)));
     ReconcileCluster useCase = useCase(fresh);
     ReconcileRun pass = useCase.begin(Clusters.KEY, ReconcileMemory.EMPTY);
-    while (!(pass.next() instanceof PortRequest.Rehearse)) {
+    while (!(pass.next() instanceof PortRequest.DryRunApply)) {
       pass.feed(useCase.perform(Clusters.KEY, pass.next()), now);
     }
-    Step.Apply step = ((PortRequest.Rehearse) pass.next()).steps().getFirst();
+    Step.Apply step = ((PortRequest.DryRunApply) pass.next()).steps().getFirst();
     List<Step.Apply> many = Collections.nCopies(1000, step);
 
     PortResponse answer =
-        useCase.perform(Clusters.KEY, new PortRequest.Rehearse(fresh.resource(), many));
+        useCase.perform(Clusters.KEY, new PortRequest.DryRunApply(fresh.resource(), many));
 
-    assertThat(answer).isEqualTo(new PortResponse.Rehearsed(List.of()));
+    assertThat(answer).isEqualTo(new PortResponse.DryRunCompleted(List.of()));
     assertThat(tries).isPositive();
     assertThat(Duration.between(Clusters.NOON, now))
         .isLessThan(ReconcileTimeouts.DRY_RUN.plus(ONE_TRY.multipliedBy(2)));
@@ -53,9 +53,9 @@ class DryRunTimeoutTest {
     return new ReconcileCluster(
         new Reconciler("test", CircuitBreakerConfig.DEFAULT),
         _ -> new ReadResult.Found<>(cluster),
-        (_, _) -> new LiveVersionReader.Stored(ObservedResourceVersions.of(cluster)),
+        (_, _) -> new LiveVersionReader.Read(ObservedResourceVersions.of(cluster)),
         (_, _) -> new TreeMap<>(),
-        new ObedientServers(),
+        new FakeCommander(),
         slowly(),
         (_, _, _) -> new StepOutcome.Unchanged(),
         (_, _) -> {},
@@ -66,12 +66,12 @@ class DryRunTimeoutTest {
   private ResourceWriter slowly() {
     return new ResourceWriter() {
       @Override
-      public StepOutcome write(ClusterResource owner, Step.OnObject step) {
+      public StepOutcome write(ClusterResource owner, Step.ApiWrite step) {
         return new StepOutcome.Unchanged();
       }
 
       @Override
-      public Optional<Failure> rehearse(ClusterResource owner, Step.Apply step) {
+      public Optional<Failure> dryRun(ClusterResource owner, Step.Apply step) {
         tries++;
         now = now.plus(ONE_TRY);
         return Optional.empty();

@@ -2,7 +2,7 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.kubernetes.LiveVersionReader.Stored;
+import io.acko.application.port.kubernetes.LiveVersionReader.Read;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
 import io.acko.domain.breaker.CircuitBreakerConfig;
@@ -52,13 +52,13 @@ class ReconcileRunTest {
     assertThat(requestTypes())
         .containsExactly(
             PortRequest.Observe.class,
-            PortRequest.Rehearse.class,
+            PortRequest.DryRunApply.class,
             PortRequest.Write.class,
             PortRequest.Write.class,
             PortRequest.Write.class,
             PortRequest.Write.class,
-            PortRequest.Tell.class,
-            PortRequest.Publish.class,
+            PortRequest.RecordEvent.class,
+            PortRequest.UpdateStatus.class,
             PortRequest.Finish.class);
   }
 
@@ -71,10 +71,10 @@ class ReconcileRunTest {
     assertThat(requestTypes())
         .containsExactly(
             PortRequest.Observe.class,
-            PortRequest.Rehearse.class,
+            PortRequest.DryRunApply.class,
             PortRequest.Write.class,
-            PortRequest.Tell.class,
-            PortRequest.Publish.class,
+            PortRequest.RecordEvent.class,
+            PortRequest.UpdateStatus.class,
             PortRequest.Finish.class);
     assertThat(end.requeue().at()).isPresent();
   }
@@ -82,7 +82,7 @@ class ReconcileRunTest {
   @Test
   void finishesWhenResourceIsDeleted() {
     ReconcileRun pass = pass();
-    pass.feed(new PortResponse.Sighted(new ReadResult.NotFound<>()), NOON);
+    pass.feed(new PortResponse.Observed(new ReadResult.NotFound<>()), NOON);
     PortRequest.Finish end = (PortRequest.Finish) pass.next();
     assertThat(end.requeue().at()).isEmpty();
   }
@@ -107,17 +107,17 @@ class ReconcileRunTest {
     refusals =
         step ->
             Optional.of(
-                new Failure.Rejected(FailureReason.REFUSED_BY_API_SERVER, "odd " + step.target()));
+                new Failure.Rejected(FailureReason.REJECTED_BY_API_SERVER, "odd " + step.target()));
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
     assertThat(requestTypes())
         .containsExactly(
             PortRequest.Observe.class,
-            PortRequest.Rehearse.class,
-            PortRequest.Tell.class,
-            PortRequest.Publish.class,
+            PortRequest.DryRunApply.class,
+            PortRequest.RecordEvent.class,
+            PortRequest.UpdateStatus.class,
             PortRequest.Finish.class);
-    assertThat(published().breaker().openings()).isEqualTo(1);
-    List<Step.Apply> steps = ((PortRequest.Rehearse) asked.get(1)).steps();
+    assertThat(published().breaker().openCount()).isEqualTo(1);
+    List<Step.Apply> steps = ((PortRequest.DryRunApply) asked.get(1)).steps();
     assertThat(published().lastReconcileError())
         .contains("odd " + steps.get(0).target(), "odd " + steps.get(1).target());
   }
@@ -126,14 +126,14 @@ class ReconcileRunTest {
   void ignoresTransientDryRunRejection() {
     refusals = _ -> Optional.of(new Failure.Throttled("busy", Optional.empty()));
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
-    assertThat(requestTypes()).contains(PortRequest.Rehearse.class, PortRequest.Write.class);
+    assertThat(requestTypes()).contains(PortRequest.DryRunApply.class, PortRequest.Write.class);
     assertThat(memory.guard().written()).hasSize(5);
   }
 
   @Test
   void skipsDryRunForSingleObject() {
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
-    List<Step.Apply> several = ((PortRequest.Rehearse) asked.get(1)).steps();
+    List<Step.Apply> several = ((PortRequest.DryRunApply) asked.get(1)).steps();
     assertThat(several).hasSizeGreaterThan(1);
     assertThat(DryRun.of(List.of(several.getFirst()))).isEmpty();
   }
@@ -141,31 +141,31 @@ class ReconcileRunTest {
   /** The last status write may have been applied, so the cached disruption state may be stale. */
   @Test
   void confirmsUncertainStatusBeforeDisruption() {
-    TestCluster world = TestCluster.calm(3);
-    world.wanting(TestCluster.changed(world.spec())).pass();
-    world.later(Duration.ofSeconds(1)).pass(); // sets the PDB to block evictions
+    TestCluster world = TestCluster.stable(3);
+    world.withSpec(TestCluster.changed(world.spec())).reconcile();
+    world.later(Duration.ofSeconds(1)).reconcile(); // sets the PDB to block evictions
     at = world.later(Duration.ofSeconds(6)).now();
-    ObservedCluster restarting = world.view();
+    ObservedCluster restarting = world.observed();
     nodes = restarting.aerospike().nodes();
     memory = withGuard(StaleCacheGuard.NONE.withStatusUncertain(true));
     run(restarting, _ -> new StepOutcome.Conflict("another version"));
     assertThat(requestTypes())
         .containsExactly(
             PortRequest.Observe.class,
-            PortRequest.Probe.class,
-            PortRequest.Recheck.class,
-            PortRequest.Publish.class,
+            PortRequest.ReadNodes.class,
+            PortRequest.VerifyVersions.class,
+            PortRequest.UpdateStatus.class,
             PortRequest.Finish.class);
-    assertThat(((PortRequest.Publish) asked.get(3)).status())
+    assertThat(((PortRequest.UpdateStatus) asked.get(3)).status())
         .isEqualTo(restarting.resource().status());
 
     run(restarting, _ -> new StepOutcome.Done(new ResourceVersion("200")));
     assertThat(requestTypes())
         .startsWith(
             PortRequest.Observe.class,
-            PortRequest.Probe.class,
-            PortRequest.Recheck.class,
-            PortRequest.Publish.class,
+            PortRequest.ReadNodes.class,
+            PortRequest.VerifyVersions.class,
+            PortRequest.UpdateStatus.class,
             PortRequest.Write.class);
     assertThat(((PortRequest.Write) asked.get(4)).step().disrupts()).isTrue();
     assertThat(memory.guard().statusUncertain()).isFalse();
@@ -175,8 +175,8 @@ class ReconcileRunTest {
     assertThat(requestTypes())
         .startsWith(
             PortRequest.Observe.class,
-            PortRequest.Probe.class,
-            PortRequest.Recheck.class,
+            PortRequest.ReadNodes.class,
+            PortRequest.VerifyVersions.class,
             PortRequest.Write.class);
   }
 
@@ -201,9 +201,9 @@ class ReconcileRunTest {
     assertThat(requestTypes())
         .containsExactly(
             PortRequest.Observe.class,
-            PortRequest.Rehearse.class,
-            PortRequest.Recheck.class,
-            PortRequest.Publish.class,
+            PortRequest.DryRunApply.class,
+            PortRequest.VerifyVersions.class,
+            PortRequest.UpdateStatus.class,
             PortRequest.Finish.class);
   }
 
@@ -229,8 +229,8 @@ class ReconcileRunTest {
     assertThat(requestTypes())
         .containsExactly(
             PortRequest.Observe.class,
-            PortRequest.Tell.class,
-            PortRequest.Publish.class,
+            PortRequest.RecordEvent.class,
+            PortRequest.UpdateStatus.class,
             PortRequest.Write.class,
             PortRequest.Finish.class);
     assertThat(((PortRequest.Write) asked.get(3)).step()).isInstanceOf(Step.PatchMetadata.class);
@@ -246,8 +246,8 @@ class ReconcileRunTest {
     assertThat(requestTypes())
         .containsExactly(
             PortRequest.Observe.class,
-            PortRequest.Tell.class,
-            PortRequest.Publish.class,
+            PortRequest.RecordEvent.class,
+            PortRequest.UpdateStatus.class,
             PortRequest.Finish.class);
   }
 
@@ -256,7 +256,7 @@ class ReconcileRunTest {
     ObservedCluster forced = forcedWithXdr(ClusterStatus.NONE);
     PortRequest.Finish first = run(forced, ReconcileRunTest::refusingToTakeAway);
     ClusterStatus told = published();
-    assertThat(told.breaker().openings()).isEqualTo(1);
+    assertThat(told.breaker().openCount()).isEqualTo(1);
     assertThat(first.requeue().at()).contains(NOON.plus(ReconcileTimeouts.ANNOTATION_RETRY));
 
     memory = withGuard(StaleCacheGuard.NONE.withStatusUncertain(memory.guard().statusUncertain()));
@@ -271,7 +271,7 @@ class ReconcileRunTest {
   @Test
   void ignoresUsedForceAnnotationWhenReadingNodes() {
     ObservedCluster forced =
-        TestCluster.calm(3).annotate(ForceRetryAnnotation.ANNOTATION, "true").view();
+        TestCluster.stable(3).annotate(ForceRetryAnnotation.ANNOTATION, "true").observed();
     nodes = forced.aerospike().nodes();
     memory =
         new ReconcileMemory(
@@ -281,7 +281,7 @@ class ReconcileRunTest {
 
     run(forced, ReconcileRunTest::refusingToTakeAway);
 
-    assertThat(requestTypes()).containsOnlyOnce(PortRequest.Probe.class, PortRequest.Write.class);
+    assertThat(requestTypes()).containsOnlyOnce(PortRequest.ReadNodes.class, PortRequest.Write.class);
   }
 
   private static StepOutcome refusingToTakeAway(Step step) {
@@ -297,8 +297,8 @@ class ReconcileRunTest {
 
   private ClusterStatus published() {
     return asked.stream()
-        .filter(PortRequest.Publish.class::isInstance)
-        .map(call -> ((PortRequest.Publish) call).status())
+        .filter(PortRequest.UpdateStatus.class::isInstance)
+        .map(call -> ((PortRequest.UpdateStatus) call).status())
         .findFirst()
         .orElseThrow();
   }
@@ -352,9 +352,9 @@ class ReconcileRunTest {
         step ->
             new StepOutcome.Done(
                 new ResourceVersion(step instanceof Step.PatchMetadata ? "777" : "200")));
-    PortRequest.Publish publish =
-        (PortRequest.Publish)
-            asked.stream().filter(PortRequest.Publish.class::isInstance).findFirst().orElseThrow();
+    PortRequest.UpdateStatus publish =
+        (PortRequest.UpdateStatus)
+            asked.stream().filter(PortRequest.UpdateStatus.class::isInstance).findFirst().orElseThrow();
     assertThat(publish.version()).isEqualTo(new ResourceVersion("777"));
   }
 
@@ -371,7 +371,7 @@ class ReconcileRunTest {
                   step instanceof Step.Delete
                       ? new StepOutcome.Conflict("409")
                       : new StepOutcome.Unchanged());
-      assertThat(end.report().settlement().orElseThrow().status().orElseThrow())
+      assertThat(end.report().result().orElseThrow().status().orElseThrow())
           .satisfies(status -> assertThat(status.failedReconcileCount()).isZero());
       assertThat(end.requeue().at().orElseThrow()).isBefore(NOON.plusSeconds(2));
     }
@@ -398,22 +398,22 @@ class ReconcileRunTest {
       asked.add(call);
       switch (call) {
         case PortRequest.Observe _ ->
-            pass.feed(new PortResponse.Sighted(new ReadResult.Found<>(view)), at);
-        case PortRequest.Probe _ -> pass.feed(new PortResponse.Probed(nodes), at);
-        case PortRequest.Consult _ -> throw new IllegalStateException();
-        case PortRequest.Recheck _ ->
+            pass.feed(new PortResponse.Observed(new ReadResult.Found<>(view)), at);
+        case PortRequest.ReadNodes _ -> pass.feed(new PortResponse.NodesRead(nodes), at);
+        case PortRequest.ReadConfig _ -> throw new IllegalStateException();
+        case PortRequest.VerifyVersions _ ->
             pass.feed(
-                new PortResponse.Rechecked(new Stored(ObservedResourceVersions.of(view))), at);
-        case PortRequest.Rehearse(var _, var steps) ->
+                new PortResponse.VersionsRead(new Read(ObservedResourceVersions.of(view))), at);
+        case PortRequest.DryRunApply(var _, var steps) ->
             pass.feed(
-                new PortResponse.Rehearsed(steps.stream().flatMap(this::refusal).toList()), at);
+                new PortResponse.DryRunCompleted(steps.stream().flatMap(this::refusal).toList()), at);
         case PortRequest.Write(var _, Step step) ->
-            pass.feed(new PortResponse.Ran(world.apply(step)), at);
-        case PortRequest.Instruct(Step step, var _) ->
-            pass.feed(new PortResponse.Ran(world.apply(step)), at);
-        case PortRequest.Tell _ -> pass.feed(new PortResponse.Told(), at);
-        case PortRequest.Publish publish ->
-            pass.feed(new PortResponse.Ran(answer(publish, world)), at);
+            pass.feed(new PortResponse.Executed(world.apply(step)), at);
+        case PortRequest.SendCommands(Step step, var _) ->
+            pass.feed(new PortResponse.Executed(world.apply(step)), at);
+        case PortRequest.RecordEvent _ -> pass.feed(new PortResponse.EventRecorded(), at);
+        case PortRequest.UpdateStatus publish ->
+            pass.feed(new PortResponse.Executed(answer(publish, world)), at);
         case PortRequest.Finish end -> {
           memory = pass.memory();
           return end;
@@ -422,12 +422,12 @@ class ReconcileRunTest {
     }
   }
 
-  private Stream<PortResponse.Refusal> refusal(Step.Apply step) {
-    return refusals.apply(step).map(why -> new PortResponse.Refusal(step.target(), why)).stream();
+  private Stream<PortResponse.Rejection> refusal(Step.Apply step) {
+    return refusals.apply(step).map(why -> new PortResponse.Rejection(step.target(), why)).stream();
   }
 
   private static StepOutcome answer(
-      PortRequest.Publish publish, Function<Step, StepOutcome> world) {
+      PortRequest.UpdateStatus publish, Function<Step, StepOutcome> world) {
     StepOutcome outcome =
         world.apply(
             new Step.Delete(

@@ -2,7 +2,7 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.kubernetes.LiveVersionReader.Stored;
+import io.acko.application.port.kubernetes.LiveVersionReader.Read;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.breaker.ForceRetryAnnotation;
@@ -56,7 +56,7 @@ class RetryBackoffTest {
     published = done();
     pass(view);
 
-    assertThat(asked).contains(PortRequest.Write.class, PortRequest.Publish.class);
+    assertThat(asked).contains(PortRequest.Write.class, PortRequest.UpdateStatus.class);
     assertThat(memory.backoff().retryAfter()).isEmpty();
   }
 
@@ -118,7 +118,7 @@ class RetryBackoffTest {
   @ValueSource(booleans = {true, false})
   void honoursRetryAfterOfAnnotationRemoval(boolean cameOff) {
     Map<String, String> force = Map.of(ForceRetryAnnotation.ANNOTATION, "true");
-    ObservedCluster there = Clusters.after(view, reconciliation.decide(view, at).plan().steps());
+    ObservedCluster there = Clusters.after(view, reconciliation.plan(view, at).plan().steps());
     ObservedCluster forced =
         there.withResource(Clusters.resource(Clusters.spec(3), 1, ClusterStatus.NONE, force));
     published = new StepOutcome.Unchanged();
@@ -126,7 +126,7 @@ class RetryBackoffTest {
     pass(forced);
     assertThat(asked)
         .containsOnlyOnce(PortRequest.Write.class)
-        .endsWith(PortRequest.Publish.class, PortRequest.Write.class, PortRequest.Finish.class);
+        .endsWith(PortRequest.UpdateStatus.class, PortRequest.Write.class, PortRequest.Finish.class);
     at = until.minusMillis(1);
 
     assertThat(pass(cameOff ? there : forced)).contains(until);
@@ -176,15 +176,15 @@ class RetryBackoffTest {
       asked.add(call.getClass());
       switch (call) {
         case PortRequest.Observe _ ->
-            pass.feed(new PortResponse.Sighted(new ReadResult.Found<>(seen)), at);
-        case PortRequest.Rehearse _ -> pass.feed(new PortResponse.Rehearsed(List.of()), at);
-        case PortRequest.Recheck _ ->
+            pass.feed(new PortResponse.Observed(new ReadResult.Found<>(seen)), at);
+        case PortRequest.DryRunApply _ -> pass.feed(new PortResponse.DryRunCompleted(List.of()), at);
+        case PortRequest.VerifyVersions _ ->
             pass.feed(
-                new PortResponse.Rechecked(new Stored(ObservedResourceVersions.of(seen))), at);
-        case PortRequest.Write _ -> pass.feed(new PortResponse.Ran(written), at);
-        case PortRequest.Tell _ -> pass.feed(new PortResponse.Told(), at);
-        case PortRequest.Publish _ -> pass.feed(new PortResponse.Ran(published), at);
-        case PortRequest.Probe _, PortRequest.Consult _, PortRequest.Instruct _ ->
+                new PortResponse.VersionsRead(new Read(ObservedResourceVersions.of(seen))), at);
+        case PortRequest.Write _ -> pass.feed(new PortResponse.Executed(written), at);
+        case PortRequest.RecordEvent _ -> pass.feed(new PortResponse.EventRecorded(), at);
+        case PortRequest.UpdateStatus _ -> pass.feed(new PortResponse.Executed(published), at);
+        case PortRequest.ReadNodes _, PortRequest.ReadConfig _, PortRequest.SendCommands _ ->
             throw new IllegalStateException(call.toString());
         case PortRequest.Finish end -> {
           memory = pass.memory();

@@ -2,11 +2,21 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.kubernetes.LiveVersionReader.Latest;
-import io.acko.application.port.kubernetes.LiveVersionReader.Stored;
-import io.acko.application.port.kubernetes.LiveVersionReader.Unread;
+import io.acko.application.port.kubernetes.LiveVersionReader.Result;
+import io.acko.application.port.kubernetes.LiveVersionReader.Read;
+import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
-import io.acko.domain.StoredClaims;
+import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Failure;
@@ -24,28 +34,18 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Function;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 class StaleCacheGuardTest {
   private static final ObjectRef SET = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
 
-  private final TestCluster world = TestCluster.calm(3);
+  private final TestCluster world = TestCluster.stable(3);
   private final Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
   private final List<PortRequest> asked = new ArrayList<>();
   private Duration observing = Duration.ZERO;
   private Duration answering = Duration.ZERO;
   private String remark = "";
-  private Function<ObservedCluster, Latest> latest =
-      view -> new Stored(ObservedResourceVersions.of(view));
+  private Function<ObservedCluster, Result> latest =
+      view -> new Read(ObservedResourceVersions.of(view));
 
   @Test
   void disruptsPodAfterConfirmationCheck() {
@@ -72,31 +72,31 @@ class StaleCacheGuardTest {
           TreeMap<ObjectRef, ResourceVersion> stored =
               new TreeMap<>(ObservedResourceVersions.of(view).all());
           stored.pollLastEntry();
-          return new Stored(new ObservedResourceVersions(stored));
+          return new Read(new ObservedResourceVersions(stored));
         };
     pass(announced(Duration.ofSeconds(6)));
 
     assertThat(taken()).isFalse();
-    assertThat(asked).noneMatch(PortRequest.Publish.class::isInstance);
+    assertThat(asked).noneMatch(PortRequest.UpdateStatus.class::isInstance);
     assertThat(remark).contains("the cached", "is outdated");
   }
 
   @Test
   void noDisruptionWhenLiveReadFails() {
-    latest = _ -> new Unread(new Failure.NoResponse(FailureReason.TIMEOUT, "no answer in 10 s"));
+    latest = _ -> new Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "no answer in 10 s"));
     pass(announced(Duration.ofSeconds(6)));
 
     assertThat(taken()).isFalse();
     assertThat(asked)
-        .filteredOn(PortRequest.Publish.class::isInstance)
-        .map(call -> ((PortRequest.Publish) call).status().lastReconcileError())
+        .filteredOn(PortRequest.UpdateStatus.class::isInstance)
+        .map(call -> ((PortRequest.UpdateStatus) call).status().lastReconcileError())
         .containsExactly("no answer in 10 s");
   }
 
   @Test
   void noConfigMapUpdateOnStaleCache() {
-    latest = _ -> new Stored(new ObservedResourceVersions(new TreeMap<>()));
-    pass(world.wantingOnly(TestCluster.changed(world.spec())).view());
+    latest = _ -> new Read(new ObservedResourceVersions(new TreeMap<>()));
+    pass(world.withUnappliedSpec(TestCluster.changed(world.spec())).observed());
 
     assertThat(asked).noneMatch(PortRequest.Write.class::isInstance);
     assertThat(remark).contains("is outdated");
@@ -111,12 +111,12 @@ class StaleCacheGuardTest {
             JsonArray.of(
                 JsonObject.build().put("id", 1).build(), JsonObject.build().put("id", 2).build()));
     ClusterSpec spec = ClusterSpec.read(TestCluster.spec(8).document().with("rackConfig", racks));
-    ObservedCluster view = TestCluster.calm(spec).replicas("demo-2", 3).without("demo-2-3").view();
-    List<Step> steps = reconciliation.decide(view, world.now()).plan().steps();
+    ObservedCluster view = TestCluster.stable(spec).replicas("demo-2", 3).without("demo-2-3").observed();
+    List<Step> steps = reconciliation.plan(view, world.now()).plan().steps();
     assertThat(steps)
-        .noneMatch(Step::restsOnTheView)
+        .noneMatch(Step::requiresFreshRead)
         .anyMatch(step -> step.target().name().equals("demo-2"));
-    latest = _ -> new Stored(ObservedResourceVersions.NONE);
+    latest = _ -> new Read(ObservedResourceVersions.NONE);
 
     pass(view);
 
@@ -125,17 +125,17 @@ class StaleCacheGuardTest {
 
   @Test
   void keepsFinalizerWhileUncachedPvcsExist() {
-    JsonObject storage = StoredClaims.storage("1Gi", true);
+    JsonObject storage = PvcFixtures.storage("1Gi", true);
     TestCluster dying =
-        TestCluster.calm(ClusterSpec.read(world.spec().document().with("storage", storage)))
+        TestCluster.stable(ClusterSpec.read(world.spec().document().with("storage", storage)))
             .deleting();
-    ObservedCluster view = Clusters.bare(dying.view().resource());
-    TreeMap<ObjectRef, ObservedObject> claims = new TreeMap<>(dying.claimed().view().objects());
+    ObservedCluster view = Clusters.bare(dying.observed().resource());
+    TreeMap<ObjectRef, ObservedObject> claims = new TreeMap<>(dying.withPvcs().observed().objects());
     claims.keySet().removeIf(ref -> ref.kind() != ObjectKind.PERSISTENT_VOLUME_CLAIM);
     ObservedCluster stored =
         ObservedCluster.of(view.resource(), claims, view.pods(), view.kubernetes().seenUpTo())
             .withNodes(view.aerospike().nodes());
-    latest = _ -> new Stored(ObservedResourceVersions.of(stored));
+    latest = _ -> new Read(ObservedResourceVersions.of(stored));
     pass(view);
 
     assertThat(asked).noneMatch(PortRequest.Write.class::isInstance);
@@ -144,9 +144,9 @@ class StaleCacheGuardTest {
 
   @Test
   void skipsLiveReadWithoutDisruption() {
-    pass(world.view());
+    pass(world.observed());
 
-    assertThat(asked).noneMatch(PortRequest.Recheck.class::isInstance);
+    assertThat(asked).noneMatch(PortRequest.VerifyVersions.class::isInstance);
   }
 
   @Test
@@ -160,22 +160,22 @@ class StaleCacheGuardTest {
   @Test
   void disruptionIntentUsesResponseTime() {
     answering = Duration.ofSeconds(4);
-    world.wanting(TestCluster.changed(world.spec()));
-    ObservedCluster view = world.view();
+    world.withSpec(TestCluster.changed(world.spec()));
+    ObservedCluster view = world.observed();
     Instant answered = world.now().plus(answering);
     pass(view);
 
     assertThat(asked)
-        .filteredOn(PortRequest.Publish.class::isInstance)
+        .filteredOn(PortRequest.UpdateStatus.class::isInstance)
         .map(
             call ->
-                ((PortRequest.Publish) call)
+                ((PortRequest.UpdateStatus) call)
                     .status()
-                    .ledger()
+                    .operatorState()
                     .disruption()
                     .current()
                     .orElseThrow()
-                    .since())
+                    .startTime())
         .containsExactly(answered);
   }
 
@@ -186,15 +186,15 @@ class StaleCacheGuardTest {
     observing = Duration.ofSeconds(6);
     pass(announced(Duration.ZERO));
 
-    assertThat(asked).noneMatch(PortRequest.Probe.class::isInstance);
+    assertThat(asked).noneMatch(PortRequest.ReadNodes.class::isInstance);
     assertThat(taken()).isFalse();
     assertThat(remark).contains("too slowly");
   }
 
   private ObservedCluster announced(Duration before) {
-    world.wanting(TestCluster.changed(world.spec())).pass();
-    world.later(Duration.ofSeconds(1)).pass(); // sets the PDB to block evictions
-    return world.later(before).view();
+    world.withSpec(TestCluster.changed(world.spec())).reconcile();
+    world.later(Duration.ofSeconds(1)).reconcile(); // sets the PDB to block evictions
+    return world.later(before).observed();
   }
 
   private boolean taken() {
@@ -210,7 +210,7 @@ class StaleCacheGuardTest {
         !(call instanceof PortRequest.Finish);
         call = pass.next()) {
       asked.add(call);
-      at = at.plus(call instanceof PortRequest.Probe ? answering : Duration.ZERO);
+      at = at.plus(call instanceof PortRequest.ReadNodes ? answering : Duration.ZERO);
       at = at.plus(call instanceof PortRequest.Observe ? observing : Duration.ZERO);
       pass.feed(answer(call, view), at);
     }
@@ -219,14 +219,14 @@ class StaleCacheGuardTest {
 
   private PortResponse answer(PortRequest call, ObservedCluster view) {
     return switch (call) {
-      case PortRequest.Observe _ -> new PortResponse.Sighted(new ReadResult.Found<>(view));
-      case PortRequest.Probe _ -> new PortResponse.Probed(view.aerospike().nodes());
-      case PortRequest.Rehearse _ -> new PortResponse.Rehearsed(List.of());
-      case PortRequest.Recheck _ -> new PortResponse.Rechecked(latest.apply(view));
-      case PortRequest.Write _, PortRequest.Instruct _, PortRequest.Publish _ ->
-          new PortResponse.Ran(new StepOutcome.Done(new ResourceVersion("200")));
-      case PortRequest.Tell _ -> new PortResponse.Told();
-      case PortRequest.Consult _, PortRequest.Finish _ ->
+      case PortRequest.Observe _ -> new PortResponse.Observed(new ReadResult.Found<>(view));
+      case PortRequest.ReadNodes _ -> new PortResponse.NodesRead(view.aerospike().nodes());
+      case PortRequest.DryRunApply _ -> new PortResponse.DryRunCompleted(List.of());
+      case PortRequest.VerifyVersions _ -> new PortResponse.VersionsRead(latest.apply(view));
+      case PortRequest.Write _, PortRequest.SendCommands _, PortRequest.UpdateStatus _ ->
+          new PortResponse.Executed(new StepOutcome.Done(new ResourceVersion("200")));
+      case PortRequest.RecordEvent _ -> new PortResponse.EventRecorded();
+      case PortRequest.ReadConfig _, PortRequest.Finish _ ->
           throw new IllegalStateException(call.toString());
     };
   }
@@ -257,7 +257,7 @@ class StaleCacheGuardTest {
 
   private static ObservedCluster view(String seenUpTo) {
     Map<ObjectKind, ResourceVersion> seen = new EnumMap<>(ObjectKind.class);
-    for (ObjectKind kind : ObjectKind.followed()) {
+    for (ObjectKind kind : ObjectKind.watched()) {
       seen.put(kind, new ResourceVersion(seenUpTo));
     }
     return ObservedCluster.of(

@@ -2,6 +2,11 @@ package io.acko.application.usecase;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.TemplateRepository;
 import io.acko.domain.Clusters;
@@ -10,15 +15,10 @@ import io.acko.domain.admission.AdmissionOperation;
 import io.acko.domain.admission.AdmissionRequest;
 import io.acko.domain.admission.AdmissionResult;
 import io.acko.domain.admission.rules.ResourceKind;
-import io.acko.domain.failure.Finding;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 class AdmitResourceTest {
   private final List<String> asked = new ArrayList<>();
@@ -58,17 +58,17 @@ class AdmitResourceTest {
 
   @Test
   void looksUpOnlyReferencedTemplate() {
-    assertThat(withTemplate(template("{size: 3}")).judge(create(templated())))
+    assertThat(withTemplate(template("{size: 3}")).validate(create(templated())))
         .isInstanceOf(AdmissionResult.Allowed.class);
     assertThat(asked).containsExactly("t");
     asked.clear();
-    withTemplate(template("{}")).judge(create(Clusters.specDocument(3)));
+    withTemplate(template("{}")).validate(create(Clusters.specDocument(3)));
     assertThat(asked).isEmpty();
   }
 
   @Test
   void validatesTemplateValuesAndNamesTemplate() {
-    AdmissionResult admission = withTemplate(template("{size: 1}")).judge(create(templated()));
+    AdmissionResult admission = withTemplate(template("{size: 1}")).validate(create(templated()));
     assertThat(((AdmissionResult.Denied) admission).findings())
         .singleElement()
         .satisfies(
@@ -78,9 +78,9 @@ class AdmitResourceTest {
             });
     AdmissionResult enterprise =
         withTemplate(template("{size: 3, image: \"aerospike:ee-8.1.1.1\"}"))
-            .judge(create(templated().without("image")));
+            .validate(create(templated().without("image")));
     assertThat(((AdmissionResult.Denied) enterprise).findings())
-        .extracting(Finding::text)
+        .extracting(ValidationFinding::text)
         .anyMatch(text -> text.contains("image-enterprise") && text.contains("template t"));
   }
 
@@ -89,10 +89,10 @@ class AdmitResourceTest {
     for (ReadResult<JsonObject> reading :
         List.<ReadResult<JsonObject>>of(
             new ReadResult.Unknown<>("the cache is empty"), new ReadResult.NotFound<>())) {
-      AdmissionResult admission = withTemplate(reading).judge(create(templated()));
+      AdmissionResult admission = withTemplate(reading).validate(create(templated()));
       assertThat(admission).isInstanceOf(AdmissionResult.Allowed.class);
       assertThat(admission.warnings())
-          .extracting(Finding::path)
+          .extracting(ValidationFinding::path)
           .containsExactly("spec.templateRef.name");
     }
   }

@@ -31,7 +31,7 @@ class EditClusterTest {
   void pauseIsConditionalOnReadVersion() {
     api.stored = Optional.of(cluster("7", JsonObject.EMPTY));
 
-    assertThat(tested.ask(KEY, new PauseEdit())).isInstanceOf(EditResult.Done.class);
+    assertThat(tested.apply(KEY, new PauseEdit())).isInstanceOf(EditResult.Done.class);
 
     assertThat(api.seen).extracting(WritePrecondition::version).containsExactly(version("7"));
     assertThat(api.stored.orElseThrow().text("spec", "paused")).contains("true");
@@ -42,9 +42,9 @@ class EditClusterTest {
   void skipsWriteWhenAlreadyInState() {
     api.stored = Optional.of(cluster("7", JsonObject.EMPTY.with("paused", JsonValue.of(true))));
 
-    assertThat(tested.ask(KEY, new PauseEdit())).isInstanceOf(EditResult.Already.class);
-    assertThat(tested.ask(KEY, new ResumeEdit())).isInstanceOf(EditResult.Done.class);
-    assertThat(tested.ask(KEY, new ResumeEdit())).isInstanceOf(EditResult.Already.class);
+    assertThat(tested.apply(KEY, new PauseEdit())).isInstanceOf(EditResult.Unchanged.class);
+    assertThat(tested.apply(KEY, new ResumeEdit())).isInstanceOf(EditResult.Done.class);
+    assertThat(tested.apply(KEY, new ResumeEdit())).isInstanceOf(EditResult.Unchanged.class);
 
     assertThat(api.seen).hasSize(1);
     assertThat(api.stored.orElseThrow().at("spec", "paused")).isEmpty();
@@ -55,7 +55,7 @@ class EditClusterTest {
     api.stored = Optional.of(cluster("7", JsonObject.EMPTY));
     api.answers.add(new StepOutcome.Conflict("changed"));
 
-    assertThat(tested.ask(KEY, new PauseEdit())).isInstanceOf(EditResult.Done.class);
+    assertThat(tested.apply(KEY, new PauseEdit())).isInstanceOf(EditResult.Done.class);
     assertThat(api.seen).hasSize(2);
   }
 
@@ -66,20 +66,20 @@ class EditClusterTest {
       api.answers.add(new StepOutcome.Conflict("changed"));
     }
 
-    assertThat(tested.ask(KEY, new PauseEdit()))
-        .isEqualTo(new EditResult.Refused("was modified concurrently", "try again"));
+    assertThat(tested.apply(KEY, new PauseEdit()))
+        .isEqualTo(new EditResult.Rejected("was modified concurrently", "try again"));
     assertThat(api.seen.size()).isLessThan(20);
   }
 
   @Test
   void doesNotWriteMissingOrUnreadableCluster() {
-    assertThat(tested.ask(KEY, new PauseEdit()))
+    assertThat(tested.apply(KEY, new PauseEdit()))
         .isInstanceOfSatisfying(
-            EditResult.Refused.class, no -> assertThat(no.why()).isEqualTo("does not exist"));
+            EditResult.Rejected.class, no -> assertThat(no.why()).isEqualTo("does not exist"));
     api.blind = true;
-    assertThat(tested.ask(KEY, new PauseEdit()))
+    assertThat(tested.apply(KEY, new PauseEdit()))
         .isInstanceOfSatisfying(
-            EditResult.Refused.class, no -> assertThat(no.why()).contains("cannot be read"));
+            EditResult.Rejected.class, no -> assertThat(no.why()).contains("cannot be read"));
     assertThat(api.seen).isEmpty();
   }
 
@@ -90,9 +90,9 @@ class EditClusterTest {
         new StepOutcome.Failed(
             new Failure.Rejected(FailureReason.FORBIDDEN, "demo may not be patched by you")));
 
-    assertThat(tested.ask(KEY, new PauseEdit()))
+    assertThat(tested.apply(KEY, new PauseEdit()))
         .isInstanceOfSatisfying(
-            EditResult.Refused.class, no -> assertThat(no.why()).contains("by you"));
+            EditResult.Rejected.class, no -> assertThat(no.why()).contains("by you"));
   }
 
   private static JsonObject cluster(String version, JsonObject spec) {

@@ -3,16 +3,20 @@ package io.acko.application.usecase;
 import static io.acko.domain.Clusters.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.application.plan.PodImpact.Action;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
 import io.acko.application.plan.ChangePreview;
 import io.acko.application.plan.ChangeRisk;
 import io.acko.application.plan.PodImpact;
-import io.acko.application.plan.PodImpact.Action;
 import io.acko.application.plan.PreviewResult;
 import io.acko.application.plan.RenderedManifests;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.TemplateRepository;
 import io.acko.application.port.runtime.AerospikeInfoReader;
-import io.acko.application.reconcile.ObedientServers;
+import io.acko.application.reconcile.FakeCommander;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestPod;
 import io.acko.domain.aerospike.diff.ChangeImpact;
@@ -30,10 +34,6 @@ import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.Step;
 import io.acko.domain.reconcile.Reconciler;
 import io.acko.domain.spec.ClusterSpec;
-import java.util.List;
-import java.util.TreeMap;
-import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.Test;
 
 class PlanClusterTest {
   private static final Reconciler RECONCILIATION =
@@ -46,12 +46,12 @@ class PlanClusterTest {
     ChangePreview preview =
         preview(_ -> new ReadResult.NotFound<>(), ClusterSpec.read(Clusters.specDocument(3)));
 
-    assertThat(preview.seen()).isEmpty();
-    assertThat(preview.pods()).extracting(PodImpact::fate).containsOnly(Action.MADE).hasSize(3);
+    assertThat(preview.observed()).isEmpty();
+    assertThat(preview.pods()).extracting(PodImpact::action).containsOnly(Action.CREATE).hasSize(3);
     assertThat(preview.next().plan().steps())
         .extracting(step -> step.target().kind().kind())
         .contains("ConfigMap", "StatefulSet", "Service");
-    assertThat(preview.dangers()).isEmpty();
+    assertThat(preview.risks()).isEmpty();
   }
 
   @Test
@@ -64,9 +64,9 @@ class PlanClusterTest {
     ClusterResource other =
         Clusters.resource(wanted, running.resource().generation() + 1, running.resource().status());
     ReconcileDecision decided =
-        RECONCILIATION.decide(running.withResource(other).withNodes(new TreeMap<>()), NOON);
+        RECONCILIATION.plan(running.withResource(other).withNodes(new TreeMap<>()), NOON);
     assertThat(preview.next().plan()).isEqualTo(decided.plan());
-    assertThat(preview.next().course()).isEqualTo(decided.course());
+    assertThat(preview.next().mode()).isEqualTo(decided.mode());
   }
 
   @Test
@@ -74,9 +74,9 @@ class PlanClusterTest {
     ChangePreview preview = preview(running(3, 3), Clusters.spec(3));
 
     assertThat(preview.next().plan().steps()).isEmpty();
-    assertThat(preview.pods()).extracting(PodImpact::fate).containsOnly(Action.STAYS);
+    assertThat(preview.pods()).extracting(PodImpact::action).containsOnly(Action.UNCHANGED);
     assertThat(preview.configuration()).isEmpty();
-    assertThat(preview.dangers()).isEmpty();
+    assertThat(preview.risks()).isEmpty();
   }
 
   @Test
@@ -93,8 +93,8 @@ class PlanClusterTest {
     ChangePreview preview = preview(running(3, 3), wanted);
 
     assertThat(preview.pods())
-        .extracting(PodImpact::fate)
-        .containsExactly(Action.STAYS, Action.RESTART, Action.STAYS);
+        .extracting(PodImpact::action)
+        .containsExactly(Action.UNCHANGED, Action.RESTART, Action.UNCHANGED);
     assertThat(preview.pods().get(1).why()).containsExactly("operation one requests a restart");
   }
 
@@ -103,15 +103,15 @@ class PlanClusterTest {
     ChangePreview preview = preview(running(3, 3), Clusters.spec(5));
 
     assertThat(preview.pods())
-        .extracting(PodImpact::fate)
-        .containsExactly(Action.STAYS, Action.STAYS, Action.STAYS, Action.MADE, Action.MADE);
-    assertThat(preview.dangers()).isEmpty();
+        .extracting(PodImpact::action)
+        .containsExactly(Action.UNCHANGED, Action.UNCHANGED, Action.UNCHANGED, Action.CREATE, Action.CREATE);
+    assertThat(preview.risks()).isEmpty();
   }
 
   @Test
   void scaleDownWithTwoReplicasHasNoRisk() {
-    assertThat(preview(running(5, 5), Clusters.spec(3)).dangers()).isEmpty();
-    assertThat(preview(running(3, 3), Clusters.spec(2)).dangers()).isEmpty();
+    assertThat(preview(running(5, 5), Clusters.spec(3)).risks()).isEmpty();
+    assertThat(preview(running(3, 3), Clusters.spec(2)).risks()).isEmpty();
   }
 
   @Test
@@ -119,10 +119,10 @@ class PlanClusterTest {
     ChangePreview preview = preview(running(3, 3), Clusters.spec(1));
 
     assertThat(preview.pods())
-        .filteredOn(pod -> pod.fate() == Action.REMOVED)
+        .filteredOn(pod -> pod.action() == Action.REMOVE)
         .extracting(PodImpact::pod)
         .containsExactly("demo-0-1", "demo-0-2");
-    assertThat(preview.dangers())
+    assertThat(preview.risks())
         .singleElement()
         .satisfies(danger -> assertThat(danger.what()).contains("drops to replication factor 1"));
   }
@@ -132,7 +132,7 @@ class PlanClusterTest {
     UnaryOperator<JsonObject> single =
         config -> namespace(config, "replication-factor", JsonValue.of(1));
     for (ClusterSpec wanted : List.of(spec(3, single), dynamic(spec(3, single)))) {
-      assertThat(preview(running(3, 3), wanted).dangers())
+      assertThat(preview(running(3, 3), wanted).risks())
           .singleElement()
           .satisfies(
               danger -> assertThat(danger.what()).contains("replication factor 1", "permanently"));
@@ -145,8 +145,8 @@ class PlanClusterTest {
         preview(
             running(3, 3), spec(3, config -> service(config, "auto-pin", JsonValue.of("numa"))));
 
-    assertThat(preview.pods()).extracting(PodImpact::fate).containsOnly(Action.RESTART);
-    assertThat(preview.dangers()).isEmpty();
+    assertThat(preview.pods()).extracting(PodImpact::action).containsOnly(Action.RESTART);
+    assertThat(preview.risks()).isEmpty();
   }
 
   @Test
@@ -154,7 +154,7 @@ class PlanClusterTest {
     UnaryOperator<JsonObject> single =
         config -> namespace(config, "replication-factor", JsonValue.of(1));
 
-    assertThat(preview(running(spec(3, single), 3, 3), spec(2, single)).dangers())
+    assertThat(preview(running(spec(3, single), 3, 3), spec(2, single)).risks())
         .singleElement()
         .satisfies(danger -> assertThat(danger.what()).contains("demo-0-2 are lost"));
   }
@@ -165,21 +165,21 @@ class PlanClusterTest {
         config -> service(config, "proto-fd-max", JsonValue.of(20000));
 
     ChangePreview live = preview(running(3, 3), dynamic(spec(3, change)));
-    assertThat(live.pods()).extracting(PodImpact::fate).containsOnly(Action.LIVE);
+    assertThat(live.pods()).extracting(PodImpact::action).containsOnly(Action.RECONFIGURE);
     assertThat(live.configuration())
         .singleElement()
         .satisfies(
             rack -> {
               assertThat(rack.pods()).hasSize(3);
-              assertThat(rack.change().orElseThrow().kind()).isEqualTo(ChangeImpact.DYNAMIC);
+              assertThat(rack.change().orElseThrow().impact()).isEqualTo(ChangeImpact.DYNAMIC);
               assertThat(rack.change().orElseThrow().commands())
                   .containsExactly(
                       new SetConfigCommand("set-config:context=service;proto-fd-max=20000"));
             });
-    assertThat(live.dangers()).isEmpty();
+    assertThat(live.risks()).isEmpty();
 
     ChangePreview restart = preview(running(3, 3), spec(3, change));
-    assertThat(restart.pods()).extracting(PodImpact::fate).containsOnly(Action.RESTART);
+    assertThat(restart.pods()).extracting(PodImpact::action).containsOnly(Action.RESTART);
     assertThat(restart.pods().getFirst().why().getFirst()).contains("enableDynamicConfigUpdate");
   }
 
@@ -194,8 +194,8 @@ class PlanClusterTest {
             running,
             spec(3, config -> service(single.apply(config), "auto-pin", JsonValue.of("numa"))));
 
-    assertThat(preview.pods()).extracting(PodImpact::fate).containsOnly(Action.RESTART);
-    assertThat(preview.dangers())
+    assertThat(preview.pods()).extracting(PodImpact::action).containsOnly(Action.RESTART);
+    assertThat(preview.risks())
         .singleElement()
         .satisfies(danger -> assertThat(danger.what()).contains("permanently"));
   }
@@ -206,9 +206,9 @@ class PlanClusterTest {
     ChangePreview kept = preview(running, image(onAFile("persistentVolume")));
     ChangePreview lost = preview(running(onAFile("emptyDir"), 3, 3), image(onAFile("emptyDir")));
 
-    assertThat(kept.pods()).extracting(PodImpact::fate).containsOnly(Action.RESTART);
-    assertThat(kept.dangers()).singleElement().asString().contains("unavailable while");
-    assertThat(lost.dangers()).singleElement().asString().contains("permanently");
+    assertThat(kept.pods()).extracting(PodImpact::action).containsOnly(Action.RESTART);
+    assertThat(kept.risks()).singleElement().asString().contains("unavailable while");
+    assertThat(lost.risks()).singleElement().asString().contains("permanently");
   }
 
   @Test
@@ -217,18 +217,18 @@ class PlanClusterTest {
         preview(running(onAFile("persistentVolume"), 3, 3), asleep("persistentVolume"));
     ChangePreview lost = preview(running(onAFile("emptyDir"), 3, 3), asleep("emptyDir"));
 
-    assertThat(kept.pods()).extracting(PodImpact::fate).containsOnly(Action.SLEEPS).hasSize(3);
-    assertThat(kept.dangers())
+    assertThat(kept.pods()).extracting(PodImpact::action).containsOnly(Action.HIBERNATE).hasSize(3);
+    assertThat(kept.risks())
         .singleElement()
         .satisfies(
             danger -> {
-              assertThat(danger.harm()).isEqualTo(ChangeRisk.Type.SERVICE);
+              assertThat(danger.type()).isEqualTo(ChangeRisk.Type.DOWNTIME);
               assertThat(danger.where()).contains("demo-0-0", "demo-0-1", "demo-0-2");
               assertThat(danger.what()).contains("the cluster is unavailable");
             });
-    assertThat(lost.dangers())
-        .extracting(ChangeRisk::harm)
-        .containsExactly(ChangeRisk.Type.SERVICE, ChangeRisk.Type.RECORDS);
+    assertThat(lost.risks())
+        .extracting(ChangeRisk::type)
+        .containsExactly(ChangeRisk.Type.DOWNTIME, ChangeRisk.Type.DATA_LOSS);
   }
 
   private static ClusterSpec asleep(String source) {
@@ -241,7 +241,7 @@ class PlanClusterTest {
     ChangePreview preview =
         preview(running(3, 3), spec(3, config -> config.with("xdr", JsonObject.EMPTY)));
 
-    assertThat(preview.next().course()).isInstanceOf(ReconcileMode.Invalid.class);
+    assertThat(preview.next().mode()).isInstanceOf(ReconcileMode.Invalid.class);
     assertThat(preview.next().plan().steps()).isEmpty();
     assertThat(preview.rejection()).isPresent();
   }
@@ -253,8 +253,8 @@ class PlanClusterTest {
 
     ChangePreview preview = preview(running(3, 3), paused);
 
-    assertThat(preview.next().course()).isInstanceOf(ReconcileMode.Paused.class);
-    assertThat(preview.pods()).filteredOn(pod -> pod.fate() == Action.MADE).hasSize(2);
+    assertThat(preview.next().mode()).isInstanceOf(ReconcileMode.Paused.class);
+    assertThat(preview.pods()).filteredOn(pod -> pod.action() == Action.CREATE).hasSize(2);
   }
 
   @Test
@@ -275,7 +275,7 @@ class PlanClusterTest {
                     _ -> new ReadResult.Unknown<>("403"),
                     NO_TEMPLATES,
                     MUTE,
-                    new ObedientServers(),
+                    new FakeCommander(),
                     () -> NOON)
                 .plan(Clusters.KEY, Clusters.spec(3)))
         .isEqualTo(new PreviewResult.Unavailable("403"));
@@ -288,7 +288,7 @@ class PlanClusterTest {
   private static ChangePreview preview(ClusterObserver observer, ClusterSpec wanted) {
     PreviewResult outlook =
         new PlanCluster(
-                RECONCILIATION, observer, NO_TEMPLATES, MUTE, new ObedientServers(), () -> NOON)
+                RECONCILIATION, observer, NO_TEMPLATES, MUTE, new FakeCommander(), () -> NOON)
             .plan(Clusters.KEY, wanted);
     return ((PreviewResult.Available) outlook).preview();
   }
@@ -300,7 +300,7 @@ class PlanClusterTest {
   /** Returns a cluster whose objects and pods match its spec. */
   private static ObservedCluster running(ClusterSpec spec, int size, int ready) {
     ObservedCluster bare = Clusters.bare(Clusters.resource(spec));
-    ObservedCluster made = Clusters.after(bare, RECONCILIATION.decide(bare, NOON).plan().steps());
+    ObservedCluster made = Clusters.after(bare, RECONCILIATION.plan(bare, NOON).plan().steps());
     String hash =
         RenderedManifests.podSpecHash(
                 made.object(made.resource().names().statefulSet(0)).orElseThrow().body())

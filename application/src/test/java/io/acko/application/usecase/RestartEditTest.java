@@ -47,7 +47,7 @@ class RestartEditTest {
     } else {
       assertThat(intent)
           .isInstanceOfSatisfying(
-              SpecEdit.Refuse.class, no -> assertThat(no.why()).contains("PodRestart old"));
+              SpecEdit.Reject.class, no -> assertThat(no.why()).contains("PodRestart old"));
     }
   }
 
@@ -57,7 +57,7 @@ class RestartEditTest {
             new RestartEdit("new", List.of("demo-0-1", "demo-0-7"))
                 .on(stored(JsonObject.EMPTY, "")))
         .isInstanceOfSatisfying(
-            SpecEdit.Refuse.class,
+            SpecEdit.Reject.class,
             no -> {
               assertThat(no.why()).contains("demo-0-7").doesNotContain("demo-0-1");
               assertThat(no.fix()).contains("demo-0-0").contains("demo-0-1");
@@ -71,7 +71,7 @@ class RestartEditTest {
 
     assertThat(ALL.on(stored))
         .isInstanceOfSatisfying(
-            SpecEdit.Change.class, change -> assertThat(change.told()).contains("paused"));
+            SpecEdit.Change.class, change -> assertThat(change.message()).contains("paused"));
   }
 
   private static JsonObject operation(RestartEdit restart, JsonObject status) {

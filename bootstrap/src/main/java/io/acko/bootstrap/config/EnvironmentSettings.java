@@ -1,12 +1,12 @@
 package io.acko.bootstrap.config;
 
-import io.acko.adapters.ui.text.Nearest;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import io.acko.adapters.ui.text.SpellingSuggestions;
 
 /** Reads settings from environment variables. An unknown {@code ACKO_} variable is an error. */
 public final class EnvironmentSettings {
@@ -58,6 +58,6 @@ public final class EnvironmentSettings {
                     "unknown setting "
                         + name
                         + " in the environment"
-                        + Nearest.hint(name, variables)));
+                        + SpellingSuggestions.hint(name, variables)));
   }
 }

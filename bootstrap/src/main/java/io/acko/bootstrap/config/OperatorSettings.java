@@ -23,16 +23,16 @@ public record OperatorSettings(
     Optional<Path> kubeconfig,
     List<String> namespaces,
     ClusterSelector selector,
-    LeaseChoice lease,
+    LeaseConfig lease,
     Duration requestTimeout,
     int requestsInFlight,
-    WebhookChoice webhook,
+    WebhookConfig webhook,
     int telemetryPort,
     int statusPagePort,
     CircuitBreakerConfig breaker,
     ReconcileDelays delays,
-    Duration passTimeout,
-    Duration drainTime,
+    Duration reconcileTimeout,
+    Duration shutdownGracePeriod,
     LogFormat logFormat,
     LogLevel logLevel) {
 
@@ -48,7 +48,7 @@ public record OperatorSettings(
   }
 
   /** The leader election settings. */
-  public record LeaseChoice(
+  public record LeaseConfig(
       String namespace,
       String name,
       Duration duration,
@@ -62,7 +62,7 @@ public record OperatorSettings(
    * @param certificates the directory of external certificates
    * @param url empty if the API server uses the Service
    */
-  public record WebhookChoice(
+  public record WebhookConfig(
       WebhookMode mode, int port, String name, Path certificates, Optional<URI> url) {}
 
   /** The source of the webhook's certificates. */
@@ -115,9 +115,9 @@ public record OperatorSettings(
         reader.choice(Setting.LOG_LEVEL, LogLevel.class));
   }
 
-  private static LeaseChoice lease(SettingReader reader) {
-    LeaseChoice lease =
-        new LeaseChoice(
+  private static LeaseConfig lease(SettingReader reader) {
+    LeaseConfig lease =
+        new LeaseConfig(
             reader.namespace(Setting.LEASE_NAMESPACE),
             reader.object(Setting.LEASE_NAME),
             reader.duration(Setting.LEASE_DURATION),
@@ -126,8 +126,8 @@ public record OperatorSettings(
     requireLess(reader, Setting.LEASE_RENEW_DEADLINE, Setting.LEASE_DURATION);
     requireLess(reader, Setting.LEASE_RETRY_PERIOD, Setting.LEASE_RENEW_DEADLINE);
     if (reader.text(Setting.SELECTOR).isPresent()
-        && lease.name().equals(Setting.LEASE_NAME.standard())) {
-      throw SettingReader.wrong(
+        && lease.name().equals(Setting.LEASE_NAME.defaultValue())) {
+      throw SettingReader.invalid(
           Setting.LEASE_NAME,
           lease.name(),
           "a name unique to this operator, such as acko-west, because with "
@@ -137,15 +137,15 @@ public record OperatorSettings(
     return lease;
   }
 
-  private static WebhookChoice webhook(SettingReader reader) {
-    return new WebhookChoice(
+  private static WebhookConfig webhook(SettingReader reader) {
+    return new WebhookConfig(
         reader.choice(Setting.WEBHOOK, WebhookMode.class),
         reader.number(Setting.WEBHOOK_PORT, 1, HIGHEST_PORT),
         reader.name(Setting.WEBHOOK_NAME, LONGEST_WEBHOOK_NAME),
         Path.of(
             reader
                 .text(Setting.WEBHOOK_CERTIFICATES)
-                .orElse(Setting.WEBHOOK_CERTIFICATES.standard())),
+                .orElse(Setting.WEBHOOK_CERTIFICATES.defaultValue())),
         reader.url(Setting.WEBHOOK_URL));
   }
 
@@ -170,7 +170,7 @@ public record OperatorSettings(
 
   private static void requireLess(SettingReader reader, Setting lower, Setting upper) {
     if (reader.duration(lower).compareTo(reader.duration(upper)) >= 0) {
-      throw SettingReader.wrong(
+      throw SettingReader.invalid(
           lower, reader.text(lower).orElse(""), "less than " + upper.option());
     }
   }

@@ -78,13 +78,13 @@ public enum Setting {
   /** The prefix of every environment variable. */
   public static final String PREFIX = "ACKO_";
 
-  private final String standard;
-  private final String form;
+  private final String defaultValue;
+  private final String valueLabel;
   private final String help;
 
   Setting(String standard, String form, String help) {
-    this.standard = standard;
-    this.form = form;
+    this.defaultValue = standard;
+    this.valueLabel = form;
     this.help = help;
   }
 
@@ -99,13 +99,13 @@ public enum Setting {
   }
 
   /** The default value, or an empty string if there is none. */
-  public String standard() {
-    return standard;
+  public String defaultValue() {
+    return defaultValue;
   }
 
   /** The value's placeholder in the help, such as {@code DURATION}. */
-  public String form() {
-    return form;
+  public String valueLabel() {
+    return valueLabel;
   }
 
   public String help() {

@@ -35,10 +35,10 @@ public final class SettingOptions {
   public static void declare(CommandSpec command) {
     for (Setting setting : settingsOf(command.name())) {
       String standard =
-          setting.standard().isEmpty() ? "" : " (default: " + setting.standard() + ")";
+          setting.defaultValue().isEmpty() ? "" : " (default: " + setting.defaultValue() + ")";
       command.addOption(
           OptionSpec.builder(setting.option())
-              .paramLabel(setting.form())
+              .paramLabel(setting.valueLabel())
               .type(String.class)
               .description(setting.help() + standard + "; " + setting.variable())
               .build());
@@ -46,7 +46,7 @@ public final class SettingOptions {
   }
 
   /** Returns the settings specified by options or environment variables. */
-  public static Map<Setting, String> given(CommandSpec command) {
+  public static Map<Setting, String> values(CommandSpec command) {
     Map<Setting, String> given = new EnumMap<>(Setting.class);
     given.putAll(EnvironmentSettings.read(System.getenv()));
     for (Setting setting : Setting.values()) {

@@ -1,7 +1,5 @@
 package io.acko.bootstrap.config;
 
-import io.acko.adapters.ui.text.Nearest;
-import io.acko.domain.spec.ClusterSelector;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -14,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import io.acko.adapters.ui.text.SpellingSuggestions;
+import io.acko.domain.spec.ClusterSelector;
 
 /** Parses setting values. Throws {@link InvalidSettingException} for an invalid one. */
 final class SettingReader {
@@ -35,7 +35,7 @@ final class SettingReader {
   }
 
   Optional<String> text(Setting setting) {
-    String value = given.getOrDefault(setting, setting.standard()).strip();
+    String value = given.getOrDefault(setting, setting.defaultValue()).strip();
     return value.isEmpty() ? Optional.empty() : Optional.of(value);
   }
 
@@ -48,7 +48,7 @@ final class SettingReader {
     if (Files.isRegularFile(file) && Files.isReadable(file)) {
       return file;
     }
-    throw wrong(setting, value, "an existing, readable file");
+    throw invalid(setting, value, "an existing, readable file");
   }
 
   List<String> namespaces(Setting setting) {
@@ -62,14 +62,14 @@ final class SettingReader {
 
   /** An empty value means the default. */
   String namespace(Setting setting) {
-    return namespace(setting, text(setting).orElse(setting.standard()));
+    return namespace(setting, text(setting).orElse(setting.defaultValue()));
   }
 
   private static String namespace(Setting setting, String value) {
     if (NAMESPACE.matcher(value).matches()) {
       return value;
     }
-    throw wrong(
+    throw invalid(
         setting, value, "a namespace name of at most 63 lowercase letters, digits and dashes");
   }
 
@@ -83,7 +83,7 @@ final class SettingReader {
     } catch (NumberFormatException notANumber) {
       // Reported below.
     }
-    throw wrong(setting, value, "a number from " + least + " to " + most);
+    throw invalid(setting, value, "a number from " + least + " to " + most);
   }
 
   Duration duration(Setting setting) {
@@ -99,7 +99,7 @@ final class SettingReader {
         return sum;
       }
     }
-    throw wrong(setting, value, "a duration such as 500ms, 10s or 1h30m");
+    throw invalid(setting, value, "a duration such as 500ms, 10s or 1h30m");
   }
 
   <E extends Enum<E>> E choice(Setting setting, Class<E> choices) {
@@ -109,7 +109,7 @@ final class SettingReader {
     return Arrays.stream(choices.getEnumConstants())
         .filter(choice -> word(choice).equalsIgnoreCase(value))
         .findFirst()
-        .orElseThrow(() -> wrong(setting, value, "one of " + words + Nearest.hint(value, words)));
+        .orElseThrow(() -> invalid(setting, value, "one of " + words + SpellingSuggestions.hint(value, words)));
   }
 
   private static String word(Enum<?> choice) {
@@ -122,7 +122,7 @@ final class SettingReader {
     if (value.length() <= longest && NAME.matcher(value).matches()) {
       return value;
     }
-    throw wrong(
+    throw invalid(
         setting,
         value,
         "at most " + longest + " lowercase letters, digits and dashes, starting with a letter");
@@ -134,7 +134,7 @@ final class SettingReader {
     if (value.length() <= LONGEST_OBJECT && OBJECT.matcher(value).matches()) {
       return value;
     }
-    throw wrong(setting, value, "a name of lowercase letters, digits, dashes and dots");
+    throw invalid(setting, value, "a name of lowercase letters, digits, dashes and dots");
   }
 
   ClusterSelector selector(Setting setting) {
@@ -142,7 +142,7 @@ final class SettingReader {
     return ClusterSelector.parse(value)
         .orElseThrow(
             () ->
-                wrong(
+                invalid(
                     setting,
                     value,
                     "a label selector such as shard=west or shard in (west,north),!test"));
@@ -163,14 +163,14 @@ final class SettingReader {
     } catch (URISyntaxException noUrl) {
       // Reported below.
     }
-    throw wrong(setting, value, "a URL such as https://host:9443");
+    throw invalid(setting, value, "a URL such as https://host:9443");
   }
 
   private String required(Setting setting) {
-    return text(setting).orElseThrow(() -> wrong(setting, "", setting.form()));
+    return text(setting).orElseThrow(() -> invalid(setting, "", setting.valueLabel()));
   }
 
-  static InvalidSettingException wrong(Setting setting, String value, String expected) {
+  static InvalidSettingException invalid(Setting setting, String value, String expected) {
     return new InvalidSettingException(
         setting.option()
             + " (or "

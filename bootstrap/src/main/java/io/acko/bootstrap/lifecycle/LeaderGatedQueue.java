@@ -48,8 +48,8 @@ public final class LeaderGatedQueue implements ChangeListener {
   }
 
   /** Starts forwarding and enqueues every known cluster. */
-  public void lead() {
+  public void onLeadershipAcquired() {
     leading.set(true);
-    known.forEach(loop::takeUp);
+    known.forEach(loop::enqueueNow);
   }
 }

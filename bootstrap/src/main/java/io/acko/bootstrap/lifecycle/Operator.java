@@ -68,7 +68,7 @@ public final class Operator implements AutoCloseable {
     statusPage.start();
     watch.start(queue);
     webhook.start();
-    election.begin(() -> Thread.ofVirtual().name("lead").start(this::leadAfterSync), lost);
+    election.start(() -> Thread.ofVirtual().name("lead").start(this::leadAfterSync), lost);
   }
 
   /** Waits briefly for the caches to sync. If they do not, the reconciles report it. */
@@ -79,7 +79,7 @@ public final class Operator implements AutoCloseable {
         LockSupport.parkNanos(SYNC_POLL_INTERVAL.toNanos());
       }
     } finally {
-      queue.lead();
+      queue.onLeadershipAcquired();
     }
   }
 

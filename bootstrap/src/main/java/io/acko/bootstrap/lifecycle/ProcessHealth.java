@@ -25,10 +25,10 @@ public final class ProcessHealth implements HealthCheck {
   }
 
   @Override
-  public Optional<String> illness() {
-    return executor.ticking()
+  public Optional<String> livenessFailure() {
+    return executor.isTimerAlive()
         ? watch
-            .behind()
+            .staleObject()
             .map(
                 what ->
                     "a watch is stale: the API server has a newer version of "
@@ -38,7 +38,7 @@ public final class ProcessHealth implements HealthCheck {
   }
 
   @Override
-  public Optional<String> unreadiness() {
-    return watch.synced() ? webhook.unreadiness() : Optional.of("the caches have not synced yet");
+  public Optional<String> readinessFailure() {
+    return watch.synced() ? webhook.notReadyReason() : Optional.of("the caches have not synced yet");
   }
 }

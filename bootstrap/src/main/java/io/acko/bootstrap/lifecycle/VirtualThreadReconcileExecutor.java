@@ -72,12 +72,12 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
   }
 
   /** Returns the number of running reconciles. */
-  public int underWay() {
+  public int runningCount() {
     return tasks.size();
   }
 
   /** Returns whether the timer thread is alive. An {@link Error} stops it permanently. */
-  public boolean ticking() {
+  public boolean isTimerAlive() {
     return clock.isAlive() && !clock.isInterrupted();
   }
 

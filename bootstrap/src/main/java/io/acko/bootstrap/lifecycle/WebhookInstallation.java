@@ -1,16 +1,16 @@
 package io.acko.bootstrap.lifecycle;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.acko.adapters.cli.install.Installer;
 import io.acko.adapters.kubernetes.client.KubernetesSession;
 import io.acko.adapters.kubernetes.webhook.WebhookInstaller;
-import io.acko.adapters.webhook.WebhookKeys;
-import java.util.ArrayList;
-import java.util.List;
+import io.acko.adapters.webhook.CertificateProvisioner;
 
 /** Installs the webhook: its objects, its certificates and the {@code caBundle}. */
 public final class WebhookInstallation implements AutoCloseable {
   private final WebhookInstaller installer;
-  private final WebhookKeys keys;
+  private final CertificateProvisioner keys;
   private final KubernetesSession session;
   private final boolean selfManaged;
 
@@ -19,7 +19,7 @@ public final class WebhookInstallation implements AutoCloseable {
    */
   public WebhookInstallation(
       WebhookInstaller installer,
-      WebhookKeys keys,
+      CertificateProvisioner keys,
       KubernetesSession session,
       boolean selfManaged) {
     this.installer = installer;
@@ -32,17 +32,17 @@ public final class WebhookInstallation implements AutoCloseable {
     List<String> errors = new ArrayList<>(installer.apply(manifests));
     List<String> notes = new ArrayList<>();
     if (errors.isEmpty() && selfManaged) {
-      errors.addAll(installer.takeBundlesOver());
-      keys.look().ifPresent(errors::add);
+      errors.addAll(installer.removeCaInjection());
+      keys.provision().ifPresent(errors::add);
     } else if (errors.isEmpty()) {
       // Not an error: external certificates may be mounted only in the operator's pod.
-      keys.look().ifPresent(notes::add);
+      keys.provision().ifPresent(notes::add);
     }
     if (errors.isEmpty()) {
       notes.add("the webhook is installed; changes are rejected until the operator is running");
     }
     installer
-        .rivals()
+        .otherConfigurations()
         .forEach(
             rival ->
                 notes.add(

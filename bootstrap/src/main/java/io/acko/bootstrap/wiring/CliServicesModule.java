@@ -52,9 +52,9 @@ public final class CliServicesModule extends AbstractModule {
     bind(TimeSource.class).toInstance(time);
     bind(KubernetesSettings.class)
         .toInstance(
-            KubernetesSettings.usual(
-                    kubeconfig, LeaseSettings.usual("default", identity), OperatorModule.VERSION)
-                .within(requestTimeout));
+            KubernetesSettings.defaults(
+                    kubeconfig, LeaseSettings.defaults("default", identity), OperatorModule.VERSION)
+                .withRequestTimeout(requestTimeout));
   }
 
   @Provides

@@ -6,7 +6,7 @@ import com.google.inject.Singleton;
 import com.google.inject.util.Modules;
 import io.acko.adapters.kubernetes.client.KubernetesSession;
 import io.acko.adapters.kubernetes.webhook.WebhookInstaller;
-import io.acko.adapters.webhook.WebhookKeys;
+import io.acko.adapters.webhook.CertificateProvisioner;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.bootstrap.config.OperatorSettings;
@@ -43,7 +43,7 @@ public final class InstallerModule extends AbstractModule {
   @Provides
   @Singleton
   WebhookInstallation installation(
-      WebhookInstaller installer, WebhookKeys keys, KubernetesSession session) {
+      WebhookInstaller installer, CertificateProvisioner keys, KubernetesSession session) {
     boolean selfManaged = settings.webhook().mode() == OperatorSettings.WebhookMode.SELF_MANAGED;
     return new WebhookInstallation(installer, keys, session, selfManaged);
   }

@@ -39,7 +39,7 @@ final class KubernetesConnector implements ClusterConnector {
   @Override
   public boolean isConfigured(Optional<String> kubeconfig) {
     return !environment.getOrDefault("KUBECONFIG", "").isBlank()
-        || KubernetesSettings.leadsSomewhere(settings(kubeconfig).kubeconfig());
+        || KubernetesSettings.isConfigured(settings(kubeconfig).kubeconfig());
   }
 
   private OperatorSettings settings(Optional<String> kubeconfig) {

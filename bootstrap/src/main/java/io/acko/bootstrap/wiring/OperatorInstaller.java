@@ -22,7 +22,7 @@ final class OperatorInstaller implements Installer {
 
   @Override
   public Settings settings(CommandSpec command) {
-    return forManifests(OperatorSettings.read(SettingOptions.given(command)));
+    return forManifests(OperatorSettings.read(SettingOptions.values(command)));
   }
 
   @Override
@@ -53,7 +53,7 @@ final class OperatorInstaller implements Installer {
   }
 
   private static OperatorSettings withWebhook(CommandSpec command) {
-    Map<Setting, String> given = SettingOptions.given(command);
+    Map<Setting, String> given = SettingOptions.values(command);
     given.putIfAbsent(Setting.WEBHOOK, "self-managed");
     given.put(Setting.TELEMETRY_PORT, "0");
     return OperatorSettings.read(given);

@@ -73,7 +73,7 @@ public final class OperatorModule extends AbstractModule {
   }
 
   private KubernetesSettings kubernetes() {
-    OperatorSettings.LeaseChoice lease = settings.lease();
+    OperatorSettings.LeaseConfig lease = settings.lease();
     return new KubernetesSettings(
         settings.kubeconfig(),
         Set.copyOf(settings.namespaces()),
@@ -93,7 +93,7 @@ public final class OperatorModule extends AbstractModule {
   }
 
   private WebhookSettings webhook() {
-    OperatorSettings.WebhookChoice choice = settings.webhook();
+    OperatorSettings.WebhookConfig choice = settings.webhook();
     return new WebhookSettings(
         switch (choice.mode()) {
           case OFF -> new WebhookSettings.Off();
@@ -115,7 +115,7 @@ public final class OperatorModule extends AbstractModule {
   @Provides
   @Singleton
   VirtualThreadReconcileExecutor execution() {
-    return new VirtualThreadReconcileExecutor(time, settings.passTimeout(), settings.drainTime());
+    return new VirtualThreadReconcileExecutor(time, settings.reconcileTimeout(), settings.shutdownGracePeriod());
   }
 
   @Provides
@@ -151,7 +151,7 @@ public final class OperatorModule extends AbstractModule {
   @Singleton
   static Supplier<Overview> overview(ClusterWatch watch, LeaderStatus leadership, TimeSource time) {
     return () ->
-        new Overview(watch.clusters(), leadership.holds(), watch.following(), VERSION, time.now());
+        new Overview(watch.clusters(), leadership.isLeader(), watch.isWatching(), VERSION, time.now());
   }
 
   @Provides
@@ -165,7 +165,7 @@ public final class OperatorModule extends AbstractModule {
   static WorkQueueStats passQueue(ReconcileLoop loop) {
     return () -> {
       WorkQueueState state = loop.queueState();
-      return new WorkQueueStats.Standing(
+      return new WorkQueueStats.QueueSnapshot(
           state.clusters(), state.waiting(), state.running(), state.overdue(), state.longest());
     };
   }
@@ -173,7 +173,7 @@ public final class OperatorModule extends AbstractModule {
   @Provides
   @Singleton
   static ApiRequests apiRequests(RequestMetrics tally) {
-    return row -> tally.each(row::tell);
+    return row -> tally.each(row::accept);
   }
 
   @Provides

@@ -1,10 +1,12 @@
 package io.acko.bootstrap.wiring;
 
+import java.util.Map;
+import java.util.Optional;
 import io.acko.adapters.cli.command.PlanSimulator;
 import io.acko.adapters.cli.output.SimulatedChange;
 import io.acko.adapters.simulation.operator.OperatorProcess;
-import io.acko.adapters.simulation.scenario.chart.EventLog;
-import io.acko.adapters.simulation.scenario.story.PlanSimulation;
+import io.acko.adapters.simulation.scenario.demo.PlanSimulation;
+import io.acko.adapters.simulation.scenario.timeline.EventLog;
 import io.acko.application.plan.PreviewResult;
 import io.acko.application.usecase.PlanCluster;
 import io.acko.domain.breaker.CircuitBreakerConfig;
@@ -12,8 +14,6 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.reconcile.Reconciler;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
-import java.util.Map;
-import java.util.Optional;
 
 /** The simulated cluster behind {@code acko plan}. */
 final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
@@ -53,13 +53,13 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
     if (trouble.isPresent()) {
       return new PreviewResult.Unavailable(trouble.get());
     }
-    OperatorProcess ports = simulation.onlooker();
+    OperatorProcess ports = simulation.readOnlyPorts();
     return new PlanCluster(
             new Reconciler(OperatorModule.VERSION, CircuitBreakerConfig.DEFAULT),
             ports.observer(),
             ports.templates(),
-            ports.probe(),
-            ports.control(),
+            ports.infoReader(),
+            ports.commander(),
             ports.time())
         .plan(key, desired);
   }

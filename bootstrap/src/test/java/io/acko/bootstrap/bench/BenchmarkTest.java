@@ -3,17 +3,17 @@ package io.acko.bootstrap.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.acko.adapters.testkit.bench.Benchmark;
-import io.acko.adapters.testkit.bench.BenchmarkPage;
-import io.acko.adapters.testkit.bench.Figures;
-import io.acko.adapters.testkit.controlplane.ControlPlane;
-import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.testkit.bench.Benchmark;
+import io.acko.adapters.testkit.bench.BenchmarkReport;
+import io.acko.adapters.testkit.bench.BenchmarkResults;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
 
 /** Asserts the request budgets. Times and sizes are only printed. */
 @WithControlPlane
@@ -35,7 +35,7 @@ class BenchmarkTest {
 
   @Test
   void createRestartAndIdleStayWithinBudget(ControlPlane controlPlane) {
-    BenchmarkPage page =
+    BenchmarkReport page =
         new Benchmark(
                 controlPlane.kubeconfig(),
                 Duration.ofSeconds(IDLE_SECONDS),
@@ -44,17 +44,17 @@ class BenchmarkTest {
                 _ -> {})
             .measure();
     page.lines().forEach(System.out::println);
-    Figures figures = page.figures();
+    BenchmarkResults figures = page.figures();
     assertThat(writes(figures, "create three nodes")).isBetween(1L, (long) WRITES_TO_CREATE);
     assertThat(writes(figures, "roll three nodes")).isBetween(1L, (long) WRITES_A_POD * SIZE);
     assertThat(writes(figures, "idle for " + IDLE_SECONDS + " s")).isZero();
     assertThat(figures.fleets()).allMatch(fleet -> fleet.idle().cost().writes() == 0);
     assertThat(figures.fleets()).allMatch(fleet -> fleet.creation().cost().writes() > 0);
-    assertThat(figures.start().firstPass()).isPositive();
+    assertThat(figures.start().firstReconcile()).isPositive();
     assertThat(page.lines()).anyMatch(line -> line.startsWith("| create three nodes |"));
   }
 
-  private static long writes(Figures figures, String name) {
+  private static long writes(BenchmarkResults figures, String name) {
     return figures.jobs().stream()
         .filter(job -> job.name().equals(name))
         .mapToLong(job -> job.cost().writes())

@@ -47,9 +47,9 @@ public class CoreBenchmark {
   public void prepare() {
     wanted = Clusters.bare(Clusters.resource(Clusters.spec(nodes)));
     ObservedCluster running =
-        Clusters.withPods(Clusters.after(wanted, firstPass().plan().steps()), nodes, nodes);
-    ReconcileDecision decision = reconciliation.decide(running, Clusters.NOON);
-    ReconcileResult settlement = reconciliation.settle(decision, List.of(), Clusters.NOON);
+        Clusters.withPods(Clusters.after(wanted, firstReconcile().plan().steps()), nodes, nodes);
+    ReconcileDecision decision = reconciliation.plan(running, Clusters.NOON);
+    ReconcileResult settlement = reconciliation.complete(decision, List.of(), Clusters.NOON);
     settled =
         running.withResource(running.resource().withStatus(settlement.status().orElseThrow()));
     JsonObject before = object(nodes);
@@ -76,15 +76,15 @@ public class CoreBenchmark {
 
   /** Plans all objects of a new cluster. */
   @Benchmark
-  public ReconcileDecision firstPass() {
-    return reconciliation.decide(wanted, Clusters.NOON);
+  public ReconcileDecision firstReconcile() {
+    return reconciliation.plan(wanted, Clusters.NOON);
   }
 
   /** Plans the periodic reconcile of an idle cluster. */
   @Benchmark
-  public ReconcileResult idlePass() {
+  public ReconcileResult idleReconcile() {
     var later = Clusters.NOON.plus(Duration.ofMinutes(1));
-    return reconciliation.settle(reconciliation.decide(settled, later), List.of(), later);
+    return reconciliation.complete(reconciliation.plan(settled, later), List.of(), later);
   }
 
   /** Renders {@code aerospike.conf}. */
@@ -98,6 +98,6 @@ public class CoreBenchmark {
   /** Validates an update, as the webhook does. */
   @Benchmark
   public AdmissionResult admission() {
-    return SpecValidator.judge(edit);
+    return SpecValidator.validate(edit);
   }
 }

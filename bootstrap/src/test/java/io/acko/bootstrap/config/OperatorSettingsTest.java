@@ -87,7 +87,7 @@ class OperatorSettingsTest {
   @Test
   void disablesWebhookByDefault() {
     assertThat(OperatorSettings.read(Map.of()).webhook().mode()).isEqualTo(WebhookMode.OFF);
-    OperatorSettings.WebhookChoice choice =
+    OperatorSettings.WebhookConfig choice =
         OperatorSettings.read(
                 Map.of(
                     Setting.WEBHOOK, "self-managed",

@@ -2,11 +2,6 @@ package io.acko.bootstrap.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.breaker.OpenCause;
-import io.acko.domain.disruption.SafetyCheck;
-import io.acko.domain.failure.FailureReason;
-import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ConditionType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import io.acko.domain.breaker.BreakerOpenCause;
+import io.acko.domain.disruption.SafetyCheck;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ConditionType;
 
 /** Checks that the troubleshooting page covers exactly the conditions and reasons in the code. */
 class TroubleshootingTest {
@@ -42,7 +42,7 @@ class TroubleshootingTest {
     Stream.of(FailureReason.values()).map(FailureReason::text).forEach(termsInCode::add);
     Stream.of(SafetyCheck.values()).map(SafetyCheck::reason).forEach(termsInCode::add);
     termsInCode.add("EditionUnsupported");
-    Stream.of(OpenCause.values()).map(OpenCause::text).forEach(termsInCode::add);
+    Stream.of(BreakerOpenCause.values()).map(BreakerOpenCause::text).forEach(termsInCode::add);
     Stream.of(ClusterPhase.values()).map(ClusterPhase::text).forEach(termsInCode::add);
     for (String file :
         List.of(
@@ -63,7 +63,7 @@ class TroubleshootingTest {
 
   @Test
   void everyConditionAndReasonIsExplained() throws IOException {
-    assertThat(Pages.wordsOfTrouble()).containsAll(termsInCode());
+    assertThat(DocPages.troubleshootingTerms()).containsAll(termsInCode());
     assertThat(termsInCode()).hasSizeGreaterThan(90);
   }
 
@@ -74,10 +74,10 @@ class TroubleshootingTest {
       core =
           files
               .filter(one -> one.toString().endsWith(".java"))
-              .map(Pages::read)
+              .map(DocPages::read)
               .collect(Collectors.joining());
     }
-    assertThat(Pages.wordsOfTrouble())
+    assertThat(DocPages.troubleshootingTerms())
         .allSatisfy(word -> assertThat(core).contains("\"" + word + "\""));
   }
 }

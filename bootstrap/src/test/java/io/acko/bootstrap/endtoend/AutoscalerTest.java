@@ -11,25 +11,25 @@ import org.junit.jupiter.api.Test;
 /** Tests the scale subresource as an autoscaler uses it. */
 @WithControlPlane
 class AutoscalerTest {
-  private static final String NAME = BusyCluster.NAME;
+  private static final String NAME = ClusterUnderLoad.NAME;
 
   @Test
   void scaleSubresourceSelectsPodsAndResizesCluster(ControlPlane controlPlane) {
-    try (Rig rig = new Rig(controlPlane)) {
-      rig.applyText(BusyCluster.yaml());
-      rig.applyText(BusyCluster.yaml(NAME, NAME + "-1", "  size: 3\n", "  size: 2\n"));
+    try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
+      rig.applyText(ClusterUnderLoad.yaml());
+      rig.applyText(ClusterUnderLoad.yaml(NAME, NAME + "-1", "  size: 3\n", "  size: 2\n"));
       rig.awaitPhase(NAME + "-1", "Completed");
-      BusyCluster.awaitSettled(rig);
+      ClusterUnderLoad.awaitConverged(rig);
 
       scaleIs(rig, 3);
       scaleTo(rig, 4);
-      BusyCluster.awaitSettled(rig);
+      ClusterUnderLoad.awaitConverged(rig);
 
       scaleIs(rig, 4);
     }
   }
 
-  private static void scaleIs(Rig rig, int pods) {
+  private static void scaleIs(OperatorFixture rig, int pods) {
     Scale scale = rig.clusters().inNamespace(rig.namespace.name()).withName(NAME).scale();
     assertThat(scale.getSpec().getReplicas()).isEqualTo(pods);
     assertThat(scale.getStatus().getReplicas()).isEqualTo(pods);
@@ -47,7 +47,7 @@ class AutoscalerTest {
     assertThat(selected).hasSize(pods).allMatch(pod -> pod.startsWith(NAME + "-0-"));
   }
 
-  private static void scaleTo(Rig rig, int pods) {
+  private static void scaleTo(OperatorFixture rig, int pods) {
     var cluster = rig.clusters().inNamespace(rig.namespace.name()).withName(NAME);
     Scale scale = cluster.scale();
     scale.getSpec().setReplicas(pods);

@@ -2,9 +2,6 @@ package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.testkit.controlplane.AskedVerbs;
-import io.acko.bootstrap.Wiring;
-import io.acko.bootstrap.manifest.Rights;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
@@ -16,6 +13,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import io.acko.adapters.testkit.controlplane.UsedVerbs;
+import io.acko.bootstrap.Wiring;
+import io.acko.bootstrap.manifest.RbacPermissions;
 
 /**
  * Compares the RBAC rules with the requests recorded by all earlier tests. The result is meaningful
@@ -43,7 +43,7 @@ class GrantedVerbsIT {
 
   private static Set<String> granted() {
     KubernetesSerialization yaml = new KubernetesSerialization();
-    return Rights.of(
+    return RbacPermissions.of(
         Arrays.stream(Wiring.run("rbac").split("(?m)^---$"))
             .<HasMetadata>map(yaml::unmarshal)
             .toList());
@@ -51,7 +51,7 @@ class GrantedVerbsIT {
 
   private static Set<String> asked() throws IOException {
     Set<String> asked = new TreeSet<>();
-    try (Stream<Path> files = Files.list(AskedVerbs.FOLDER)) {
+    try (Stream<Path> files = Files.list(UsedVerbs.FOLDER)) {
       for (Path file : files.toList()) {
         asked.addAll(Files.readAllLines(file));
       }

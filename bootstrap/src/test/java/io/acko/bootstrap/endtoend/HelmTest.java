@@ -3,13 +3,6 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.testkit.cluster.Programs;
-import io.acko.adapters.testkit.controlplane.ControlPlane;
-import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.bootstrap.Wiring;
-import io.acko.bootstrap.config.Setting;
-import io.acko.bootstrap.lifecycle.Operator;
-import io.acko.bootstrap.manifest.DeployedSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
@@ -23,6 +16,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import io.acko.adapters.testkit.cluster.RequiredPrograms;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.bootstrap.Wiring;
+import io.acko.bootstrap.config.Setting;
+import io.acko.bootstrap.lifecycle.Operator;
+import io.acko.bootstrap.manifest.DeployedSettings;
 
 /**
  * Installs, upgrades and uninstalls the chart with Helm, on a control plane without CRDs. No
@@ -42,7 +42,7 @@ class HelmTest {
   @Test
   void upgradeKeepsCaBundleAndUninstallKeepsCluster(ControlPlane shared)
       throws IOException, InterruptedException {
-    Programs.need("the chart IS NOT TESTED WITH HELM", "helm");
+    RequiredPrograms.need("the chart IS NOT TESTED WITH HELM", "helm");
     Assumptions.assumeTrue(shared.kubectl().isPresent());
     try (ControlPlane own = shared.another();
         KubernetesClient client = own.newClient()) {
@@ -59,8 +59,8 @@ class HelmTest {
       paste(shell, "helm uninstall acko -n acko-system");
       assertThat(trusted(client)).isEmpty();
       await()
-          .atMost(Rig.PATIENCE)
-          .untilAsserted(() -> shell.paste("kubectl apply -f samples/memory-3.yaml"));
+          .atMost(OperatorFixture.TIMEOUT)
+          .untilAsserted(() -> shell.runScript("kubectl apply -f samples/memory-3.yaml"));
       paste(shell, INSTALL);
       assertThat(trustedOnceTheOperatorRan(own, client))
           .as("the certificates are kept")
@@ -94,12 +94,12 @@ class HelmTest {
             Setting.TELEMETRY_PORT,
             "0",
             Setting.WEBHOOK_PORT,
-            String.valueOf(WebhookRig.freePort()));
+            String.valueOf(WebhookFixture.freePort()));
     try (Operator operator =
         Wiring.operator(DeployedSettings.of(List.of(deployment), here), new MovableClock())) {
       operator.start(() -> {});
       return await("a caBundle in each webhook")
-          .atMost(Rig.PATIENCE)
+          .atMost(OperatorFixture.TIMEOUT)
           .until(() -> trusted(client), all -> !all.isEmpty() && !all.contains(""));
     }
   }
@@ -118,6 +118,6 @@ class HelmTest {
   }
 
   private String paste(Shell shell, String command) throws IOException, InterruptedException {
-    return shell.paste(command.replace("acko-chart", "'" + folder.resolve("chart") + "'"));
+    return shell.runScript(command.replace("acko-chart", "'" + folder.resolve("chart") + "'"));
   }
 }

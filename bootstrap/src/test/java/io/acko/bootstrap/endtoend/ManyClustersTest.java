@@ -27,8 +27,8 @@ class ManyClustersTest {
         Files.readString(Path.of("samples/memory-3.yaml"))
             .replace("size: 3", "size: 1")
             .replace("replication-factor: 2", "replication-factor: 1");
-    try (Rig rig =
-        Rig.withDefaultDelays(
+    try (OperatorFixture rig =
+        OperatorFixture.withDefaultDelays(
             controlPlane,
             pod ->
                 pod.getMetadata().getName().startsWith("many-0-")

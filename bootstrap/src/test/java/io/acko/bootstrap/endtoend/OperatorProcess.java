@@ -18,7 +18,7 @@ final class OperatorProcess implements AutoCloseable {
   }
 
   /** Starts an operator with short Lease timings, so that failover is fast. */
-  static OperatorProcess start(Rig rig, String... jvmOptions) {
+  static OperatorProcess start(OperatorFixture rig, String... jvmOptions) {
     List<String> command = new ArrayList<>(List.of(jvmOptions));
     command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(
@@ -49,12 +49,12 @@ final class OperatorProcess implements AutoCloseable {
   }
 
   /** Sends SIGTERM. */
-  void tellToEnd() {
+  void terminate() {
     process.destroy();
   }
 
   /** Waits for the process and returns its exit code. */
-  int awaitEnd() throws InterruptedException {
+  int awaitExit() throws InterruptedException {
     if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
       throw new AssertionError("the process is still running");
     }
@@ -65,6 +65,6 @@ final class OperatorProcess implements AutoCloseable {
   @Override
   public void close() throws InterruptedException {
     process.destroyForcibly();
-    awaitEnd();
+    awaitExit();
   }
 }

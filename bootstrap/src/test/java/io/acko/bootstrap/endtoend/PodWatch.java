@@ -16,20 +16,20 @@ final class PodWatch implements ResourceEventHandler<Pod>, AutoCloseable {
   private final SortedMap<String, Set<String>> uids = new TreeMap<>();
   private final Set<String> begun = new HashSet<>();
   private final SharedIndexInformer<Pod> informer;
-  private int mostServing;
-  private int fewestServing;
-  private int mostLeaving;
+  private int maxAvailable;
+  private int minAvailable;
+  private int maxTerminating;
 
-  PodWatch(Rig rig) {
+  PodWatch(OperatorFixture rig) {
     informer = rig.client.pods().inNamespace(rig.namespace.name()).inform(this);
-    restart();
+    reset();
   }
 
   /** Resets the recorded values. */
-  synchronized void restart() {
-    mostServing = serving();
-    fewestServing = serving();
-    mostLeaving = 0;
+  synchronized void reset() {
+    maxAvailable = serving();
+    minAvailable = serving();
+    maxTerminating = 0;
     uids.clear();
     pods.forEach((name, pod) -> uids.put(name, new HashSet<>(Set.of(uid(pod)))));
   }
@@ -38,21 +38,21 @@ final class PodWatch implements ResourceEventHandler<Pod>, AutoCloseable {
    * Returns the minimum number of running pods that had become ready and were not terminating. A
    * probe failure on a loaded machine does not count as a disruption.
    */
-  synchronized int fewestServing() {
-    return fewestServing;
+  synchronized int minAvailable() {
+    return minAvailable;
   }
 
-  synchronized int mostServing() {
-    return mostServing;
+  synchronized int maxAvailable() {
+    return maxAvailable;
   }
 
   /** Returns the maximum number of pods that were terminating at once. */
-  synchronized int mostLeaving() {
-    return mostLeaving;
+  synchronized int maxTerminating() {
+    return maxTerminating;
   }
 
   /** Returns how often each pod was recreated. */
-  synchronized SortedMap<String, Integer> madeAnew() {
+  synchronized SortedMap<String, Integer> recreations() {
     SortedMap<String, Integer> anew = new TreeMap<>();
     for (Map.Entry<String, Set<String>> known : uids.entrySet()) {
       anew.put(known.getKey(), known.getValue().size() - 1);
@@ -80,10 +80,10 @@ final class PodWatch implements ResourceEventHandler<Pod>, AutoCloseable {
 
   private void sample() {
     pods.values().stream().filter(PodWatch::isReady).map(PodWatch::runId).forEach(begun::add);
-    fewestServing = Math.min(fewestServing, serving());
-    mostServing = Math.max(mostServing, serving());
-    mostLeaving =
-        Math.max(mostLeaving, (int) pods.values().stream().filter(PodWatch::leaves).count());
+    minAvailable = Math.min(minAvailable, serving());
+    maxAvailable = Math.max(maxAvailable, serving());
+    maxTerminating =
+        Math.max(maxTerminating, (int) pods.values().stream().filter(PodWatch::leaves).count());
   }
 
   private int serving() {

@@ -2,15 +2,15 @@ package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.testkit.controlplane.ControlPlane;
-import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.bootstrap.docs.Pages;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.bootstrap.docs.DocPages;
 
 /** Runs the commands of the quick start page in a shell. */
 @WithControlPlane
@@ -21,11 +21,11 @@ class QuickStartTest {
   @Tag("F168")
   void everyCommandSucceeds(ControlPlane controlPlane) throws IOException, InterruptedException {
     Assumptions.assumeTrue(controlPlane.kubectl().isPresent());
-    try (Rig rig = new Rig(controlPlane)) {
+    try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
       Shell shell = new Shell(controlPlane, bin, "--namespace=" + rig.namespace.name());
-      assertThat(Pages.quickStart()).isNotEmpty();
-      for (String block : Pages.quickStart()) {
-        shell.paste(asTheRig(block));
+      assertThat(DocPages.quickStart()).isNotEmpty();
+      for (String block : DocPages.quickStart()) {
+        shell.runScript(asTheRig(block));
       }
     }
   }

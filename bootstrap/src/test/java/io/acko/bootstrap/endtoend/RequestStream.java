@@ -16,12 +16,12 @@ final class RequestStream implements AutoCloseable {
   private static final int THREADS = 4;
   private static final long PAUSE_MILLIS = 50;
 
-  private final WebhookRig rig;
+  private final WebhookFixture rig;
   private final AtomicInteger done = new AtomicInteger();
   private final Queue<String> failures = new ConcurrentLinkedQueue<>();
   private final List<Thread> threads = new ArrayList<>();
 
-  RequestStream(WebhookRig rig) {
+  RequestStream(WebhookFixture rig) {
     this.rig = rig;
     for (int i = 0; i < THREADS; i++) {
       threads.add(Thread.ofVirtual().start(this::run));
@@ -31,7 +31,7 @@ final class RequestStream implements AutoCloseable {
   private void run() {
     for (int number = 0; !Thread.currentThread().isInterrupted(); number++) {
       boolean creates = number % 2 == 0;
-      String refusal = WebhookRig.refusal(() -> send(creates));
+      String refusal = WebhookFixture.errorOf(() -> send(creates));
       if (!refusal.isEmpty()) {
         failures.add(refusal);
       }
@@ -71,7 +71,7 @@ final class RequestStream implements AutoCloseable {
   }
 
   void awaitTotal(int count) {
-    rig.patiently().until(() -> done.get() >= count);
+    rig.eventually().until(() -> done.get() >= count);
     assertThat(failures()).isEmpty();
   }
 

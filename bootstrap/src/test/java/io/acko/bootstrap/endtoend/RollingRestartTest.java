@@ -26,22 +26,22 @@ class RollingRestartTest {
   @Test
   @Tag("B115")
   void restartsOnePodAtATimeWithoutDataLoss(ControlPlane controlPlane) throws InterruptedException {
-    try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
-        BusyCluster cluster = BusyCluster.start(rig, BusyCluster.yaml());
-        RestWatch rest = new RestWatch(rig, 3)) {
+    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
+        ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml());
+        StabilityRecorder rest = new StabilityRecorder(rig, 3)) {
       AuditLog.Mark begin = controlPlane.auditLog().mark();
       long written = cluster.writes.acknowledged();
 
-      cluster.change(BusyCluster.yaml("aerospike:ce-8.1.1.1", OTHER_IMAGE));
-      cluster.awaitSettled();
+      cluster.change(ClusterUnderLoad.yaml("aerospike:ce-8.1.1.1", OTHER_IMAGE));
+      cluster.awaitConverged();
       Instant told = Instant.now();
 
       assertThat(Duration.between(rest.before(told).orElseThrow(), told))
           .describedAs("delay from stability to the status update")
           .isLessThan(OWN_DELAY);
-      assertThat(cluster.pods.madeAnew())
+      assertThat(cluster.pods.recreations())
           .isEqualTo(Map.of("memory-3-0-0", 1, "memory-3-0-1", 1, "memory-3-0-2", 1));
-      assertThat(cluster.pods.fewestServing()).isEqualTo(2);
+      assertThat(cluster.pods.minAvailable()).isEqualTo(2);
       assertThat(rig.client.pods().inNamespace(rig.namespace.name()).list().getItems())
           .extracting(RollingRestartTest::image)
           .containsOnly(OTHER_IMAGE);
@@ -58,9 +58,9 @@ class RollingRestartTest {
   @Test
   void detectsDataLossWhenTwoNodesStopTogether(ControlPlane controlPlane)
       throws InterruptedException {
-    try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
-        BusyCluster cluster = BusyCluster.start(rig, BusyCluster.yaml());
-        RestWatch rest = new RestWatch(rig, 3)) {
+    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
+        ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml());
+        StabilityRecorder rest = new StabilityRecorder(rig, 3)) {
       rest.awaitAfter(Instant.MIN);
       Instant before = Instant.now();
 
@@ -68,18 +68,18 @@ class RollingRestartTest {
       rig.machines.kubelet().crash(rig.namespace.name(), "memory-3-0-1");
       rest.awaitAfter(before);
 
-      assertThat(cluster.pods.fewestServing()).isLessThanOrEqualTo(1);
+      assertThat(cluster.pods.minAvailable()).isLessThanOrEqualTo(1);
       assertThatThrownBy(cluster.writes::assertNothingLost)
           .hasMessageContaining("acknowledged and lost");
     }
   }
 
-  private static List<AuditEntry> taken(Rig rig, AuditLog.Mark since) {
-    return rig.writes(since).stream().filter(AuditEntry::takesAPod).toList();
+  private static List<AuditEntry> taken(OperatorFixture rig, AuditLog.Mark since) {
+    return rig.writes(since).stream().filter(AuditEntry::isPodRemoval).toList();
   }
 
   /** The stability window is a deliberate delay and does not count as operator latency. */
-  private static void assertNoDelayBeyondStabilityWindow(List<AuditEntry> taken, RestWatch rest) {
+  private static void assertNoDelayBeyondStabilityWindow(List<AuditEntry> taken, StabilityRecorder rest) {
     for (AuditEntry one : taken.subList(1, taken.size())) {
       Duration idle = Duration.between(rest.before(one.at()).orElseThrow(), one.at());
       assertThat(idle.minus(ReconcileDelays.DEFAULT.stabilityWindow()))

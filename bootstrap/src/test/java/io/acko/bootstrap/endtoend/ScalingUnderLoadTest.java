@@ -17,37 +17,37 @@ class ScalingUnderLoadTest {
 
   @Test
   void scalesDownAndUpWithoutDataLoss(ControlPlane controlPlane) throws InterruptedException {
-    try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
-        BusyCluster cluster = BusyCluster.start(rig, BusyCluster.yaml(SIZE, "size: 5\n"))) {
+    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
+        ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml(SIZE, "size: 5\n"))) {
       long written = cluster.writes.acknowledged();
 
-      cluster.change(BusyCluster.yaml());
-      cluster.awaitSettled();
+      cluster.change(ClusterUnderLoad.yaml());
+      cluster.awaitConverged();
 
       assertThat(rig.podNames()).containsExactly("memory-3-0-0", "memory-3-0-1", "memory-3-0-2");
-      assertThat(cluster.pods.mostLeaving()).isEqualTo(1);
-      assertThat(cluster.pods.fewestServing()).isEqualTo(3);
+      assertThat(cluster.pods.maxTerminating()).isEqualTo(1);
+      assertThat(cluster.pods.minAvailable()).isEqualTo(3);
       cluster.assertServedThroughout(written);
       written = cluster.writes.acknowledged();
 
-      cluster.change(BusyCluster.yaml(SIZE, "size: 5\n"));
-      cluster.awaitSettled();
+      cluster.change(ClusterUnderLoad.yaml(SIZE, "size: 5\n"));
+      cluster.awaitConverged();
 
       assertThat(rig.podNames()).hasSize(5);
-      assertThat(cluster.pods.mostLeaving()).isZero();
-      assertThat(cluster.pods.madeAnew().values()).containsOnly(0);
+      assertThat(cluster.pods.maxTerminating()).isZero();
+      assertThat(cluster.pods.recreations().values()).containsOnly(0);
       cluster.assertServedThroughout(written);
     }
   }
 
   @Test
   void addsAndRemovesRacksWithoutDataLoss(ControlPlane controlPlane) throws InterruptedException {
-    try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
-        BusyCluster cluster = BusyCluster.start(rig, racks(4, 1))) {
+    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
+        ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, racks(4, 1))) {
       long written = cluster.writes.acknowledged();
 
       cluster.change(racks(4, 1, 2, 3));
-      cluster.awaitSettled();
+      cluster.awaitConverged();
 
       assertThat(rig.podNames())
           .containsExactly("memory-3-1-0", "memory-3-1-1", "memory-3-2-0", "memory-3-3-0");
@@ -56,7 +56,7 @@ class ScalingUnderLoadTest {
       written = cluster.writes.acknowledged();
 
       cluster.change(racks(4, 1, 2));
-      cluster.awaitSettled();
+      cluster.awaitConverged();
 
       assertThat(rig.podNames())
           .containsExactly("memory-3-1-0", "memory-3-1-1", "memory-3-2-0", "memory-3-2-1");
@@ -72,12 +72,12 @@ class ScalingUnderLoadTest {
 
   @Test
   void enablesRacksWithoutDataLoss(ControlPlane controlPlane) throws InterruptedException {
-    try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
-        BusyCluster cluster = BusyCluster.start(rig, BusyCluster.yaml())) {
+    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
+        ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml())) {
       long written = cluster.writes.acknowledged();
 
       cluster.change(racks(3, 1, 2, 3));
-      cluster.awaitSettled();
+      cluster.awaitConverged();
 
       assertThat(rig.podNames()).containsExactly("memory-3-1-0", "memory-3-2-0", "memory-3-3-0");
       grewBeforeItShrank(cluster, 3);
@@ -87,14 +87,14 @@ class ScalingUnderLoadTest {
 
   private static String racks(int size, Integer... ids) {
     String listed = List.of(ids).stream().map(id -> "{id: " + id + "}").toList().toString();
-    return BusyCluster.yaml(SIZE, "size: " + size + "\n  rackConfig: {racks: " + listed + "}\n");
+    return ClusterUnderLoad.yaml(SIZE, "size: " + size + "\n  rackConfig: {racks: " + listed + "}\n");
   }
 
-  private static void grewBeforeItShrank(BusyCluster cluster, int size) {
-    assertThat(cluster.pods.fewestServing()).isEqualTo(size);
-    assertThat(cluster.pods.mostServing()).isGreaterThan(size);
-    assertThat(cluster.pods.mostLeaving()).isEqualTo(1);
-    assertThat(cluster.pods.madeAnew().values()).containsOnly(0);
+  private static void grewBeforeItShrank(ClusterUnderLoad cluster, int size) {
+    assertThat(cluster.pods.minAvailable()).isEqualTo(size);
+    assertThat(cluster.pods.maxAvailable()).isGreaterThan(size);
+    assertThat(cluster.pods.maxTerminating()).isEqualTo(1);
+    assertThat(cluster.pods.recreations().values()).containsOnly(0);
   }
 
   private static List<String> names(KubernetesResourceList<? extends HasMetadata> list) {

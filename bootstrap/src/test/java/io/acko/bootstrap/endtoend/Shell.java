@@ -50,7 +50,7 @@ final class Shell {
   }
 
   /** Runs a block of commands, all of which must succeed, and returns their output. */
-  String paste(String block) throws IOException, InterruptedException {
+  String runScript(String block) throws IOException, InterruptedException {
     Path output = Files.createTempFile(bin, "told", ".txt");
     Process process = start(block, output);
     boolean ended = process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
@@ -68,14 +68,14 @@ final class Shell {
     Process process = start("exec env " + command, output);
     try {
       await(command)
-          .atMost(Rig.PATIENCE)
+          .atMost(OperatorFixture.TIMEOUT)
           .failFast(
               () -> {
                 assertThat(process.isAlive()).as(Files.readString(output)).isTrue();
               })
           .untilAsserted(assertion);
       process.destroy();
-      assertThat(process.waitFor(Rig.PATIENCE)).as("%s exits", command).isTrue();
+      assertThat(process.waitFor(OperatorFixture.TIMEOUT)).as("%s exits", command).isTrue();
     } finally {
       process.destroyForcibly();
     }

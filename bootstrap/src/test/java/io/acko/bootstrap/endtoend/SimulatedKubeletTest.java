@@ -20,7 +20,7 @@ class SimulatedKubeletTest {
   @Test
   void assignsUniqueAddressesAndHonorsReadinessGates(ControlPlane controlPlane)
       throws InterruptedException {
-    try (Rig rig = new Rig(controlPlane)) {
+    try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
       rig.client.resource(pod(rig, "free").build()).create();
       rig.client
           .resource(pod(rig, "gated").editSpec().addNewReadinessGate(GATE).endSpec().build())
@@ -41,7 +41,7 @@ class SimulatedKubeletTest {
   }
 
   /** Applies only this condition. Replacing the list would remove the kubelet's conditions. */
-  private static void openGate(Rig rig, String name) {
+  private static void openGate(OperatorFixture rig, String name) {
     Pod gate =
         new PodBuilder()
             .withNewMetadata()
@@ -63,7 +63,7 @@ class SimulatedKubeletTest {
     rig.client.resource(gate).subresource("status").patch(apply);
   }
 
-  private static PodBuilder pod(Rig rig, String name) {
+  private static PodBuilder pod(OperatorFixture rig, String name) {
     return new PodBuilder()
         .withNewMetadata()
         .withName(name)
@@ -77,14 +77,14 @@ class SimulatedKubeletTest {
         .endSpec();
   }
 
-  private static void awaitCondition(Rig rig, String name, String type, String status) {
+  private static void awaitCondition(OperatorFixture rig, String name, String type, String status) {
     await(name + " " + type)
-        .atMost(Rig.PATIENCE)
+        .atMost(OperatorFixture.TIMEOUT)
         .pollInterval(Duration.ofMillis(200))
         .until(() -> condition(rig, name, type).equals(status));
   }
 
-  private static String condition(Rig rig, String name, String type) {
+  private static String condition(OperatorFixture rig, String name, String type) {
     return found(rig, name).getStatus().getConditions().stream()
         .filter(condition -> condition.getType().equals(type))
         .map(condition -> condition.getStatus())
@@ -92,7 +92,7 @@ class SimulatedKubeletTest {
         .orElse("");
   }
 
-  private static Pod found(Rig rig, String name) {
+  private static Pod found(OperatorFixture rig, String name) {
     return rig.client.pods().inNamespace(rig.namespace.name()).withName(name).get();
   }
 }

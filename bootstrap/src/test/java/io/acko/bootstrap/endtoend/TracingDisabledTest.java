@@ -17,11 +17,11 @@ class TracingDisabledTest {
   void loadsNoOpenTelemetryClassWithoutACollector(ControlPlane controlPlane, @TempDir Path folder)
       throws IOException, InterruptedException {
     Path log = folder.resolve("classes.txt");
-    try (Rig rig = new Rig(controlPlane)) {
+    try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
       rig.stopOperator();
       try (OperatorProcess _ = OperatorProcess.start(rig, "-Xlog:class+load:file=" + log)) {
         rig.apply(Path.of("samples/memory-3.yaml"));
-        await().atMost(Rig.PATIENCE).until(() -> rig.isSettled("memory-3"));
+        await().atMost(OperatorFixture.TIMEOUT).until(() -> rig.isConverged("memory-3"));
       }
     }
 

@@ -3,16 +3,16 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites;
-import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.Verdict;
-import io.acko.adapters.simulation.aerospike.data.DataPath;
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
-import io.acko.adapters.testkit.aerospike.Membership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites;
+import io.acko.adapters.simulation.aerospike.data.DataPath;
+import io.acko.adapters.testkit.aerospike.AerospikeNodeHandle;
 
 /**
  * A client that writes continuously to any available Aerospike node and tracks acknowledged writes.
@@ -23,14 +23,14 @@ final class WriteStream implements AutoCloseable {
   private static final int REWRITTEN = 100;
   private static final long PAUSE_MILLIS = 5;
 
-  private final Rig rig;
+  private final OperatorFixture rig;
   private final AcknowledgedWrites ledger = new AcknowledgedWrites();
   private final Thread writer;
   private long number;
   private long acknowledged;
 
   /** Writes enough keys to cover every partition, then keeps writing in the background. */
-  WriteStream(Rig rig) {
+  WriteStream(OperatorFixture rig) {
     this.rig = rig;
     while (number < KEYS) {
       write();
@@ -72,7 +72,7 @@ final class WriteStream implements AutoCloseable {
 
   /** Tries the Aerospike nodes in turn until one accepts the request. */
   private <T> Optional<T> anywhere(Function<DataPath, T> use) {
-    List<Membership> servers =
+    List<AerospikeNodeHandle> servers =
         new ArrayList<>(rig.machines.kubelet().memberships(rig.namespace.name()).values());
     for (int i = 0; i < servers.size(); i++) {
       Optional<T> done = servers.get((int) ((number + i) % servers.size())).through(NAMESPACE, use);
@@ -91,12 +91,12 @@ final class WriteStream implements AutoCloseable {
   /** Asserts that every key has its last acknowledged value or a later in-doubt one. */
   synchronized void assertNothingLost() {
     await("an answer for every key")
-        .atMost(Rig.PATIENCE)
+        .atMost(OperatorFixture.TIMEOUT)
         .until(
-            () -> ledger.audit(this::read).stream().noneMatch(Verdict.Unknown.class::isInstance));
+            () -> ledger.audit(this::read).stream().noneMatch(AuditResult.Unknown.class::isInstance));
     assertThat(ledger.audit(this::read))
         .hasSizeGreaterThanOrEqualTo(KEYS)
-        .filteredOn(verdict -> !(verdict instanceof Verdict.Kept))
+        .filteredOn(verdict -> !(verdict instanceof AuditResult.Kept))
         .describedAs("acknowledged and lost")
         .isEmpty();
   }

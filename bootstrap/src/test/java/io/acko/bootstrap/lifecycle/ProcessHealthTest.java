@@ -19,12 +19,12 @@ import org.junit.jupiter.api.Test;
 
 class ProcessHealthTest {
 
-  private record Watch(boolean synced, Optional<String> behind) implements ClusterWatch {
+  private record Watch(boolean synced, Optional<String> staleObject) implements ClusterWatch {
     @Override
     public void start(ChangeListener listener) {}
 
     @Override
-    public boolean following() {
+    public boolean isWatching() {
       return synced;
     }
 
@@ -59,7 +59,7 @@ class ProcessHealthTest {
     }
 
     @Override
-    public Optional<String> unreadiness() {
+    public Optional<String> notReadyReason() {
       return Optional.empty();
     }
 
@@ -72,8 +72,8 @@ class ProcessHealthTest {
   @Tag("F167")
   void followerIsReady() {
     try (VirtualThreadReconcileExecutor idle = idle()) {
-      assertThat(health(new Watch(true, NOTHING), idle).unreadiness()).isEmpty();
-      assertThat(health(new Watch(false, NOTHING), idle).unreadiness()).isPresent();
+      assertThat(health(new Watch(true, NOTHING), idle).readinessFailure()).isEmpty();
+      assertThat(health(new Watch(false, NOTHING), idle).readinessFailure()).isPresent();
     }
   }
 
@@ -81,8 +81,8 @@ class ProcessHealthTest {
   @Test
   void staleWatchFailsLiveness() {
     try (VirtualThreadReconcileExecutor ticking = idle()) {
-      assertThat(health(new Watch(true, NOTHING), ticking).illness()).isEmpty();
-      assertThat(health(new Watch(true, Optional.of("Pod data/demo-0-1")), ticking).illness())
+      assertThat(health(new Watch(true, NOTHING), ticking).livenessFailure()).isEmpty();
+      assertThat(health(new Watch(true, Optional.of("Pod data/demo-0-1")), ticking).livenessFailure())
           .hasValueSatisfying(
               why -> assertThat(why).contains("a watch is stale", "Pod data/demo-0-1"));
     }

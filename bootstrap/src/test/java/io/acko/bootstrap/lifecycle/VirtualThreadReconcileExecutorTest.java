@@ -28,7 +28,7 @@ class VirtualThreadReconcileExecutorTest {
       execution.start(SLOW, () -> sleepUntilInterrupted(interrupted));
 
       assertThat(interrupted.await(20, TimeUnit.SECONDS)).isTrue();
-      await().until(() -> execution.underWay() == 0);
+      await().until(() -> execution.runningCount() == 0);
     }
   }
 
@@ -63,7 +63,7 @@ class VirtualThreadReconcileExecutorTest {
   @Test
   void reportsTimerStoppedByError() {
     try (VirtualThreadReconcileExecutor execution = execution(LONG, Duration.ZERO)) {
-      assertThat(execution.ticking()).isTrue();
+      assertThat(execution.isTimerAlive()).isTrue();
 
       execution.wakeAt(
           now.get(),
@@ -71,7 +71,7 @@ class VirtualThreadReconcileExecutorTest {
             throw new StackOverflowError("played");
           });
 
-      await().dontCatchUncaughtExceptions().until(() -> !execution.ticking());
+      await().dontCatchUncaughtExceptions().until(() -> !execution.isTimerAlive());
     }
   }
 

@@ -256,11 +256,11 @@ class ChartTest {
 
   @Test
   void rejectsUnknownValueByName() {
-    assertThat(chart.refusal("replicas: 3")).contains("replicas");
-    assertThat(chart.refusal("webhook: {prot: 1}")).contains("/webhook", "prot");
-    assertThat(chart.refusal("settings: {loglevel: debug}")).contains("/settings", "loglevel");
-    assertThat(chart.refusal("webhook: {port: 70000}")).contains("/webhook/port");
-    assertThat(chart.refusal("namespaces: ['a\"b']")).contains("/namespaces/0");
+    assertThat(chart.renderError("replicas: 3")).contains("replicas");
+    assertThat(chart.renderError("webhook: {prot: 1}")).contains("/webhook", "prot");
+    assertThat(chart.renderError("settings: {loglevel: debug}")).contains("/settings", "loglevel");
+    assertThat(chart.renderError("webhook: {port: 70000}")).contains("/webhook/port");
+    assertThat(chart.renderError("namespaces: ['a\"b']")).contains("/namespaces/0");
   }
 
   @Test
@@ -347,14 +347,14 @@ class ChartTest {
         .filteredOn(one -> one.getKind().equals("AerospikeCluster"))
         .extracting(one -> one.getMetadata().getLabels())
         .containsExactly(Map.of("shard", "west", "tier", "1"));
-    assertThat(chart.refusal(cluster + "selector: shard!=west")).contains("come from selector");
-    assertThat(chart.refusal(cluster + "namespaces: [one]")).contains("add ops to namespaces");
+    assertThat(chart.renderError(cluster + "selector: shard!=west")).contains("come from selector");
+    assertThat(chart.renderError(cluster + "namespaces: [one]")).contains("add ops to namespaces");
   }
 
   @Test
   void mountsExternalCertificatesAtConfiguredPath() {
     List<HasMetadata> objects = objects("webhook: {existingSecret: issued}");
-    OperatorSettings.WebhookChoice webhook = read(objects).webhook();
+    OperatorSettings.WebhookConfig webhook = read(objects).webhook();
     var pod = DeployedSettings.deployment(objects).getSpec().getTemplate().getSpec();
     var mount = DeployedSettings.container(objects).getVolumeMounts().getLast();
 
@@ -396,7 +396,7 @@ class ChartTest {
   }
 
   private static Set<String> rights(String values) {
-    return Rights.of(objects(values));
+    return RbacPermissions.of(objects(values));
   }
 
   // ACKO's chart changed the port only in the Service.
@@ -465,7 +465,7 @@ class ChartTest {
 
     assertThat(sleep).isPositive();
     assertThat(pod.getTerminationGracePeriodSeconds())
-        .isGreaterThan(sleep + read(objects).drainTime().toSeconds());
+        .isGreaterThan(sleep + read(objects).shutdownGracePeriod().toSeconds());
     assertThat(
             DeployedSettings.container(objects("terminationGracePeriodSeconds: 3")).getLifecycle())
         .as("the API server rejects a preStop sleep longer than the grace period")
@@ -495,7 +495,7 @@ class ChartTest {
         "cluster: {enabled: true} | cluster.spec"
       })
   void rejectsInvalidValuesAtRenderTime(String values, String complaint) {
-    assertThat(chart.refusal(values)).contains(complaint);
+    assertThat(chart.renderError(values)).contains(complaint);
   }
 
   private static List<HasMetadata> objects(String values) {

@@ -51,7 +51,7 @@ public final class RenderedChart {
   }
 
   /** Returns the error message for invalid values. */
-  public String refusal(String values) {
+  public String renderError(String values) {
     Outcome rendered = render("acko", "ops", values);
     assertThat(rendered.code()).as(rendered.text()).isEqualTo(1);
     return rendered.complaint();

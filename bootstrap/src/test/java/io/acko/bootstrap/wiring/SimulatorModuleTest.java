@@ -14,7 +14,7 @@ class SimulatorModuleTest {
   @ValueSource(longs = {1, 2, 3, 4, 5})
   void guiceWiringGivesTheSameRunAsDirectWiring(long seed) {
     AtomicInteger starts = new AtomicInteger();
-    Scenario scenario = Scenario.brief(seed);
+    Scenario scenario = Scenario.shortSwarm(seed);
 
     SimulationResult wired =
         Simulation.run(

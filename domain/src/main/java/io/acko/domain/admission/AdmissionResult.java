@@ -1,21 +1,21 @@
 package io.acko.domain.admission;
 
-import io.acko.domain.failure.Finding;
-import io.acko.domain.failure.Severity;
 import java.util.List;
+import io.acko.domain.failure.Severity;
+import io.acko.domain.failure.ValidationFinding;
 
 /** Whether a change is admitted. Findings are ordered by rule, then by position in the document. */
 public sealed interface AdmissionResult {
 
   /** Returns the warnings, which are reported whether or not the change is admitted. */
-  List<Finding> warnings();
+  List<ValidationFinding> warnings();
 
   /** Denies a change because the state needed to validate it cannot be read at the moment. */
   static AdmissionResult unknown(String path, String why) {
-    Finding finding =
-        new Finding(
+    ValidationFinding finding =
+        new ValidationFinding(
             "state-unknown",
-            Severity.REFUSE,
+            Severity.ERROR,
             path,
             "",
             "cannot be validated at the moment: " + why,
@@ -24,14 +24,14 @@ public sealed interface AdmissionResult {
   }
 
   /** The change is admitted. */
-  record Allowed(List<Finding> warnings) implements AdmissionResult {
+  record Allowed(List<ValidationFinding> warnings) implements AdmissionResult {
     public Allowed {
       warnings = List.copyOf(warnings);
     }
   }
 
   /** The change is denied; {@code findings} lists every error. */
-  record Denied(List<Finding> findings, List<Finding> warnings) implements AdmissionResult {
+  record Denied(List<ValidationFinding> findings, List<ValidationFinding> warnings) implements AdmissionResult {
     public Denied {
       findings = List.copyOf(findings);
       warnings = List.copyOf(warnings);

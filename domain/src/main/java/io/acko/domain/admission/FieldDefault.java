@@ -20,7 +20,7 @@ record FieldDefault(String path, Predicate<JsonObject> when, JsonValue value) {
    * <p>The default is not added to a stored object that has been running without it, because an
    * unrelated update would then restart the pods.
    */
-  JsonObject in(JsonObject object, Optional<JsonObject> stored) {
+  JsonObject applyTo(JsonObject object, Optional<JsonObject> stored) {
     boolean unset = isUnset(object) && when.test(object);
     boolean storedWithout =
         stored.filter(before -> when.test(before) && isUnset(before)).isPresent();

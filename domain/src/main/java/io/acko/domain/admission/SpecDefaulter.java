@@ -24,10 +24,10 @@ public final class SpecDefaulter {
   private SpecDefaulter() {}
 
   /** Returns the object with its defaults; the same object if none is missing. */
-  public static JsonObject complete(AdmissionRequest request) {
+  public static JsonObject applyDefaults(AdmissionRequest request) {
     JsonObject object = request.after();
     for (FieldDefault one : defaults(request)) {
-      object = one.in(object, request.before());
+      object = one.applyTo(object, request.before());
     }
     return object;
   }

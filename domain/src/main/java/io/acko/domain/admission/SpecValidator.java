@@ -1,17 +1,17 @@
 package io.acko.domain.admission;
 
-import io.acko.domain.admission.rules.ResourceKind;
-import io.acko.domain.admission.rules.RuleCatalog;
-import io.acko.domain.admission.rules.ValidationInput;
-import io.acko.domain.failure.Finding;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.failure.Severity;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.spec.LifecycleSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import io.acko.domain.admission.rules.ResourceKind;
+import io.acko.domain.admission.rules.RuleCatalog;
+import io.acko.domain.admission.rules.ValidationInput;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Severity;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.LifecycleSettings;
 
 /**
  * Validates an admission request against all rules. It is a pure function that accepts any
@@ -20,10 +20,10 @@ import java.util.stream.Collectors;
 public final class SpecValidator {
   private static final ReadResult<JsonObject> NO_TEMPLATE = new ReadResult.NotFound<>();
 
-  private static final Finding PROTECTED =
-      new Finding(
+  private static final ValidationFinding PROTECTED =
+      new ValidationFinding(
           "deletion-protected",
-          Severity.REFUSE,
+          Severity.ERROR,
           "spec.lifecycle.deletionProtection",
           "true",
           "is true, so the cluster cannot be deleted",
@@ -32,7 +32,7 @@ public final class SpecValidator {
   private SpecValidator() {}
 
   /** Returns whether the change is admitted, with all errors and warnings. */
-  public static AdmissionResult judge(AdmissionRequest request) {
+  public static AdmissionResult validate(AdmissionRequest request) {
     if (request.operation() == AdmissionOperation.DELETE) {
       return deletion(request);
     }
@@ -46,12 +46,12 @@ public final class SpecValidator {
         before
             .map(stored -> ValidationRatchet.of(RuleCatalog.findings(stored), stored.effective()))
             .orElseGet(() -> ValidationRatchet.of(List.of(), JsonObject.EMPTY));
-    Map<Boolean, List<Finding>> byError =
+    Map<Boolean, List<ValidationFinding>> byError =
         RuleCatalog.findings(after).stream()
-            .map(one -> ratchet.judge(one, after.effective()))
-            .collect(Collectors.partitioningBy(one -> one.severity().refuses()));
-    List<Finding> errors = byError.getOrDefault(true, List.of());
-    List<Finding> warnings = byError.getOrDefault(false, List.of());
+            .map(one -> ratchet.apply(one, after.effective()))
+            .collect(Collectors.partitioningBy(one -> one.severity().isError()));
+    List<ValidationFinding> errors = byError.getOrDefault(true, List.of());
+    List<ValidationFinding> warnings = byError.getOrDefault(false, List.of());
     return errors.isEmpty()
         ? new AdmissionResult.Allowed(warnings)
         : new AdmissionResult.Denied(errors, warnings);

@@ -1,14 +1,14 @@
 package io.acko.domain.admission;
 
+import java.util.List;
 import io.acko.domain.aerospike.config.ConfigValidator;
-import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.FieldPath;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
-import java.util.List;
 
 /**
  * Validates the partial Aerospike configuration of a template, as that of a cluster which adds only
@@ -21,7 +21,7 @@ final class TemplateConfigValidator {
 
   private TemplateConfigValidator() {}
 
-  static List<Finding> findings(JsonObject template) {
+  static List<ValidationFinding> findings(JsonObject template) {
     JsonObject config = template.map("aerospikeConfig");
     if (config.isEmpty()) {
       return List.of();

@@ -1,15 +1,15 @@
 package io.acko.domain.admission;
 
-import io.acko.domain.admission.rules.RuleCatalog;
-import io.acko.domain.admission.rules.ValidationInput;
-import io.acko.domain.failure.Finding;
-import io.acko.domain.failure.Severity;
-import io.acko.domain.observation.ClusterResource;
 import java.util.ArrayList;
 import java.util.List;
+import io.acko.domain.admission.rules.RuleCatalog;
+import io.acko.domain.admission.rules.ValidationInput;
+import io.acko.domain.failure.Severity;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.observation.ClusterResource;
 
 /** The findings of all validation rules for the spec of a cluster. */
-public record ValidatedSpec(List<Finding> findings) {
+public record ValidatedSpec(List<ValidationFinding> findings) {
   public ValidatedSpec {
     findings = List.copyOf(findings);
   }
@@ -18,17 +18,17 @@ public record ValidatedSpec(List<Finding> findings) {
   public static ValidatedSpec of(ClusterResource resource) {
     ValidationInput input =
         ValidationInputFactory.ofCluster(
-            resource.key(), resource.written(), resource.template().values());
-    List<Finding> findings = new ArrayList<>(RuleCatalog.findings(input));
-    ValidationInputFactory.sinceReached(resource, input)
-        .map(RuleCatalog::sinceReached)
+            resource.key(), resource.rawSpec(), resource.template().values());
+    List<ValidationFinding> findings = new ArrayList<>(RuleCatalog.findings(input));
+    ValidationInputFactory.sinceLastApplied(resource, input)
+        .map(RuleCatalog::sinceLastApplied)
         .ifPresent(findings::addAll);
     return new ValidatedSpec(findings);
   }
 
   /** Returns the findings that do not stop the reconcile of a running cluster. */
-  public List<Finding> warnings() {
-    return findings.stream().filter(one -> one.severity() != Severity.REFUSE).toList();
+  public List<ValidationFinding> warnings() {
+    return findings.stream().filter(one -> one.severity() != Severity.ERROR).toList();
   }
 
   /**
@@ -38,14 +38,14 @@ public record ValidatedSpec(List<Finding> findings) {
    * @param running whether the cluster has pods; a problem that may only arise later does not stop
    *     its reconcile
    */
-  public List<Finding> violations(boolean running) {
+  public List<ValidationFinding> errors(boolean running) {
     return findings.stream()
         .filter(
             one ->
                 switch (one.severity()) {
-                  case REFUSE -> true;
-                  case REFUSE_NEW -> !running;
-                  case WARN -> false;
+                  case ERROR -> true;
+                  case ERROR_UNLESS_RUNNING -> !running;
+                  case WARNING -> false;
                 })
         .toList();
   }

@@ -57,7 +57,7 @@ public final class ValidationInputFactory {
   }
 
   /** Returns the input as an update of the last applied spec, if that exists and differs. */
-  public static Optional<ValidationInput> sinceReached(
+  public static Optional<ValidationInput> sinceLastApplied(
       ClusterResource resource, ValidationInput input) {
     return resource
         .status()
@@ -66,7 +66,7 @@ public final class ValidationInputFactory {
         // The applied spec already contains the template's values.
         .map(applied -> applied.without("templateRef").without("overrides"))
         .map(applied -> ofCluster(resource.key(), applied, NO_TEMPLATE))
-        .map(input::since);
+        .map(input::asUpdateOf);
   }
 
   /** Creates the input for a template in an admission request. */

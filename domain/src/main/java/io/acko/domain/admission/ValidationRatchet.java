@@ -1,12 +1,12 @@
 package io.acko.domain.admission;
 
-import io.acko.domain.failure.Finding;
-import io.acko.domain.failure.Severity;
-import io.acko.domain.json.FieldPath;
-import io.acko.domain.json.JsonObject;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import io.acko.domain.failure.Severity;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.FieldPath;
+import io.acko.domain.json.JsonObject;
 
 /**
  * Downgrades an error to a warning if the stored object already has it (validation ratcheting).
@@ -18,7 +18,7 @@ record ValidationRatchet(Set<Key> stored) {
 
   /** The identity of a finding. The message contains every value that the finding depends on. */
   private record Key(String rule, String place, String value, String message) {
-    static Key of(Finding finding, JsonObject object) {
+    static Key of(ValidationFinding finding, JsonObject object) {
       return new Key(
           finding.rule(),
           FieldPath.parse(finding.path()).identity(object),
@@ -27,17 +27,17 @@ record ValidationRatchet(Set<Key> stored) {
     }
   }
 
-  static ValidationRatchet of(List<Finding> findings, JsonObject object) {
+  static ValidationRatchet of(List<ValidationFinding> findings, JsonObject object) {
     Set<Key> stored = new HashSet<>();
     findings.forEach(finding -> stored.add(Key.of(finding, object)));
     return new ValidationRatchet(stored);
   }
 
   /** Returns the finding, as a warning if the stored object has it too. */
-  Finding judge(Finding finding, JsonObject object) {
-    return finding.severity().refuses() && stored.contains(Key.of(finding, object))
+  ValidationFinding apply(ValidationFinding finding, JsonObject object) {
+    return finding.severity().isError() && stored.contains(Key.of(finding, object))
         ? finding
-            .withSeverity(Severity.WARN)
+            .withSeverity(Severity.WARNING)
             .withNote("allowed because the stored resource already has this error")
         : finding;
   }

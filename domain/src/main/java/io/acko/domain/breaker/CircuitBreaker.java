@@ -8,28 +8,28 @@ import java.util.Optional;
  * Decides from earlier failures whether a reconcile may apply the spec.
  *
  * @param state closed, open or half-open
- * @param input the input that failed; {@link InputFingerprint#NONE} without failures
- * @param openings how often the breaker has opened; used to deduplicate its events
+ * @param input the input that failed; {@link ReconcileInputHash#NONE} without failures
+ * @param openCount how often the breaker has opened; used to deduplicate its events
  */
-public record CircuitBreaker(CircuitBreakerState state, InputFingerprint input, int openings) {
+public record CircuitBreaker(CircuitBreakerState state, ReconcileInputHash input, int openCount) {
 
   /** The breaker of a cluster that has never been reconciled. */
   public static final CircuitBreaker NEW =
-      new CircuitBreaker(Closed.CLEAN, InputFingerprint.NONE, 0);
+      new CircuitBreaker(ClosedState.CLEAN, ReconcileInputHash.NONE, 0);
 
   /**
    * Decides whether a reconcile may run. A force annotation or a changed input resets the breaker.
    */
-  public ReconcilePermit permit(
-      InputFingerprint current,
+  public CircuitBreakerDecision permit(
+      ReconcileInputHash current,
       Optional<ForceRetryAnnotation> force,
       Instant at,
       CircuitBreakerConfig config) {
     if (force.isPresent()) {
-      return reset(current, CloseCause.FORCED);
+      return reset(current, BreakerCloseCause.FORCED);
     }
     if (!current.equals(input)) {
-      return reset(current, CloseCause.INPUT_CHANGED);
+      return reset(current, BreakerCloseCause.INPUT_CHANGED);
     }
     return state.permit(this, at, config);
   }
@@ -46,7 +46,7 @@ public record CircuitBreaker(CircuitBreakerState state, InputFingerprint input, 
 
   /** Returns whether the breaker is closed and has no recorded failures. */
   public boolean isClean() {
-    return state.equals(Closed.CLEAN);
+    return state.equals(ClosedState.CLEAN);
   }
 
   /** Increments without overflow, because a user can write any count into the status. */
@@ -54,17 +54,17 @@ public record CircuitBreaker(CircuitBreakerState state, InputFingerprint input, 
     return count == Integer.MAX_VALUE ? count : count + 1;
   }
 
-  CircuitBreaker in(CircuitBreakerState next) {
-    return new CircuitBreaker(next, input, openings);
+  CircuitBreaker withState(CircuitBreakerState next) {
+    return new CircuitBreaker(next, input, openCount);
   }
 
-  private ReconcilePermit reset(InputFingerprint current, CloseCause cause) {
-    CircuitBreaker fresh = new CircuitBreaker(Closed.CLEAN, current, openings);
+  private CircuitBreakerDecision reset(ReconcileInputHash current, BreakerCloseCause cause) {
+    CircuitBreaker fresh = new CircuitBreaker(ClosedState.CLEAN, current, openCount);
     return switch (state) {
-      case Closed _ -> new ReconcilePermit.Proceed(CircuitBreakerTransition.to(fresh));
-      case Open _, HalfOpen _ ->
-          new ReconcilePermit.Proceed(
-              CircuitBreakerTransition.to(fresh, new CircuitBreakerEvent.Reset(cause, openings)));
+      case ClosedState _ -> new CircuitBreakerDecision.Proceed(CircuitBreakerTransition.to(fresh));
+      case OpenState _, HalfOpenState _ ->
+          new CircuitBreakerDecision.Proceed(
+              CircuitBreakerTransition.to(fresh, new CircuitBreakerEvent.Reset(cause, openCount)));
     };
   }
 }

@@ -30,7 +30,7 @@ public record CircuitBreakerConfig(
   }
 
   /** Returns the delay before the next trial, given the number of failed trials since opening. */
-  public Duration trialWait(int failedTrials) {
+  public Duration trialDelay(int failedTrials) {
     return new Backoff(openDuration, maxOpenDuration).nominal(CircuitBreaker.next(failedTrials));
   }
 }

@@ -13,14 +13,14 @@ public sealed interface CircuitBreakerEvent {
 
   /** The breaker opened, so automatic retries have stopped. */
   record Opened(
-      OpenCause cause, FailureReason reason, String message, Instant nextTrial, int openings)
+      BreakerOpenCause cause, FailureReason reason, String message, Instant nextTrial, int openCount)
       implements CircuitBreakerEvent {}
 
   /** A trial reconcile has started. */
-  record HalfOpened(OpenCause cause, int openings) implements CircuitBreakerEvent {}
+  record HalfOpened(BreakerOpenCause cause, int openCount) implements CircuitBreakerEvent {}
 
   /** The breaker closed, so automatic retries resume. */
-  record Reset(CloseCause cause, int openings) implements CircuitBreakerEvent {}
+  record Reset(BreakerCloseCause cause, int openCount) implements CircuitBreakerEvent {}
 
   /** A reconcile succeeded after failures that had not opened the breaker. */
   record Recovered(int failures) implements CircuitBreakerEvent {}

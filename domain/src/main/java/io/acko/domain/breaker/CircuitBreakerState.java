@@ -4,13 +4,13 @@ import io.acko.domain.failure.Failure;
 import java.time.Instant;
 
 /** The state of a circuit breaker. Each implementation defines its own transitions. */
-public sealed interface CircuitBreakerState permits Closed, Open, HalfOpen {
+public sealed interface CircuitBreakerState permits ClosedState, OpenState, HalfOpenState {
 
   /** Returns the consecutive failures, as shown in {@code status.failedReconcileCount}. */
   int failures();
 
   /** Decides whether a reconcile may run if the input is unchanged and no retry is forced. */
-  ReconcilePermit permit(CircuitBreaker breaker, Instant at, CircuitBreakerConfig config);
+  CircuitBreakerDecision permit(CircuitBreaker breaker, Instant at, CircuitBreakerConfig config);
 
   /** Returns the transition after a successful reconcile. */
   CircuitBreakerTransition succeeded(CircuitBreaker breaker);

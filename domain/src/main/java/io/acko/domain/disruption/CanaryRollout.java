@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 public final class CanaryRollout {
   /** The annotation that approves a rollout. Its value must be the {@linkplain #target target}. */
-  public static final String RELEASE = "acko.io/approve-canary";
+  public static final String APPROVAL_ANNOTATION = "acko.io/approve-canary";
 
   private CanaryRollout() {}
 
@@ -32,7 +32,7 @@ public final class CanaryRollout {
    */
   public static String target(RackTopology topology) {
     StringBuilder revisions = new StringBuilder();
-    for (RackStatefulSet set : topology.sets()) {
+    for (RackStatefulSet set : topology.statefulSets()) {
       DesiredRevision desired = DesiredRevision.of(set.object());
       revisions.append(set.id()).append(' ').append(desired.image()).append(' ');
       revisions.append(desired.configHash()).append(' ').append(desired.podSpecHash()).append('\n');
@@ -40,12 +40,12 @@ public final class CanaryRollout {
     return JsonDigest.of(revisions.toString());
   }
 
-  static List<String> held(SafetyContext context) {
+  static List<String> checkApproved(SafetyContext context) {
     ClusterResource resource = context.observed().resource();
     boolean isRollout =
-        context.subjects().stream().anyMatch(pod -> !context.revisions().isCurrent(pod));
-    String target = target(context.formation());
-    boolean approved = target.equals(resource.annotations().get(RELEASE));
+        context.targets().stream().anyMatch(pod -> !context.revisions().isCurrent(pod));
+    String target = target(context.topology());
+    boolean approved = target.equals(resource.annotations().get(APPROVAL_ANNOTATION));
     return isRollout && !approved && resource.lifecycle().hasCanary()
         ? first(context).map(pod -> told(pod, resource.key(), target)).stream().toList()
         : List.of();
@@ -59,7 +59,7 @@ public final class CanaryRollout {
         + " asc "
         + cluster.name()
         + " "
-        + RELEASE
+        + APPROVAL_ANNOTATION
         + "="
         + target;
   }
@@ -70,7 +70,7 @@ public final class CanaryRollout {
   private static Optional<String> first(SafetyContext context) {
     Optional<ClusterSpec> before =
         context.observed().resource().status().appliedSpec().map(ClusterSpec::read);
-    return context.formation().sets().stream()
+    return context.topology().statefulSets().stream()
         .filter(set -> before.filter(spec -> isTheSame(spec, set)).isEmpty())
         .flatMap(set -> set.pods().reversed().stream())
         .flatMap(name -> context.pod(name).stream())

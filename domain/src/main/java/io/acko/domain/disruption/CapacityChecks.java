@@ -16,18 +16,18 @@ final class CapacityChecks {
 
   private CapacityChecks() {}
 
-  static List<String> room(SafetyContext context) {
+  static List<String> checkCapacity(SafetyContext context) {
     return NamespaceHealthChecks.names(context).stream()
-        .filter(name -> NamespacePresence.isWanted(context, name))
-        .filter(name -> !NamespacePresence.holders(context, context.subjects(), name).isEmpty())
-        .flatMap(name -> room(context, name))
+        .filter(name -> NamespacePresence.isInSpec(context, name))
+        .filter(name -> !NamespacePresence.podsWithNamespace(context, context.targets(), name).isEmpty())
+        .flatMap(name -> checkCapacity(context, name))
         .toList();
   }
 
-  private static Stream<String> room(SafetyContext context, String namespace) {
-    List<String> holders = NamespacePresence.holders(context, context.members(), namespace);
+  private static Stream<String> checkCapacity(SafetyContext context, String namespace) {
+    List<String> holders = NamespacePresence.podsWithNamespace(context, context.members(), namespace);
     List<String> staying =
-        holders.stream().filter(pod -> !context.subjects().contains(pod)).toList();
+        holders.stream().filter(pod -> !context.targets().contains(pod)).toList();
     Optional<Long> used = used(context, holders, namespace);
     return staying.stream()
         .filter(pod -> !hasRoom(storage(context, pod, namespace), used, staying.size()))
@@ -57,7 +57,7 @@ final class CapacityChecks {
       SafetyContext context, String member, String namespace) {
     return context
         .node(member)
-        .then(node -> node.namespaces())
+        .flatMap(node -> node.namespaces())
         .known()
         .map(all -> all.get(namespace))
         .map(ObservedNamespace::storage);
@@ -78,7 +78,7 @@ final class CapacityChecks {
   private static boolean isBelowUsedLimit(
       Reading<Long> total, double share, Reading<Integer> limit) {
     return total
-        .then(bytes -> limit.map(most -> share * PERCENT <= bytes * (most == 0 ? PERCENT : most)))
+        .flatMap(bytes -> limit.map(most -> share * PERCENT <= bytes * (most == 0 ? PERCENT : most)))
         .is(true);
   }
 
@@ -87,13 +87,13 @@ final class CapacityChecks {
    */
   private static boolean isAboveAvailableLimit(ObservedStorage one, double share) {
     return one.availablePercentLimit()
-        .then(
+        .flatMap(
             least ->
                 one.availablePercent()
-                    .then(
+                    .flatMap(
                         free ->
                             one.totalBytes()
-                                .then(
+                                .flatMap(
                                     total ->
                                         one.usedBytes()
                                             .map(

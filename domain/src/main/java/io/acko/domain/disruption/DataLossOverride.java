@@ -40,7 +40,7 @@ public record DataLossOverride(Set<String> namespaces) {
   }
 
   /** Returns the message fragment that explains how to set the override for a namespace. */
-  public static String how(String namespace) {
+  public static String hint(String namespace) {
     return "to accept the data loss, add " + namespace + " to the annotation " + ANNOTATION;
   }
 }

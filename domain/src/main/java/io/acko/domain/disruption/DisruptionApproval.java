@@ -21,13 +21,13 @@ public sealed interface DisruptionApproval {
   record Granted() implements DisruptionApproval {}
 
   /** The first phase has passed. Store the state and check again after {@code remaining}. */
-  record AwaitingConfirmation(OperatorState ledger, Duration remaining)
+  record AwaitingConfirmation(OperatorState state, Duration remaining)
       implements DisruptionApproval {}
 
   /** At least one safety check has failed. */
-  record Denied(List<DisruptionBlocker> objections) implements DisruptionApproval {
+  record Denied(List<DisruptionBlocker> blockers) implements DisruptionApproval {
     public Denied {
-      objections = List.copyOf(objections);
+      blockers = List.copyOf(blockers);
     }
   }
 
@@ -39,7 +39,7 @@ public sealed interface DisruptionApproval {
       Instant now,
       ReconcileDelays delays) {
     SafetyContext context = SafetyContext.of(observed, ledger, request, now);
-    return switch (DisruptionGuard.judge(context, SafetyCheckProfile.of(request, context))) {
+    return switch (DisruptionGuard.runChecks(context, SafetyCheckProfile.of(request, context))) {
       case SafetyResult.Unsafe(List<DisruptionBlocker> objections) -> new Denied(objections);
       case SafetyResult.Safe(String key) ->
           confirm(pending(context, request, key), delay(request.type(), context, delays), context);
@@ -48,19 +48,19 @@ public sealed interface DisruptionApproval {
 
   private static DisruptionApproval confirm(
       PendingDisruption requested, Duration delay, SafetyContext context) {
-    OperatorState ledger = context.ledger();
+    OperatorState ledger = context.operatorState();
     Optional<PendingDisruption> recorded =
         ledger
             .disruption()
             .current()
             .filter(one -> one.isSameAs(requested))
-            .filter(one -> !one.since().isAfter(context.now()))
-            .filter(one -> !DisruptionProgress.isBegun(one, context.observed()));
+            .filter(one -> !one.startTime().isAfter(context.now()))
+            .filter(one -> !DisruptionProgress.hasStarted(one, context.observed()));
     if (recorded.isEmpty()) {
       return new AwaitingConfirmation(
           ledger.withDisruption(state -> state.withCurrent(requested)), delay);
     }
-    Duration remaining = delay.minus(Duration.between(recorded.get().since(), context.now()));
+    Duration remaining = delay.minus(Duration.between(recorded.get().startTime(), context.now()));
     return remaining.isPositive() ? new AwaitingConfirmation(ledger, remaining) : new Granted();
   }
 
@@ -70,18 +70,18 @@ public sealed interface DisruptionApproval {
     request.pods().forEach(name -> context.pod(name).ifPresent(pod -> pods.put(name, pod.uid())));
     DisruptionType type =
         request.type() instanceof DisruptionType.ScaleDown(String set, int replicas, var _)
-            ? new DisruptionType.ScaleDown(set, replicas, NamespaceHealthChecks.records(context))
+            ? new DisruptionType.ScaleDown(set, replicas, NamespaceHealthChecks.recordCounts(context))
             : request.type();
     return new PendingDisruption(
-        type, pods, !context.apart(), key, context.now().truncatedTo(ChronoUnit.MILLIS));
+        type, pods, !context.targetIsDown(), key, context.now().truncatedTo(ChronoUnit.MILLIS));
   }
 
   private static Duration delay(
       DisruptionType type, SafetyContext context, ReconcileDelays delays) {
     return switch (type) {
       case DisruptionType.Restart _ ->
-          StalledMigrations.isWhole(context)
-              ? StalledMigrations.FOR_GOOD
+          StalledMigrations.isStalledWithAllReplicas(context)
+              ? StalledMigrations.STALL_THRESHOLD
               : delays.stabilityWindow();
       case DisruptionType.Repair _, DisruptionType.Hibernation _ -> delays.stabilityWindow();
       case DisruptionType.ScaleDown _ -> delays.scaleDownDelay();

@@ -3,7 +3,7 @@ package io.acko.domain.disruption;
 /**
  * A failed safety check.
  *
- * @param text the message for the status; it must not contain fast-changing values, because each
+ * @param message the message for the status; it must not contain fast-changing values, because each
  *     change causes a status write
  */
-public record DisruptionBlocker(SafetyCheck rule, String text) {}
+public record DisruptionBlocker(SafetyCheck check, String message) {}

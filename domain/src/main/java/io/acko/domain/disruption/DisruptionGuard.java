@@ -17,26 +17,26 @@ public final class DisruptionGuard {
   private DisruptionGuard() {}
 
   /** Checks whether the requested disruption is safe. */
-  public static SafetyResult examine(
+  public static SafetyResult check(
       ObservedCluster observed, OperatorState state, DisruptionRequest request, Instant now) {
     SafetyContext context = SafetyContext.of(observed, state, request, now);
-    return judge(context, SafetyCheckProfile.of(request, context));
+    return runChecks(context, SafetyCheckProfile.of(request, context));
   }
 
   /**
    * Checks that the cluster is stable and that the Aerospike nodes have noticed every node loss.
    */
-  public static SafetyResult rest(ObservedCluster observed, OperatorState state, Instant now) {
-    return judge(SafetyContext.atRest(observed, state, now), SafetyCheckProfile.STABILITY);
+  public static SafetyResult checkStable(ObservedCluster observed, OperatorState state, Instant now) {
+    return runChecks(SafetyContext.withoutTarget(observed, state, now), SafetyCheckProfile.STABILITY);
   }
 
   /**
    * Returns the cluster key if the cluster is stable. It stops at the first failed check, which is
    * cheaper for callers that need no blockers.
    */
-  static Optional<String> calmKey(SafetyContext context) {
+  static Optional<String> stableKey(SafetyContext context) {
     for (SafetyCheck rule : SafetyCheck.values()) {
-      if (!rule.judge(context, SafetyCheckProfile.STABILITY).isEmpty()) {
+      if (!rule.run(context, SafetyCheckProfile.STABILITY).isEmpty()) {
         return Optional.empty();
       }
     }
@@ -44,14 +44,14 @@ public final class DisruptionGuard {
   }
 
   /** Returns whether the user accepts data loss in every namespace. */
-  public static boolean mayLoseAll(ObservedCluster observed, OperatorState state, Instant now) {
-    return SafetyContext.atRest(observed, state, now).isConsentedWhole();
+  public static boolean allowsTotalDataLoss(ObservedCluster observed, OperatorState state, Instant now) {
+    return SafetyContext.withoutTarget(observed, state, now).allowsTotalDataLoss();
   }
 
-  static SafetyResult judge(SafetyContext context, SafetyCheckProfile profile) {
+  static SafetyResult runChecks(SafetyContext context, SafetyCheckProfile profile) {
     List<DisruptionBlocker> objections = new ArrayList<>();
     for (SafetyCheck rule : SafetyCheck.values()) {
-      objections.addAll(rule.judge(context, profile));
+      objections.addAll(rule.run(context, profile));
     }
     return objections.isEmpty()
         ? new SafetyResult.Safe(

@@ -16,10 +16,10 @@ public final class DisruptionProgress {
   private DisruptionProgress() {}
 
   /** Returns whether one of its pods is gone or terminating, regardless of who deleted it. */
-  public static boolean isBegun(PendingDisruption disruption, ObservedCluster observed) {
+  public static boolean hasStarted(PendingDisruption disruption, ObservedCluster observed) {
     return switch (disruption.type()) {
       case DisruptionType.ScaleDown(String set, int replicas, var _) ->
-          RackTopology.of(observed).named(set).filter(one -> one.held() >= replicas).isEmpty();
+          RackTopology.of(observed).named(set).filter(one -> one.replicasIncludingHibernated() >= replicas).isEmpty();
       case DisruptionType.Hibernation _ ->
           false; // Once it starts, the hibernation state replaces this record.
       case DisruptionType.Restart _, DisruptionType.Repair _ ->
@@ -29,14 +29,14 @@ public final class DisruptionProgress {
   }
 
   /** Returns the objects that the disruption has yet to write to. */
-  public static List<ObjectRef> untouched(PendingDisruption disruption, ObservedCluster observed) {
+  public static List<ObjectRef> remainingTargets(PendingDisruption disruption, ObservedCluster observed) {
     return switch (disruption.type()) {
       case DisruptionType.ScaleDown(String set, var _, var _) ->
-          isBegun(disruption, observed)
+          hasStarted(disruption, observed)
               ? List.of()
               : List.of(new ObjectRef(ObjectKind.STATEFUL_SET, set));
       case DisruptionType.Hibernation _ ->
-          RackTopology.of(observed).sets().stream()
+          RackTopology.of(observed).statefulSets().stream()
               .filter(set -> set.replicas() > 0)
               .map(set -> set.object().ref())
               .toList();

@@ -19,10 +19,10 @@ public final class DisruptionStateTracker {
   private DisruptionStateTracker() {}
 
   /** Returns the stored state, updated with what this observation shows. */
-  public static OperatorState follow(ObservedCluster observed, Instant time) {
-    OperatorState stored = observed.resource().status().ledger();
+  public static OperatorState update(ObservedCluster observed, Instant time) {
+    OperatorState stored = observed.resource().status().operatorState();
     SafetyContext context =
-        SafetyContext.atRest(observed, stored, time.truncatedTo(ChronoUnit.MILLIS));
+        SafetyContext.withoutTarget(observed, stored, time.truncatedTo(ChronoUnit.MILLIS));
     return stored
         .withDisruption(state -> trackMembership(state, context))
         .withDisruption(state -> trackScaleDown(state, context))
@@ -36,15 +36,15 @@ public final class DisruptionStateTracker {
   }
 
   private static DisruptionState trackMembership(DisruptionState state, SafetyContext context) {
-    Optional<String> stableKey = DisruptionGuard.calmKey(context);
+    Optional<String> stableKey = DisruptionGuard.stableKey(context);
     if (stableKey.isPresent()) {
       return completeRestart(
           state.withStable(snapshot(state, context, stableKey.get())), context.observed());
     }
     // Hibernated nodes are not lost: they return with their data.
-    return context.ledger().hibernation().isPresent()
+    return context.operatorState().hibernation().isPresent()
         ? state
-        : state.withLostNodes(NodeLossChecks.found(context));
+        : state.withLostNodes(NodeLossChecks.lostNodes(context));
   }
 
   private static StableClusterSnapshot snapshot(
@@ -67,7 +67,7 @@ public final class DisruptionStateTracker {
     return state
             .current()
             .filter(one -> !(one.type() instanceof DisruptionType.ScaleDown))
-            .filter(one -> DisruptionProgress.isBegun(one, observed))
+            .filter(one -> DisruptionProgress.hasStarted(one, observed))
             .isPresent()
         ? state.withoutCurrent()
         : state;
@@ -81,18 +81,18 @@ public final class DisruptionStateTracker {
     Optional<PendingDisruption> begun =
         Stream.concat(state.current().stream(), state.cancelled().stream())
             .filter(one -> one.type() instanceof DisruptionType.ScaleDown)
-            .filter(one -> DisruptionProgress.isBegun(one, context.observed()))
+            .filter(one -> DisruptionProgress.hasStarted(one, context.observed()))
             .findFirst();
     if (begun.isPresent() && begun.get().type() instanceof DisruptionType.ScaleDown removal) {
       PendingDisruption started = begun.get();
       return state.withScaleDown(
           new ScaleDownProgress(
-              removal, started.pods(), started.served(), started.clusterKey(), started.since()));
+              removal, started.pods(), started.wasReady(), started.clusterKey(), started.startTime()));
     }
     return state
             .scaleDown()
             .filter(
-                one -> !isSmaller(context, one.removal().statefulSet(), one.removal().replicas()))
+                one -> !isSmaller(context, one.scaleDown().statefulSet(), one.scaleDown().replicas()))
             .isPresent()
         ? state.withoutScaleDown()
         : state;
@@ -112,38 +112,38 @@ public final class DisruptionStateTracker {
 
   /** A StatefulSet that no longer exists counts as smaller. */
   private static boolean isSmaller(SafetyContext context, String set, int replicas) {
-    return context.formation().named(set).filter(one -> one.held() >= replicas).isEmpty();
+    return context.topology().named(set).filter(one -> one.replicasIncludingHibernated() >= replicas).isEmpty();
   }
 
   /** Drops the current disruption unless it has started. */
-  public static OperatorState withoutIdleWord(OperatorState ledger, ObservedCluster observed) {
+  public static OperatorState withoutUnstartedDisruption(OperatorState ledger, ObservedCluster observed) {
     return ledger
             .disruption()
             .current()
-            .filter(one -> DisruptionProgress.isBegun(one, observed))
+            .filter(one -> DisruptionProgress.hasStarted(one, observed))
             .isPresent()
         ? ledger
         : ledger.withDisruption(DisruptionState::withoutCurrent);
   }
 
   /** Lists the stored disruption as cancelled if {@code next} drops it before it has completed. */
-  public static OperatorState withWhatIsGivenUp(OperatorState next, ObservedCluster observed) {
+  public static OperatorState withCancelledDisruption(OperatorState next, ObservedCluster observed) {
     DisruptionState state = next.disruption();
     return observed
         .resource()
         .status()
-        .ledger()
+        .operatorState()
         .disruption()
         .current()
-        .filter(stored -> state.current().filter(stored::takesTheSameAs).isEmpty())
+        .filter(stored -> state.current().filter(stored::hasSameTargetAs).isEmpty())
         .filter(stored -> mayYetHappen(stored, observed))
-        .filter(stored -> state.cancelled().stream().noneMatch(stored::takesTheSameAs))
+        .filter(stored -> state.cancelled().stream().noneMatch(stored::hasSameTargetAs))
         .map(stored -> Stream.concat(state.cancelled().stream(), Stream.of(stored)).toList())
         .map(cancelled -> next.withDisruption(_ -> state.withCancelled(cancelled)))
         .orElse(next);
   }
 
   private static boolean mayYetHappen(PendingDisruption disruption, ObservedCluster observed) {
-    return !DisruptionProgress.untouched(disruption, observed).isEmpty();
+    return !DisruptionProgress.remainingTargets(disruption, observed).isEmpty();
   }
 }

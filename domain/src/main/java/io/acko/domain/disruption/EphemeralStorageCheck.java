@@ -28,7 +28,7 @@ final class EphemeralStorageCheck {
   private EphemeralStorageCheck() {}
 
   /** Returns the emptyDir volumes of a rack that may hold data. */
-  static List<Volume> holdingRecords(ClusterResource resource, Rack rack) {
+  static List<Volume> volumesWithData(ClusterResource resource, Rack rack) {
     return resource.spec().storageOf(rack).volumes().stream()
         .filter(EphemeralStorageCheck::isEphemeral)
         .filter(volume -> mayHoldRecords(resource, rack, volume))

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * cannot remove them, so it reports them and blocks all disruptions.
  */
 public final class ForeignNodes {
-  static final String TWINS =
+  static final String DUPLICATE_ID_MESSAGE =
       "two Aerospike nodes with the same node-id, so neither can join; stop the one"
           + " that is not a pod of this cluster, or change its node-id or cluster-name";
 
@@ -31,23 +31,23 @@ public final class ForeignNodes {
   private ForeignNodes() {}
 
   /** Returns a message if there is evidence of a foreign node. */
-  public static Optional<String> told(ObservedCluster observed, OperatorState state, Instant now) {
+  public static Optional<String> detect(ObservedCluster observed, OperatorState state, Instant now) {
     List<AerospikeNodeInfo> nodes =
         observed.servers().stream()
             .flatMap(server -> observed.node(server.pod()).known().stream())
             .toList();
     return nodes.stream()
         .flatMap(node -> node.membership().twins().known().stream())
-        .filter(twins -> !twins.equals(ObservedMembership.NO_TWINS))
+        .filter(twins -> !twins.equals(ObservedMembership.NO_DUPLICATES))
         .findFirst()
-        .map(twins -> "there are " + TWINS + " (" + twins + ")")
+        .map(twins -> "there are " + DUPLICATE_ID_MESSAGE + " (" + twins + ")")
         .or(() -> hasJustLeft(state, now) ? Optional.empty() : joined(observed, nodes));
   }
 
   private static boolean hasJustLeft(OperatorState state, Instant now) {
     return Stream.of(
-            state.disruption().current().map(PendingDisruption::since).stream(),
-            state.disruption().scaleDown().map(ScaleDownProgress::since).stream(),
+            state.disruption().current().map(PendingDisruption::startTime).stream(),
+            state.disruption().scaleDown().map(ScaleDownProgress::startTime).stream(),
             state.disruption().lostNodes().values().stream().map(LostNode::since))
         .flatMap(times -> times)
         .anyMatch(since -> now.isBefore(since.plus(REMOVAL_GRACE)));

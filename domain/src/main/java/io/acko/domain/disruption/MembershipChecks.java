@@ -27,9 +27,9 @@ final class MembershipChecks {
 
   private MembershipChecks() {}
 
-  static List<String> answers(SafetyContext context) {
+  static List<String> checkReachable(SafetyContext context) {
     List<String> failures = new ArrayList<>();
-    if (context.members().isEmpty() && !(context.apart() && context.isConsentedWhole())) {
+    if (context.members().isEmpty() && !(context.targetIsDown() && context.allowsTotalDataLoss())) {
       failures.add(
           "no other Aerospike node can confirm that the data is replicated; to accept "
               + "the data loss, add every namespace to the annotation "
@@ -38,7 +38,7 @@ final class MembershipChecks {
     for (String member : context.members()) {
       context
           .node(member)
-          .unknown()
+          .unknownReason()
           .ifPresent(why -> failures.add(member + " does not respond: " + why));
     }
     return failures;
@@ -54,7 +54,7 @@ final class MembershipChecks {
           .map(node -> node.membership().size())
           .flatMap(
               size ->
-                  objection(
+                  violation(
                       size,
                       context.sizes()::contains,
                       size.known()
@@ -73,14 +73,14 @@ final class MembershipChecks {
   }
 
   private static Stream<String> foreignNodes(SafetyContext context) {
-    return ForeignNodes.told(context.observed(), context.ledger(), context.now()).stream();
+    return ForeignNodes.detect(context.observed(), context.operatorState(), context.now()).stream();
   }
 
   static List<String> ids(SafetyContext context) {
     TreeMap<String, String> first = new TreeMap<>();
     List<String> failures = new ArrayList<>();
     for (String member : context.members()) {
-      Optional<String> id = context.node(member).then(AerospikeNodeInfo::nodeId).known();
+      Optional<String> id = context.node(member).flatMap(AerospikeNodeInfo::nodeId).known();
       Optional<String> other =
           id.flatMap(one -> Optional.ofNullable(first.putIfAbsent(one, member)));
       other.ifPresent(
@@ -94,8 +94,8 @@ final class MembershipChecks {
     return each(
         context,
         node -> node.membership().twins(),
-        ObservedMembership.NO_TWINS::equals,
-        "detects " + ForeignNodes.TWINS);
+        ObservedMembership.NO_DUPLICATES::equals,
+        "detects " + ForeignNodes.DUPLICATE_ID_MESSAGE);
   }
 
   static List<String> integrity(SafetyContext context) {
@@ -122,8 +122,8 @@ final class MembershipChecks {
                 node -> node.migrations().allowed(),
                 Boolean.TRUE::equals,
                 "has not rebalanced yet"));
-    if (StalledMigrations.isFrozen(context)) {
-      failures.addFirst(StalledMigrations.TEXT);
+    if (StalledMigrations.isStalled(context)) {
+      failures.addFirst(StalledMigrations.MESSAGE);
     }
     failures.addAll(
         each(
@@ -142,7 +142,7 @@ final class MembershipChecks {
         "is still migrating partitions");
   }
 
-  static List<String> oneKey(SafetyContext context) {
+  static List<String> checkSameKey(SafetyContext context) {
     List<String> failures =
         new ArrayList<>(
             each(
@@ -188,7 +188,7 @@ final class MembershipChecks {
       case ClusterStability.Stable(int size, String stable) ->
           size == context.members().size() && key.equals(Optional.of(stable));
       case ClusterStability.Unstable(String why) ->
-          context.apart() && why.contains(OTHER_SIZE) && wasQueriedWithOtherSize(context);
+          context.targetIsDown() && why.contains(OTHER_SIZE) && wasQueriedWithOtherSize(context);
     };
   }
 
@@ -209,7 +209,7 @@ final class MembershipChecks {
 
   private static Reading<Boolean> agrees(AerospikeProcessInfo host) {
     return host.clockSkewLimit()
-        .then(
+        .flatMap(
             limit ->
                 host.clockSkew()
                     .map(skew -> limit.equals(Duration.ZERO) || skew.compareTo(limit) < 0));
@@ -226,13 +226,13 @@ final class MembershipChecks {
       context
           .node(member)
           .known()
-          .flatMap(node -> objection(fact.apply(node), good, bad))
+          .flatMap(node -> violation(fact.apply(node), good, bad))
           .ifPresent(text -> failures.add(member + " " + text));
     }
     return failures;
   }
 
-  static <T> Optional<String> objection(Reading<T> reading, Predicate<T> good, String bad) {
+  static <T> Optional<String> violation(Reading<T> reading, Predicate<T> good, String bad) {
     return switch (reading) {
       case Reading.Known<T>(T value) -> good.test(value) ? Optional.empty() : Optional.of(bad);
       case Reading.Unknown<T>(String why) ->

@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 final class NamespaceHealthChecks {
   private NamespaceHealthChecks() {}
 
-  static List<String> agree(SafetyContext context) {
+  static List<String> checkConsistent(SafetyContext context) {
     List<String> failures = new ArrayList<>();
-    if (NamespacePresence.differForGood(context)) {
+    if (NamespacePresence.differPermanently(context)) {
       failures.add("the Aerospike nodes have different namespaces");
     }
     names(context).forEach(name -> failures.addAll(spread(context, name)));
@@ -45,7 +45,7 @@ final class NamespaceHealthChecks {
   private static List<String> spread(SafetyContext context, String name) {
     int without =
         context.members().size()
-            - NamespacePresence.holders(context, context.members(), name).size();
+            - NamespacePresence.podsWithNamespace(context, context.members(), name).size();
     return each(
         context,
         name::equals,
@@ -75,7 +75,7 @@ final class NamespaceHealthChecks {
    * node has left (server 8.1.2). Running nodes must therefore get a new factor before any pod
    * starts with it.
    */
-  static List<String> factorsKept(SafetyContext context) {
+  static List<String> checkReplicationFactorUnchanged(SafetyContext context) {
     List<String> failures = new ArrayList<>();
     for (Map.Entry<String, Integer> namespace :
         ReplicationFactors.of(context.spec()).byNamespace().entrySet()) {
@@ -93,8 +93,8 @@ final class NamespaceHealthChecks {
   }
 
   /** Ignores stop-writes in a namespace that is being removed: its last nodes may fill up. */
-  static List<String> writes(SafetyContext context) {
-    Predicate<String> desired = name -> NamespacePresence.isWanted(context, name);
+  static List<String> checkNoStopWrites(SafetyContext context) {
+    Predicate<String> desired = name -> NamespacePresence.isInSpec(context, name);
     List<String> failures =
         new ArrayList<>(
             each(
@@ -113,27 +113,27 @@ final class NamespaceHealthChecks {
   }
 
   /** A restart counts as losing a replica, because in-memory data ends with the process. */
-  static List<String> copies(SafetyContext context) {
+  static List<String> checkReplicaAvailable(SafetyContext context) {
     return tooFew(context, names(context), ObservedNamespace::replicationFactor);
   }
 
   /** When all pods stop together, no replica survives unless it is on a PVC. */
-  static List<String> forgetful(SafetyContext context) {
+  static List<String> checkPersisted(SafetyContext context) {
     return NonPersistentNamespaces.namespaces(context.spec(), context.observed().resource().names())
         .stream()
-        .filter(name -> !context.consent().covers(name))
+        .filter(name -> !context.dataLossOverride().covers(name))
         .map(
             name ->
                 "namespace "
                     + name
                     + " is not stored on a PVC, so its data is lost when all pods stop; "
-                    + DataLossOverride.how(name))
+                    + DataLossOverride.hint(name))
         .toList();
   }
 
-  static List<String> losses(SafetyContext context) {
+  static List<String> checkNodeLosses(SafetyContext context) {
     Set<String> names = names(context);
-    if (!names.isEmpty() && NamespacePresence.subjectMayHaveOthers(context)) {
+    if (!names.isEmpty() && NamespacePresence.targetMayHaveOtherNamespaces(context)) {
       names.addAll(ReplicationFactors.of(context.spec()).namespaces());
     }
     return tooFew(context, names, ObservedNamespace::wantedReplicationFactor);
@@ -146,21 +146,21 @@ final class NamespaceHealthChecks {
     List<String> failures = new ArrayList<>();
     for (String name : names) {
       Optional<String> danger =
-          NamespacePresence.isWanted(context, name)
+          NamespacePresence.isInSpec(context, name)
               ? lastReplica(context, name, factor)
               : removedNamespace(context, name);
       danger
-          .filter(_ -> !context.consent().covers(name))
+          .filter(_ -> !context.dataLossOverride().covers(name))
           .ifPresent(
-              text -> failures.add("namespace " + name + text + "; " + DataLossOverride.how(name)));
+              text -> failures.add("namespace " + name + text + "; " + DataLossOverride.hint(name)));
     }
     return failures;
   }
 
   private static Optional<String> lastReplica(
       SafetyContext context, String name, Function<ObservedNamespace, Reading<Integer>> factor) {
-    Set<String> down = new TreeSet<>(NamespacePresence.holders(context, context.subjects(), name));
-    down.addAll(context.ledger().disruption().lostNodes().keySet());
+    Set<String> down = new TreeSet<>(NamespacePresence.podsWithNamespace(context, context.targets(), name));
+    down.addAll(context.operatorState().disruption().lostNodes().keySet());
     Optional<Integer> copies = values(context, name, factor).min(Integer::compare);
     return copies.filter(count -> down.size() < count).isPresent()
         ? Optional.empty()
@@ -185,17 +185,17 @@ final class NamespaceHealthChecks {
                 count -> count == 0,
                 "has records")
             .isEmpty();
-    return empty || NamespacePresence.holders(context, context.subjects(), name).isEmpty()
+    return empty || NamespacePresence.podsWithNamespace(context, context.targets(), name).isEmpty()
         ? Optional.empty()
         : Optional.of(" has records but was removed from the spec");
   }
 
-  static List<String> nodes(SafetyContext context) {
+  static List<String> checkEnoughNodes(SafetyContext context) {
     int remaining =
-        context.formation().pods().size() - context.subjects().size() - context.ignored().size();
+        context.topology().pods().size() - context.targets().size() - context.ignored().size();
     List<String> failures = new ArrayList<>();
     for (String name : names(context)) {
-      if (NamespacePresence.isWanted(context, name)
+      if (NamespacePresence.isInSpec(context, name)
           && values(context, name, ObservedNamespace::wantedReplicationFactor)
               .anyMatch(copies -> copies > remaining)) {
         failures.add(
@@ -207,7 +207,7 @@ final class NamespaceHealthChecks {
       }
     }
     context.spec().racks().stream()
-        .map(rack -> ServerConfig.of(context.spec(), rack).leastServers())
+        .map(rack -> ServerConfig.of(context.spec(), rack).minClusterSize())
         .filter(least -> least > remaining)
         .findFirst()
         .ifPresent(
@@ -216,13 +216,13 @@ final class NamespaceHealthChecks {
     return failures;
   }
 
-  static List<String> counted(SafetyContext context) {
+  static List<String> checkRecordCountsKnown(SafetyContext context) {
     return each(
         context, ObservedNamespace::masterObjects, count -> count >= 0, "has no record count");
   }
 
   /** Returns the record count of each namespace, summed over the nodes that report it. */
-  static SortedMap<String, Long> records(SafetyContext context) {
+  static SortedMap<String, Long> recordCounts(SafetyContext context) {
     SortedMap<String, Long> records = new TreeMap<>();
     for (String name : names(context)) {
       records.put(
@@ -287,7 +287,7 @@ final class NamespaceHealthChecks {
         List<String> failures = new ArrayList<>();
         all.forEach(
             (name, one) ->
-                MembershipChecks.objection(fact.apply(one), good, bad)
+                MembershipChecks.violation(fact.apply(one), good, bad)
                     .filter(_ -> selected.test(name))
                     .ifPresent(
                         text -> failures.add("namespace " + name + " on " + member + " " + text)));

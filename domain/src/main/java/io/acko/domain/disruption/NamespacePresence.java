@@ -23,12 +23,12 @@ public final class NamespacePresence {
     return wanted(observed).stream().anyMatch(name -> lacks(observed, pod, name));
   }
 
-  static boolean isWanted(SafetyContext context, String name) {
+  static boolean isInSpec(SafetyContext context, String name) {
     return wanted(context.observed()).contains(name);
   }
 
   /** Returns the pods that have the namespace or did not report their namespaces. */
-  static List<String> holders(SafetyContext context, List<String> pods, String name) {
+  static List<String> podsWithNamespace(SafetyContext context, List<String> pods, String name) {
     return pods.stream().filter(pod -> !lacks(context.observed(), pod, name)).toList();
   }
 
@@ -43,7 +43,7 @@ public final class NamespacePresence {
   /**
    * Returns whether members have different namespaces and the pending restarts would not fix that.
    */
-  static boolean differForGood(SafetyContext context) {
+  static boolean differPermanently(SafetyContext context) {
     ObservedCluster observed = context.observed();
     return differ(context)
         && context.members().stream()
@@ -56,13 +56,13 @@ public final class NamespacePresence {
    * Returns whether an unreachable target may run a configuration that no member has, as the first
    * pod of a rollout does.
    */
-  static boolean subjectMayHaveOthers(SafetyContext context) {
+  static boolean targetMayHaveOtherNamespaces(SafetyContext context) {
     List<String> known =
         hashes(
             context,
             context.members().stream().filter(pod -> of(context.observed(), pod).isPresent()));
     return !known.containsAll(
-        hashes(context, context.subjects().stream().filter(context::mayHoldRecords)));
+        hashes(context, context.targets().stream().filter(context::mayHoldRecords)));
   }
 
   private static List<String> hashes(SafetyContext context, Stream<String> pods) {
@@ -74,7 +74,7 @@ public final class NamespacePresence {
   }
 
   private static Optional<Set<String>> of(ObservedCluster observed, String pod) {
-    return observed.node(pod).then(AerospikeNodeInfo::namespaces).known().map(Map::keySet);
+    return observed.node(pod).flatMap(AerospikeNodeInfo::namespaces).known().map(Map::keySet);
   }
 
   private static Set<String> wanted(ObservedCluster observed) {

@@ -18,10 +18,10 @@ import java.util.function.BiPredicate;
 final class NodeLossChecks {
   private NodeLossChecks() {}
 
-  static List<String> known(SafetyContext context) {
+  static List<String> checkHistoryKnown(SafetyContext context) {
     boolean known =
-        context.ledger().disruption().lastStable().isPresent()
-            || (context.members().isEmpty() && context.isConsentedWhole());
+        context.operatorState().disruption().lastStable().isPresent()
+            || (context.members().isEmpty() && context.allowsTotalDataLoss());
     return known
         ? List.of()
         : List.of(
@@ -31,9 +31,9 @@ final class NodeLossChecks {
   }
 
   /** A pod is unhealthy if it is not ready, or if it is ready but has left the cluster. */
-  static List<String> broken(SafetyContext context) {
-    return context.subjects().stream()
-        .filter(name -> !context.apart() || isHealthyMember(context, name))
+  static List<String> checkTargetUnhealthy(SafetyContext context) {
+    return context.targets().stream()
+        .filter(name -> !context.targetIsDown() || isHealthyMember(context, name))
         .map(name -> name + " is ready and is not known to have left the cluster")
         .toList();
   }
@@ -41,7 +41,7 @@ final class NodeLossChecks {
   private static boolean isHealthyMember(SafetyContext context, String name) {
     return isReady(context, name)
         && !hasLeft(context, name)
-        && !OrphanNodes.isShutOut(context.observed(), name);
+        && !OrphanNodes.isOrphan(context.observed(), name);
   }
 
   private static boolean isReady(SafetyContext context, String name) {
@@ -49,30 +49,30 @@ final class NodeLossChecks {
   }
 
   private static boolean hasLeft(SafetyContext context, String name) {
-    return context.ledger().disruption().lostNodes().containsKey(name);
+    return context.operatorState().disruption().lostNodes().containsKey(name);
   }
 
   static List<String> keyChanged(SafetyContext context) {
     Optional<String> key = MembershipChecks.key(context);
     List<String> failures = new ArrayList<>();
     for (Map.Entry<String, LostNode> lost :
-        context.ledger().disruption().withLostNodes(replaced(context)).lostNodes().entrySet()) {
+        context.operatorState().disruption().withLostNodes(replaced(context)).lostNodes().entrySet()) {
       if (key.equals(Optional.of(lost.getValue().clusterKey()))
           && !hasStayed(context, lost.getKey(), lost.getValue().pod())) {
         failures.add(unnoticed(lost.getKey()));
       }
     }
     context
-        .ledger()
+        .operatorState()
         .disruption()
         .current()
         .filter(one -> key.equals(Optional.of(one.clusterKey())))
         .ifPresent(one -> unnoticed(context, one).forEach(failures::add));
     context
-        .ledger()
+        .operatorState()
         .disruption()
         .scaleDown()
-        .filter(one -> one.served() && key.equals(Optional.of(one.clusterKey())))
+        .filter(one -> one.wasReady() && key.equals(Optional.of(one.clusterKey())))
         .ifPresent(one -> one.pods().keySet().forEach(pod -> failures.add(unnoticed(pod))));
     return failures.stream().distinct().toList();
   }
@@ -85,7 +85,7 @@ final class NodeLossChecks {
     return disruption.pods().entrySet().stream()
         .filter(pod -> context.members().contains(pod.getKey()))
         .filter(pod -> !hasStayed(context, pod.getKey(), pod.getValue()))
-        .filter(pod -> disruption.served() || !isReady(context, pod.getKey()))
+        .filter(pod -> disruption.wasReady() || !isReady(context, pod.getKey()))
         .map(pod -> unnoticed(pod.getKey()))
         .toList();
   }
@@ -104,7 +104,7 @@ final class NodeLossChecks {
   }
 
   /** Returns the nodes of the last stable snapshot that have since been lost or restarted. */
-  static Map<String, LostNode> found(SafetyContext context) {
+  static Map<String, LostNode> lostNodes(SafetyContext context) {
     return losses(context, (name, uid) -> isNodeLost(context, name, uid));
   }
 
@@ -116,7 +116,7 @@ final class NodeLossChecks {
       SafetyContext context, BiPredicate<String, Uid> isLost) {
     Map<String, LostNode> found = new TreeMap<>();
     context
-        .ledger()
+        .operatorState()
         .disruption()
         .lastStable()
         .ifPresent(
@@ -140,14 +140,14 @@ final class NodeLossChecks {
   }
 
   private static boolean isUnreachable(SafetyContext context, String name) {
-    return context.node(name).then(node -> node.membership().key()).known().isEmpty();
+    return context.node(name).flatMap(node -> node.membership().key()).known().isEmpty();
   }
 
   /** Returns whether any node reports a cluster key other than the last stable one. */
   private static boolean hasChanged(SafetyContext context) {
     String before =
         context
-            .ledger()
+            .operatorState()
             .disruption()
             .lastStable()
             .map(StableClusterSnapshot::clusterKey)
@@ -179,7 +179,7 @@ final class NodeLossChecks {
 
   private static Instant stableSince(SafetyContext context) {
     return context
-        .ledger()
+        .operatorState()
         .disruption()
         .lastStable()
         .map(StableClusterSnapshot::since)

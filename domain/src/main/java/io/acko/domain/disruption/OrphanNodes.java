@@ -23,16 +23,16 @@ public final class OrphanNodes {
   private OrphanNodes() {}
 
   /** Returns whether the pod is an orphan; false if any required value is unknown. */
-  public static boolean isShutOut(ObservedCluster observed, String pod) {
+  public static boolean isOrphan(ObservedCluster observed, String pod) {
     boolean alone = RackTopology.of(observed).pods().size() == 1;
     return observed
         .node(pod)
         .known()
-        .filter(node -> isShutOut(node) || (!alone && isLeftAlone(node)))
+        .filter(node -> isOrphan(node) || (!alone && isLeftAlone(node)))
         .isPresent();
   }
 
-  private static boolean isShutOut(AerospikeNodeInfo node) {
+  private static boolean isOrphan(AerospikeNodeInfo node) {
     return node.membership().size().is(0)
         && node.membership().key().is(NO_CLUSTER)
         && node.membership().member().is(true)
@@ -45,7 +45,7 @@ public final class OrphanNodes {
         && node.membership().member().is(true)
         && node.membership().integrity().is(true)
         && node.migrations().allowed().is(false)
-        && node.host().uptime().map(up -> up.compareTo(StalledMigrations.FOR_GOOD) > 0).is(true)
+        && node.host().uptime().map(up -> up.compareTo(StalledMigrations.STALL_THRESHOLD) > 0).is(true)
         && node.namespaces().map(OrphanNodes::areEmpty).is(true);
   }
 

@@ -25,13 +25,13 @@ public enum PdbMode {
   /**
    * No evictions: a disruption is pending or running, data is migrating, or the state is unknown.
    */
-  HELD;
+  BLOCKED;
 
   /** Returns the mode for the observed cluster and its stored state. */
   public static PdbMode of(
       ObservedCluster observed, OperatorState state, Instant now, ReconcileDelays delays) {
-    SafetyContext context = SafetyContext.atRest(observed, state, now);
-    if (context.isNew()) {
+    SafetyContext context = SafetyContext.withoutTarget(observed, state, now);
+    if (context.neverFormed()) {
       return ALLOWED;
     }
     if (state.disruption().current().isPresent()
@@ -40,17 +40,17 @@ public enum PdbMode {
         || state.hibernation().isPresent()
         // One pod may be the only one that has a namespace.
         || NamespacePresence.differ(context)) {
-      return HELD;
+      return BLOCKED;
     }
-    return DisruptionGuard.calmKey(context)
+    return DisruptionGuard.stableKey(context)
         .map(key -> isSeenTwice(context, key, delays) ? ALLOWED : UNDECIDED)
-        .orElse(HELD);
+        .orElse(BLOCKED);
   }
 
   private static boolean isSeenTwice(SafetyContext context, String key, ReconcileDelays delays) {
     StableClusterSnapshot seen = new StableClusterSnapshot(key, pods(context), context.now());
     return context
-        .ledger()
+        .operatorState()
         .disruption()
         .lastStable()
         .filter(seen::isSameAs)
@@ -67,7 +67,7 @@ public enum PdbMode {
   }
 
   /** Returns the time until stability can be confirmed; empty once that time has passed. */
-  public static Optional<Duration> untilSecondLook(
+  public static Optional<Duration> untilConfirmation(
       OperatorState state, Instant now, ReconcileDelays delays) {
     return state
         .disruption()

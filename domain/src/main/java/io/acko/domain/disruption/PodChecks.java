@@ -12,9 +12,9 @@ import java.util.Optional;
 final class PodChecks {
   private PodChecks() {}
 
-  static List<String> sets(SafetyContext context) {
-    return context.formation().sets().stream()
-        .filter(set -> !set.isSettled())
+  static List<String> checkStatefulSetsObserved(SafetyContext context) {
+    return context.topology().statefulSets().stream()
+        .filter(set -> !set.isObserved())
         .map(
             set ->
                 "the controller has not observed the latest generation of StatefulSet "
@@ -22,26 +22,26 @@ final class PodChecks {
         .toList();
   }
 
-  static List<String> subjectServes(SafetyContext context) {
-    return context.subjects().stream()
+  static List<String> checkTargetReady(SafetyContext context) {
+    return context.targets().stream()
         .filter(name -> !context.members().contains(name))
         .map(name -> name + " is not a member of the cluster")
         .toList();
   }
 
-  static List<String> superseded(SafetyContext context) {
+  static List<String> checkTargetOutdated(SafetyContext context) {
     List<String> failures = new ArrayList<>();
-    for (String name : context.subjects()) {
+    for (String name : context.targets()) {
       Optional<ObservedPod> pod = context.pod(name);
       if (pod.isEmpty()) {
         failures.add(name + " does not exist");
       } else if (pod.get().terminating()) {
         failures.add(name + " is terminating");
       } else if (context.revisions().isCurrent(name)
-          && !OrphanNodes.isShutOut(context.observed(), name)
+          && !OrphanNodes.isOrphan(context.observed(), name)
           && !isRestartRequested(context, pod.get())
-          && !context.isStranded(name)
-          && !pod.get().isOnAnyNodeOf(context.spec().blockedMachines())) {
+          && !context.hasLostVolume(name)
+          && !pod.get().isOnAnyNodeOf(context.spec().blockedNodes())) {
         failures.add(name + " is already up to date" + problemSuffix(pod.get()));
       }
     }
@@ -50,11 +50,11 @@ final class PodChecks {
 
   /** Returns whether an on-demand operation requests the restart of this pod UID. */
   private static boolean isRestartRequested(SafetyContext context, ObservedPod pod) {
-    return context.ledger().operation().filter(run -> run.isDue(pod.name(), pod.uid())).isPresent();
+    return context.operatorState().operation().filter(run -> run.isPending(pod.name(), pod.uid())).isPresent();
   }
 
   static List<String> stateKnown(SafetyContext context) {
-    return context.subjects().stream()
+    return context.targets().stream()
         .filter(
             name ->
                 context
@@ -65,12 +65,12 @@ final class PodChecks {
         .toList();
   }
 
-  static List<String> nothingDies(SafetyContext context) {
+  static List<String> checkNoEphemeralData(SafetyContext context) {
     List<String> failures = new ArrayList<>();
-    for (String name : context.subjects()) {
+    for (String name : context.targets()) {
       Rack rack =
-          context.formation().setOf(name).flatMap(RackStatefulSet::wanted).orElse(Rack.IMPLICIT);
-      EphemeralStorageCheck.holdingRecords(context.observed().resource(), rack)
+          context.topology().forPod(name).flatMap(RackStatefulSet::rack).orElse(Rack.IMPLICIT);
+      EphemeralStorageCheck.volumesWithData(context.observed().resource(), rack)
           .forEach(
               volume ->
                   failures.add(
@@ -80,15 +80,15 @@ final class PodChecks {
                           + name
                           + " may hold data that would be lost"));
     }
-    return context.isNew() || context.subjects().stream().allMatch(context::isStrange)
+    return context.neverFormed() || context.targets().stream().allMatch(context::neverJoined)
         ? List.of()
         : failures;
   }
 
-  static List<String> brokenLeaves(SafetyContext context) {
-    return !context.apart()
+  static List<String> checkUnreadyPodIgnorable(SafetyContext context) {
+    return !context.targetIsDown()
         ? List.of()
-        : context.subjects().stream()
+        : context.targets().stream()
             .filter(name -> !mayBeIgnored(context, name))
             .map(
                 name ->
@@ -100,13 +100,13 @@ final class PodChecks {
 
   private static boolean mayBeIgnored(SafetyContext context, String name) {
     return context
-        .formation()
-        .setOf(name)
+        .topology()
+        .forPod(name)
         .filter(set -> context.spec().rackConfig().maxIgnorablePods().of(set.replicas()) > 0)
         .isPresent();
   }
 
-  static List<String> others(SafetyContext context) {
+  static List<String> checkOtherPodsReady(SafetyContext context) {
     List<String> failures = new ArrayList<>();
     for (String name : context.members()) {
       Optional<ObservedPod> pod = context.pod(name);
@@ -126,8 +126,8 @@ final class PodChecks {
     return pod.problem().map(problem -> ": " + problem).orElse("");
   }
 
-  static List<String> leftOver(SafetyContext context) {
-    List<String> expected = context.formation().pods();
+  static List<String> checkRemovedPodsGone(SafetyContext context) {
+    List<String> expected = context.topology().pods();
     return context.observed().pods().stream()
         .map(ObservedPod::name)
         .filter(name -> !expected.contains(name))
@@ -135,7 +135,7 @@ final class PodChecks {
         .toList();
   }
 
-  static List<String> twoRemain(SafetyContext context) {
+  static List<String> checkMinTwoNodes(SafetyContext context) {
     return context.ignored().isEmpty() || context.members().size() >= 2
         ? List.of()
         : List.of(

@@ -28,7 +28,7 @@ public final class RecordCountCheck {
   public static Optional<String> missing(
       SortedMap<String, Long> before, ObservedCluster observed, OperatorState state, Instant now) {
     SortedMap<String, Long> after =
-        NamespaceHealthChecks.records(SafetyContext.atRest(observed, state, now));
+        NamespaceHealthChecks.recordCounts(SafetyContext.withoutTarget(observed, state, now));
     DataLossOverride override = DataLossOverride.of(observed.resource());
     List<String> missing = new ArrayList<>();
     for (Map.Entry<String, Long> namespace : before.entrySet()) {

@@ -14,7 +14,7 @@ public final class ReplicaTolerance {
   /**
    * Returns the smallest replication factor minus one; 0 if any node did not report its factors.
    */
-  public static int spare(ObservedCluster observed) {
+  public static int maxNodesDown(ObservedCluster observed) {
     List<Optional<Integer>> factors =
         observed.servers().stream()
             .flatMap(server -> factors(observed.node(server.pod()).known()))
@@ -25,7 +25,7 @@ public final class ReplicaTolerance {
   }
 
   /** Returns the smallest reported replication factor; empty if no node reported one. */
-  public static Optional<Integer> fewest(ObservedCluster observed) {
+  public static Optional<Integer> minReplicationFactor(ObservedCluster observed) {
     return observed.servers().stream()
         .flatMap(server -> factors(observed.node(server.pod()).known()))
         .flatMap(Optional::stream)

@@ -17,34 +17,34 @@ public enum SafetyCheck {
    * disruption may depend on it; it requires all other pods to be ready and counts earlier node
    * losses instead.
    */
-  NO_OTHER_DISRUPTION("DisruptionInProgress", TimingChecks::alone, CheckGroup.EXCLUSIVE),
+  NO_OTHER_DISRUPTION("DisruptionInProgress", TimingChecks::checkNoOtherDisruption, CheckGroup.EXCLUSIVE),
   /** The StatefulSet controller has observed the current pod template and replica count. */
-  STATEFULSETS_OBSERVED("StatefulSetNotObserved", PodChecks::sets, CheckGroup.EVERY_DISRUPTION),
+  STATEFULSETS_OBSERVED("StatefulSetNotObserved", PodChecks::checkStatefulSetsObserved, CheckGroup.EVERY_DISRUPTION),
   /** The pod to restart is a member of the cluster. */
-  TARGET_READY("TargetPodNotReady", PodChecks::subjectServes, CheckGroup.ROLLING_RESTART),
+  TARGET_READY("TargetPodNotReady", PodChecks::checkTargetReady, CheckGroup.ROLLING_RESTART),
   /**
    * An up-to-date pod is not replaced just because it is unready, since its replacement would be
    * identical. Exceptions are orphans, restarts that the user requests, and pods that must move to
    * a different Kubernetes node.
    */
-  TARGET_OUTDATED("PodUpToDate", PodChecks::superseded, CheckGroup.POD_REPLACEMENT),
+  TARGET_OUTDATED("PodUpToDate", PodChecks::checkTargetOutdated, CheckGroup.POD_REPLACEMENT),
   /** A healthy member needs a rolling restart with its checks, not a repair. */
-  TARGET_UNHEALTHY("PodHealthy", NodeLossChecks::broken, CheckGroup.POD_REPLACEMENT),
+  TARGET_UNHEALTHY("PodHealthy", NodeLossChecks::checkTargetUnhealthy, CheckGroup.POD_REPLACEMENT),
   /** It is known whether the target's server container is running. */
   STATE_KNOWN("PodStateUnknown", PodChecks::stateKnown, CheckGroup.TARGET_MAY_BE_UNREADY),
   /** No emptyDir volume of the target holds data. */
-  NO_EPHEMERAL_DATA("EphemeralData", PodChecks::nothingDies, CheckGroup.DEAD_POD_REPLACEMENT),
+  NO_EPHEMERAL_DATA("EphemeralData", PodChecks::checkNoEphemeralData, CheckGroup.DEAD_POD_REPLACEMENT),
   /** An unready pod may hold the last replica, so removing it requires {@code maxIgnorablePods}. */
   UNREADY_POD_IGNORABLE(
-      "UnreadyPodMayHoldData", PodChecks::brokenLeaves, CheckGroup.MEMBER_REMOVAL),
+      "UnreadyPodMayHoldData", PodChecks::checkUnreadyPodIgnorable, CheckGroup.MEMBER_REMOVAL),
   /** Every other server is ready and not terminating. */
-  OTHER_PODS_READY("PodNotReady", PodChecks::others, CheckGroup.CLUSTER_HEALTH),
+  OTHER_PODS_READY("PodNotReady", PodChecks::checkOtherPodsReady, CheckGroup.CLUSTER_HEALTH),
   /** Pods that were scaled down no longer exist. */
-  REMOVED_PODS_GONE("PodTerminating", PodChecks::leftOver, CheckGroup.CLUSTER_HEALTH),
+  REMOVED_PODS_GONE("PodTerminating", PodChecks::checkRemovedPodsGone, CheckGroup.CLUSTER_HEALTH),
   /** If pods are ignored, at least two nodes remain, because a single node always looks stable. */
-  MIN_TWO_NODES("TooFewServers", PodChecks::twoRemain, CheckGroup.MEMBER_COUNT),
+  MIN_TWO_NODES("TooFewServers", PodChecks::checkMinTwoNodes, CheckGroup.MEMBER_COUNT),
   /** Every Aerospike node responds. */
-  NODES_REACHABLE("AerospikeUnreachable", MembershipChecks::answers, CheckGroup.CLUSTER_HEALTH),
+  NODES_REACHABLE("AerospikeUnreachable", MembershipChecks::checkReachable, CheckGroup.CLUSTER_HEALTH),
   /** Node IDs are unique. Two nodes with the same ID are both excluded from the cluster. */
   NODE_IDS_UNIQUE("DuplicateNodeId", MembershipChecks::ids, CheckGroup.CLUSTER_HEALTH),
   /** Every node reports the expected cluster size. */
@@ -58,7 +58,7 @@ public enum SafetyCheck {
   /** No migrations are pending. */
   NO_MIGRATIONS("PartitionsMigrating", MembershipChecks::migrations, CheckGroup.CLUSTER_HEALTH),
   /** All nodes report the same cluster key. */
-  SAME_CLUSTER_KEY("ClusterKeyMismatch", MembershipChecks::oneKey, CheckGroup.CLUSTER_HEALTH),
+  SAME_CLUSTER_KEY("ClusterKeyMismatch", MembershipChecks::checkSameKey, CheckGroup.CLUSTER_HEALTH),
   /** {@code cluster-stable} returns that key on every node. */
   STABLE("ClusterUnstable", MembershipChecks::stable, CheckGroup.CLUSTER_SETTLED),
   /** The cluster key has changed since a node left. Responses with the old key are stale. */
@@ -67,36 +67,36 @@ public enum SafetyCheck {
    * Each namespace is complete and configured alike on all nodes, unless a rollout is adding or
    * removing it.
    */
-  NAMESPACES_AGREE("NamespaceMismatch", NamespaceHealthChecks::agree, CheckGroup.CLUSTER_HEALTH),
+  NAMESPACES_AGREE("NamespaceMismatch", NamespaceHealthChecks::checkConsistent, CheckGroup.CLUSTER_HEALTH),
   /** No pod would restart with a different replication factor, which would stall migrations. */
   REPLICATION_FACTOR_UNCHANGED(
-      "ReplicationFactorChanges", NamespaceHealthChecks::factorsKept, CheckGroup.POD_RECREATION),
+      "ReplicationFactorChanges", NamespaceHealthChecks::checkReplicationFactorUnchanged, CheckGroup.POD_RECREATION),
   /** No namespace is in stop-writes. */
-  NO_STOP_WRITES("StopWrites", NamespaceHealthChecks::writes, CheckGroup.PLANNED),
+  NO_STOP_WRITES("StopWrites", NamespaceHealthChecks::checkNoStopWrites, CheckGroup.PLANNED),
   /** Clock skew is below the stop-writes limit. */
   NO_CLOCK_SKEW("ClockSkew", MembershipChecks::clocks, CheckGroup.PLANNED),
   /** A replica of every record remains, or the user accepts data loss in that namespace. */
-  REPLICA_AVAILABLE("LastReplica", NamespaceHealthChecks::copies, CheckGroup.PLANNED),
+  REPLICA_AVAILABLE("LastReplica", NamespaceHealthChecks::checkReplicaAvailable, CheckGroup.PLANNED),
   /** Every namespace is stored on PVCs, or the user accepts data loss in it. */
-  DATA_PERSISTED("DataNotPersisted", NamespaceHealthChecks::forgetful, CheckGroup.HIBERNATION),
+  DATA_PERSISTED("DataNotPersisted", NamespaceHealthChecks::checkPersisted, CheckGroup.HIBERNATION),
 
   /** The user has approved the canary pod, if one is required. */
-  CANARY_APPROVED("AwaitingCanaryApproval", CanaryRollout::held, CheckGroup.ROLLING_RESTART),
+  CANARY_APPROVED("AwaitingCanaryApproval", CanaryRollout::checkApproved, CheckGroup.ROLLING_RESTART),
   /** The cluster has been stable before, so later node losses are known. */
   LOSS_HISTORY_KNOWN(
-      "NodeHistoryUnknown", NodeLossChecks::known, CheckGroup.UNREADY_POD_REPLACEMENT),
+      "NodeHistoryUnknown", NodeLossChecks::checkHistoryKnown, CheckGroup.UNREADY_POD_REPLACEMENT),
   /** Fewer nodes are lost, including the target, than the replication factor. */
   LOSSES_BELOW_REPLICATION_FACTOR(
-      "TooManyNodesLost", NamespaceHealthChecks::losses, CheckGroup.UNREADY_POD_REPLACEMENT),
+      "TooManyNodesLost", NamespaceHealthChecks::checkNodeLosses, CheckGroup.UNREADY_POD_REPLACEMENT),
   /** A target that formed a separate cluster holds no data that a restart would lose. */
   ISOLATED_NODE_EMPTY(
-      "IsolatedNodeHasData", SplitBrainNodes::records, CheckGroup.UNREADY_POD_REPLACEMENT),
+      "IsolatedNodeHasData", SplitBrainNodes::checkIsolatedNodeEmpty, CheckGroup.UNREADY_POD_REPLACEMENT),
   /** Enough nodes remain for the replication factor and {@code min-cluster-size}. */
-  ENOUGH_NODES("InsufficientNodes", NamespaceHealthChecks::nodes, CheckGroup.MEMBER_REMOVAL),
+  ENOUGH_NODES("InsufficientNodes", NamespaceHealthChecks::checkEnoughNodes, CheckGroup.MEMBER_REMOVAL),
   /** The remaining nodes have capacity for the data of the removed node. */
-  ENOUGH_CAPACITY("InsufficientCapacity", CapacityChecks::room, CheckGroup.MEMBER_REMOVAL),
+  ENOUGH_CAPACITY("InsufficientCapacity", CapacityChecks::checkCapacity, CheckGroup.MEMBER_REMOVAL),
   /** Record counts are known, so that they can be compared after the scale-down. */
-  RECORDS_COUNTED("RecordCountUnknown", NamespaceHealthChecks::counted, CheckGroup.MEMBER_REMOVAL);
+  RECORDS_COUNTED("RecordCountUnknown", NamespaceHealthChecks::checkRecordCountsKnown, CheckGroup.MEMBER_REMOVAL);
 
   private final String reason;
 
@@ -121,7 +121,7 @@ public enum SafetyCheck {
     return group.appliesTo(profile);
   }
 
-  List<DisruptionBlocker> judge(SafetyContext context, SafetyCheckProfile profile) {
+  List<DisruptionBlocker> run(SafetyContext context, SafetyCheckProfile profile) {
     return appliesTo(profile)
         ? objections.apply(context).stream().map(text -> new DisruptionBlocker(this, text)).toList()
         : List.of();

@@ -39,21 +39,21 @@ enum SafetyCheckProfile {
   static SafetyCheckProfile of(DisruptionRequest request, SafetyContext context) {
     return switch (request.type()) {
       case DisruptionType.Restart _ ->
-          StalledMigrations.isWhole(context) ? RESTART_STALLED_CLUSTER : RESTART;
+          StalledMigrations.isStalledWithAllReplicas(context) ? RESTART_STALLED_CLUSTER : RESTART;
       case DisruptionType.Repair _ ->
           isDead(request.pod(), context) ? REPLACE_DEAD_POD : REPLACE_UNREADY_POD;
       case DisruptionType.Hibernation _ ->
-          context.isNew() || context.isConsentedWhole() ? HIBERNATE_UNCHECKED : HIBERNATE;
+          context.neverFormed() || context.allowsTotalDataLoss() ? HIBERNATE_UNCHECKED : HIBERNATE;
       case DisruptionType.ScaleDown _ ->
-          context.isStrange(request.pod()) ? SCALE_DOWN_NEVER_JOINED : SCALE_DOWN;
+          context.neverJoined(request.pod()) ? SCALE_DOWN_NEVER_JOINED : SCALE_DOWN;
     };
   }
 
   private static boolean isDead(String pod, SafetyContext context) {
-    return (context.isNew() && (!context.mayHoldRecords(pod) || context.isConsentedWhole()))
-        || OrphanNodes.isShutOut(context.observed(), pod)
+    return (context.neverFormed() && (!context.mayHoldRecords(pod) || context.allowsTotalDataLoss()))
+        || OrphanNodes.isOrphan(context.observed(), pod)
         || (context.pod(pod).filter(one -> one.server().isKnownToBeDown()).isPresent()
-            && !context.isStranded(pod)
-            && PodChecks.nothingDies(context).isEmpty());
+            && !context.hasLostVolume(pod)
+            && PodChecks.checkNoEphemeralData(context).isEmpty());
   }
 }

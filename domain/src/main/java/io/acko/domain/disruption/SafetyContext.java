@@ -24,26 +24,26 @@ import java.util.TreeSet;
 /**
  * The input of the safety checks.
  *
- * @param subjects the pods to disrupt; empty when only stability is checked
- * @param apart whether the target is unhealthy and so excluded from the members
+ * @param targets the pods to disrupt; empty when only stability is checked
+ * @param targetIsDown whether the target is unhealthy and so excluded from the members
  * @param ignored pods that never started and are excluded from the checks
  * @param members the pods that must form one cluster
  * @param nodes the info responses of the members that responded
  */
 record SafetyContext(
     ObservedCluster observed,
-    OperatorState ledger,
-    RackTopology formation,
+    OperatorState operatorState,
+    RackTopology topology,
     PodRevisions revisions,
     Map<String, ObservedPod> pods,
-    List<String> subjects,
-    boolean apart,
+    List<String> targets,
+    boolean targetIsDown,
     Set<String> ignored,
     List<String> members,
     List<AerospikeNodeInfo> nodes,
     Instant now) {
 
-  static SafetyContext atRest(ObservedCluster observed, OperatorState ledger, Instant now) {
+  static SafetyContext withoutTarget(ObservedCluster observed, OperatorState ledger, Instant now) {
     return of(observed, ledger, List.of(), false, false, now);
   }
 
@@ -55,8 +55,8 @@ record SafetyContext(
           case DisruptionType.Restart _, DisruptionType.Hibernation _ -> false;
           case DisruptionType.Repair _ ->
               !isReady(observed, request.pod())
-                  || SplitBrainNodes.isStray(observed, request.pod())
-                  || OrphanNodes.isShutOut(observed, request.pod());
+                  || SplitBrainNodes.isIsolated(observed, request.pod())
+                  || OrphanNodes.isOrphan(observed, request.pod());
           case DisruptionType.ScaleDown _ -> !isReady(observed, request.pod());
         };
     // Hibernation has no single target: every node must pass the checks.
@@ -117,23 +117,23 @@ record SafetyContext(
    */
   private Set<String> ignorable(boolean isScaleDown) {
     Set<String> own =
-        ledger
+        operatorState
             .disruption()
             .current()
             .filter(disruption -> disruption.type() instanceof DisruptionType.Restart)
             .map(disruption -> disruption.pods().keySet())
             .orElse(Set.of());
     Set<String> ignorable = new TreeSet<>();
-    for (RackStatefulSet set : formation.sets()) {
+    for (RackStatefulSet set : topology.statefulSets()) {
       set.pods().stream()
-          .filter(pod -> !subjects.contains(pod) && !own.contains(pod) && isWaiting(pod))
+          .filter(pod -> !targets.contains(pod) && !own.contains(pod) && isWaiting(pod))
           .limit(spec().rackConfig().maxIgnorablePods().of(set.replicas()))
           .forEach(ignorable::add);
     }
     if (isScaleDown) {
-      formation.sets().stream()
+      topology.statefulSets().stream()
           .flatMap(set -> set.pods().stream().skip(set.target()))
-          .filter(pod -> !subjects.contains(pod) && isStrange(pod))
+          .filter(pod -> !targets.contains(pod) && neverJoined(pod))
           .forEach(ignorable::add);
     }
     return ignorable;
@@ -146,9 +146,9 @@ record SafetyContext(
   }
 
   /** Returns whether the pod never started and is not in the last stable snapshot. */
-  boolean isStrange(String name) {
+  boolean neverJoined(String name) {
     return server(pods, name) == ServerContainerState.ABSENT
-        && ledger
+        && operatorState
             .disruption()
             .lastStable()
             .filter(stable -> !stable.pods().containsKey(name))
@@ -156,8 +156,8 @@ record SafetyContext(
   }
 
   /** Returns whether the pod waits for a local volume whose Kubernetes node is gone. */
-  boolean isStranded(String name) {
-    return pod(name).filter(pod -> LostLocalPvcs.hold(observed, pod)).isPresent();
+  boolean hasLostVolume(String name) {
+    return pod(name).filter(pod -> LostLocalPvcs.block(observed, pod)).isPresent();
   }
 
   Optional<ObservedPod> pod(String name) {
@@ -173,10 +173,10 @@ record SafetyContext(
    * Returns whether the cluster never formed and so has no data. Records on any node disprove that:
    * the status may have been lost, and clients can write to an incomplete cluster.
    */
-  boolean isNew() {
-    return ledger.disruption().lastStable().isEmpty()
+  boolean neverFormed() {
+    return operatorState.disruption().lastStable().isEmpty()
         && observed.resource().status().appliedSpec().isEmpty()
-        && NamespaceHealthChecks.records(this).values().stream().allMatch(count -> count == 0);
+        && NamespaceHealthChecks.recordCounts(this).values().stream().allMatch(count -> count == 0);
   }
 
   /**
@@ -188,12 +188,12 @@ record SafetyContext(
   }
 
   /** Returns whether the user accepts data loss in every configured namespace. */
-  boolean isConsentedWhole() {
+  boolean allowsTotalDataLoss() {
     List<String> names = new ServerConfig(spec().aerospikeConfig()).namespaceNames();
-    return !names.isEmpty() && names.stream().allMatch(consent()::covers);
+    return !names.isEmpty() && names.stream().allMatch(dataLossOverride()::covers);
   }
 
-  DataLossOverride consent() {
+  DataLossOverride dataLossOverride() {
     return DataLossOverride.of(observed.resource());
   }
 
@@ -207,7 +207,7 @@ record SafetyContext(
    */
   Set<Integer> sizes() {
     int size = members.size();
-    boolean mayBeIn = apart && subjects.stream().noneMatch(pod -> isReady(observed, pod));
+    boolean mayBeIn = targetIsDown && targets.stream().noneMatch(pod -> isReady(observed, pod));
     return mayBeIn ? Set.of(size, size + 1) : Set.of(size);
   }
 }

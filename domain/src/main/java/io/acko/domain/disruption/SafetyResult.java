@@ -13,9 +13,9 @@ public sealed interface SafetyResult {
   record Safe(String clusterKey) implements SafetyResult {}
 
   /** At least one check failed or lacked a value. */
-  record Unsafe(List<DisruptionBlocker> objections) implements SafetyResult {
+  record Unsafe(List<DisruptionBlocker> blockers) implements SafetyResult {
     public Unsafe {
-      objections = List.copyOf(objections);
+      blockers = List.copyOf(blockers);
     }
   }
 }

@@ -16,7 +16,7 @@ public final class SplitBrainNodes {
   private SplitBrainNodes() {}
 
   /** Returns whether the pod is in a separate cluster; false if any cluster key is unknown. */
-  public static boolean isStray(ObservedCluster observed, String pod) {
+  public static boolean isIsolated(ObservedCluster observed, String pod) {
     List<Optional<String>> others =
         observed.servers().stream()
             .map(AerospikeEndpoint::pod)
@@ -32,31 +32,31 @@ public final class SplitBrainNodes {
   }
 
   /** Records that clients wrote to such a node, as in a network partition, exist nowhere else. */
-  static List<String> records(SafetyContext context) {
+  static List<String> checkIsolatedNodeEmpty(SafetyContext context) {
     ObservedCluster observed = context.observed();
-    return context.subjects().stream()
-        .filter(pod -> isStray(observed, pod) && !OrphanNodes.isShutOut(observed, pod))
+    return context.targets().stream()
+        .filter(pod -> isIsolated(observed, pod) && !OrphanNodes.isOrphan(observed, pod))
         .flatMap(
             pod ->
                 NonPersistentNamespaces.namespaces(context.spec(), observed.resource().names())
                     .stream()
                     .filter(
-                        name -> !context.consent().covers(name) && !isEmpty(observed, pod, name))
+                        name -> !context.dataLossOverride().covers(name) && !isEmpty(observed, pod, name))
                     .map(
                         name ->
                             pod
                                 + " formed a separate cluster and may hold records of namespace "
                                 + name
                                 + " that no other node has; restore its connection to the other pods or, "
-                                + DataLossOverride.how(name)))
+                                + DataLossOverride.hint(name)))
         .toList();
   }
 
   private static boolean isEmpty(ObservedCluster observed, String pod, String name) {
-    return observed.node(pod).then(node -> node.masterObjects(name)).is(0L);
+    return observed.node(pod).flatMap(node -> node.masterObjects(name)).is(0L);
   }
 
   private static Optional<String> key(ObservedCluster observed, String pod) {
-    return observed.node(pod).then(node -> node.membership().key()).known();
+    return observed.node(pod).flatMap(node -> node.membership().key()).known();
   }
 }

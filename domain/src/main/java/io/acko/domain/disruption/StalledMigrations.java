@@ -25,9 +25,9 @@ public final class StalledMigrations {
    * After each cluster change every cluster looks stalled for milliseconds, or seconds on a slow
    * host.
    */
-  static final Duration FOR_GOOD = Duration.ofMinutes(2);
+  static final Duration STALL_THRESHOLD = Duration.ofMinutes(2);
 
-  static final String TEXT =
+  static final String MESSAGE =
       "no Aerospike node allows migrations. If this lasts for minutes, the nodes "
           + "joined with different replication factors and one of them must restart. The "
           + "operator restarts one if no node has changed since the cluster was last "
@@ -41,13 +41,13 @@ public final class StalledMigrations {
    * cluster key and no process has restarted since. A restart is then as safe as in a stable
    * cluster.
    */
-  public static boolean isWhole(ObservedCluster observed, OperatorState state, Instant now) {
-    return isWhole(SafetyContext.atRest(observed, state, now));
+  public static boolean isStalledWithAllReplicas(ObservedCluster observed, OperatorState state, Instant now) {
+    return isStalledWithAllReplicas(SafetyContext.withoutTarget(observed, state, now));
   }
 
-  static boolean isWhole(SafetyContext context) {
+  static boolean isStalledWithAllReplicas(SafetyContext context) {
     return context.members().size() > 1
-        && isFrozen(context)
+        && isStalled(context)
         && all(
             context,
             node ->
@@ -70,10 +70,10 @@ public final class StalledMigrations {
         .members()
         .forEach(
             name -> context.pod(name).map(ObservedPod::uid).ifPresent(uid -> pods.put(name, uid)));
-    return context.ledger().disruption().lostNodes().isEmpty()
-        && NodeLossChecks.found(context).isEmpty()
+    return context.operatorState().disruption().lostNodes().isEmpty()
+        && NodeLossChecks.lostNodes(context).isEmpty()
         && context
-            .ledger()
+            .operatorState()
             .disruption()
             .lastStable()
             .filter(stable -> stable.pods().equals(pods))
@@ -85,13 +85,13 @@ public final class StalledMigrations {
   /**
    * Returns whether all nodes form one cluster and none allows migrations, which may be temporary.
    */
-  static boolean isFrozen(SafetyContext context) {
+  static boolean isStalled(SafetyContext context) {
     return !context.members().isEmpty()
         && context.nodes().size() == context.members().size()
         && all(context, node -> node.migrations().allowed().is(false))
         && all(context, node -> node.membership().member().is(true))
         && MembershipChecks.size(context).isEmpty()
-        && MembershipChecks.oneKey(context).isEmpty();
+        && MembershipChecks.checkSameKey(context).isEmpty();
   }
 
   private static boolean all(SafetyContext context, Predicate<AerospikeNodeInfo> fact) {

@@ -40,21 +40,21 @@ final class TimingChecks {
                 .orElse("spec.maintenanceWindows has no valid window"));
   }
 
-  static List<String> alone(SafetyContext context) {
+  static List<String> checkNoOtherDisruption(SafetyContext context) {
     List<String> failures = new ArrayList<>();
     context
-        .ledger()
+        .operatorState()
         .disruption()
         .current()
         .filter(other -> isUnderWay(other, context))
         .ifPresent(other -> failures.add(unfinished(other.pods().keySet())));
     context
-        .ledger()
+        .operatorState()
         .disruption()
         .scaleDown()
         .ifPresent(leaving -> failures.add(unfinished(leaving.pods().keySet())));
     context
-        .ledger()
+        .operatorState()
         .disruption()
         .scaleDownRollback()
         .filter(rollback -> isMissing(rollback, context))
@@ -71,15 +71,15 @@ final class TimingChecks {
 
   /** Returns whether a disruption of different pods has started. */
   private static boolean isUnderWay(PendingDisruption other, SafetyContext context) {
-    return DisruptionProgress.isBegun(other, context.observed())
-        && !other.pods().keySet().equals(Set.copyOf(context.subjects()));
+    return DisruptionProgress.hasStarted(other, context.observed())
+        && !other.pods().keySet().equals(Set.copyOf(context.targets()));
   }
 
   private static boolean isMissing(ScaleDownRollback rollback, SafetyContext context) {
     return context
-        .formation()
+        .topology()
         .named(rollback.statefulSet())
-        .filter(set -> set.held() >= rollback.replicas())
+        .filter(set -> set.replicasIncludingHibernated() >= rollback.replicas())
         .isEmpty();
   }
 }

@@ -23,7 +23,7 @@ public sealed interface Failure {
   }
 
   /** The spec failed validation. */
-  record InvalidSpec(List<Finding> violations) implements Failure {
+  record InvalidSpec(List<ValidationFinding> violations) implements Failure {
     private static final int MAX_LISTED = 20;
 
     public InvalidSpec {
@@ -41,7 +41,7 @@ public sealed interface Failure {
       int more = violations.size() - MAX_LISTED;
       return violations.stream()
               .limit(MAX_LISTED)
-              .map(Finding::text)
+              .map(ValidationFinding::text)
               .collect(Collectors.joining(" | "))
           + (more > 0 ? " | and " + more + " more" : "");
     }

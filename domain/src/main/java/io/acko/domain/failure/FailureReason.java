@@ -3,7 +3,7 @@ package io.acko.domain.failure;
 /** Why a reconcile failed, as shown in conditions, events and metrics. */
 public enum FailureReason {
   INVALID_SPEC("InvalidSpec", FailureKind.PERMANENT),
-  REFUSED_BY_API_SERVER("RejectedByAPIServer", FailureKind.PERMANENT),
+  REJECTED_BY_API_SERVER("RejectedByAPIServer", FailureKind.PERMANENT),
   CONFLICTING_OWNER("ConflictingOwner", FailureKind.TRANSIENT),
   FORBIDDEN("Forbidden", FailureKind.TRANSIENT),
   UNAUTHORIZED("Unauthorized", FailureKind.TRANSIENT),
@@ -15,7 +15,7 @@ public enum FailureReason {
   API_SERVER_ERROR("ApiServerError", FailureKind.TRANSIENT),
   TIMEOUT("Timeout", FailureKind.TRANSIENT),
   UNREACHABLE("Unreachable", FailureKind.TRANSIENT),
-  DATABASE_SILENT("AerospikeUnreachable", FailureKind.TRANSIENT),
+  AEROSPIKE_UNREACHABLE("AerospikeUnreachable", FailureKind.TRANSIENT),
   UNEXPECTED("Unexpected", FailureKind.TRANSIENT);
 
   private final String text;

@@ -14,7 +14,7 @@ public sealed interface Reading<T> {
   record Known<T>(T value) implements Reading<T> {}
 
   /** There was no usable response. */
-  record Unknown<T>(String why) implements Reading<T> {}
+  record Unknown<T>(String reason) implements Reading<T> {}
 
   default Optional<T> known() {
     return switch (this) {
@@ -24,7 +24,7 @@ public sealed interface Reading<T> {
   }
 
   /** Returns the reason if the value is unknown. */
-  default Optional<String> unknown() {
+  default Optional<String> unknownReason() {
     return switch (this) {
       case Known<T> _ -> Optional.empty();
       case Unknown<T>(String why) -> Optional.of(why);
@@ -37,7 +37,7 @@ public sealed interface Reading<T> {
   }
 
   /** Applies a function whose result may be unknown. An unknown value stays unknown. */
-  default <R> Reading<R> then(Function<T, Reading<R>> next) {
+  default <R> Reading<R> flatMap(Function<T, Reading<R>> next) {
     return switch (this) {
       case Known<T>(T value) -> next.apply(value);
       case Unknown<T>(String why) -> new Unknown<>(why);
@@ -46,11 +46,11 @@ public sealed interface Reading<T> {
 
   /** Transforms the value if it is known. */
   default <R> Reading<R> map(Function<T, R> mapper) {
-    return then(value -> new Known<>(mapper.apply(value)));
+    return flatMap(value -> new Known<>(mapper.apply(value)));
   }
 
   /** Prefixes the reason of an unknown value with the given subject. */
-  default Reading<T> because(String subject) {
+  default Reading<T> withSubject(String subject) {
     return switch (this) {
       case Known<T> known -> known;
       case Unknown<T>(String why) -> new Unknown<>(subject + " " + why);

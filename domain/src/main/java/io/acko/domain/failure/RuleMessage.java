@@ -17,18 +17,18 @@ public record RuleMessage(String id, Severity severity, String path, String mess
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{}");
   private static final int MAX_ARGUMENT_LENGTH = 200;
 
-  public static RuleMessage refusing(String id, String path, String message, String fix) {
-    return new RuleMessage(id, Severity.REFUSE, path, message, fix);
+  public static RuleMessage error(String id, String path, String message, String fix) {
+    return new RuleMessage(id, Severity.ERROR, path, message, fix);
   }
 
-  public static RuleMessage telling(String id, String path, String message, String fix) {
-    return new RuleMessage(id, Severity.WARN, path, message, fix);
+  public static RuleMessage warning(String id, String path, String message, String fix) {
+    return new RuleMessage(id, Severity.WARNING, path, message, fix);
   }
 
   /** Creates a finding at a path. A placeholder without an argument is left empty. */
-  public Finding finding(String at, Object... arguments) {
+  public ValidationFinding finding(String at, Object... arguments) {
     Iterator<String> next = Arrays.stream(arguments).map(RuleMessage::abbreviate).iterator();
-    return new Finding(id, severity, at, "", format(message, next), format(fix, next));
+    return new ValidationFinding(id, severity, at, "", format(message, next), format(fix, next));
   }
 
   private static String format(String template, Iterator<String> arguments) {

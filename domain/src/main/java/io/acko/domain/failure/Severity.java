@@ -1,19 +1,19 @@
 package io.acko.domain.failure;
 
-/** The effect of a {@link Finding} on admission and on a reconcile. */
+/** The effect of a {@link ValidationFinding} on admission and on a reconcile. */
 public enum Severity {
   /** Admission denies the change; a reconcile fails permanently. */
-  REFUSE,
+  ERROR,
   /**
-   * Like {@link #REFUSE} for a cluster that is not running yet. A running cluster only gets a
+   * Like {@link #ERROR} for a cluster that is not running yet. A running cluster only gets a
    * warning, because failing its reconcile would fix nothing and leave it unmanaged.
    */
-  REFUSE_NEW,
+  ERROR_UNLESS_RUNNING,
   /** The change is accepted with a warning. */
-  WARN;
+  WARNING;
 
   /** Returns whether admission denies a change that introduces such a finding. */
-  public boolean refuses() {
-    return this != WARN;
+  public boolean isError() {
+    return this != WARNING;
   }
 }

@@ -73,7 +73,7 @@ public record FieldPath(List<Step> steps) {
   }
 
   /** Returns how many steps of this path exist in a document. */
-  public int reach(JsonValue document) {
+  public int existingSteps(JsonValue document) {
     return valuesAlong(document).size() - 1;
   }
 

@@ -19,7 +19,7 @@ public record JsonNumber(BigDecimal number) implements JsonValue {
   }
 
   /** Returns the value if it is an integer that fits an int. */
-  Optional<Integer> small() {
+  Optional<Integer> asInt() {
     // Trailing zeros are stripped, so an integer never has a positive scale.
     boolean whole =
         number.scale() <= 0 && (long) number.precision() - number.scale() <= MAX_INT_DIGITS;

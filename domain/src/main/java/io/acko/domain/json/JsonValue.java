@@ -24,7 +24,7 @@ public sealed interface JsonValue
   /** Returns the value if it is an integer that fits an int. A string of digits is accepted too. */
   default Optional<Integer> asInteger() {
     return switch (this) {
-      case JsonNumber number -> number.small();
+      case JsonNumber number -> number.asInt();
       case JsonString(String text) when WHOLE_NUMBER.matcher(text).matches() ->
           Optional.of(Long.valueOf(text))
               .filter(number -> number == number.intValue())

@@ -26,7 +26,7 @@ final class PodScheduling {
             .toList();
     // The hostname label can differ from the node name, and a field requirement takes one value.
     List<JsonObject> blocked =
-        spec.blockedMachines().stream()
+        spec.blockedNodes().stream()
             .map(node -> requirement("metadata.name", "NotIn", node))
             .toList();
     JsonObject affinity = rack.podOverrides().affinity().orElse(spec.pod().affinity());

@@ -48,10 +48,10 @@ public record PodTemplate(
             .putText("kubernetes.io/egress-bandwidth", networking.egressBandwidth())
             .put(ObjectNames.CONFIG_HASH, ServerConfig.of(spec, rack).hash())
             .put(ObjectNames.POD_SPEC_HASH, PodSpecHash.digest(spec, rack))
-            .putText(ObjectNames.CLAIM_MARK, mark.map(VolumeInitMarker::text));
-    if (!spec.blockedMachines().isEmpty()) {
+            .putText(ObjectNames.VOLUME_INIT_ID, mark.map(VolumeInitMarker::text));
+    if (!spec.blockedNodes().isEmpty()) {
       // Shows that a revision differs in the block list, which alone restarts no pod.
-      annotations.put(ObjectNames.KEEPS_OFF, String.join(",", spec.blockedMachines()));
+      annotations.put(ObjectNames.BLOCKED_NODES, String.join(",", spec.blockedNodes()));
     }
     return JsonObject.build()
         .put(
@@ -67,7 +67,7 @@ public record PodTemplate(
     ServerConfig config = ServerConfig.of(spec, rack);
     VolumeLayout layout =
         new VolumeLayout(
-            names, spec.storageOf(rack), rack.id(), !config.told(spec).isEmpty(), mark);
+            names, spec.storageOf(rack), rack.id(), !config.injectedAddresses(spec).isEmpty(), mark);
     JsonObjectBuilder podSpec = JsonObject.build();
     if (pod.hostNetwork()) {
       // An explicit dnsPolicy replaces this default below.
@@ -107,7 +107,7 @@ public record PodTemplate(
               .putUnlessEmpty("volumeDevices", layout.prepareDevices())
               .build());
       containers.add(
-          volumeScript(ObjectNames.GATE_CONTAINER, "wait")
+          volumeScript(ObjectNames.WAIT_VOLUMES_CONTAINER, "wait")
               .put("volumeMounts", JsonArray.of(VolumeLayout.SCRIPT_MOUNTS))
               .build());
     }

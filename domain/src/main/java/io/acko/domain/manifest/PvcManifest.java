@@ -24,7 +24,7 @@ public final class PvcManifest {
     CustomMetadata user = CustomMetadata.NONE;
     String size = pvc.requested();
     if (pvc.volumeIn(owner.spec()).map(Volume::source).orElse(null)
-        instanceof VolumeSource.Claim desired) {
+        instanceof VolumeSource.PvcTemplate desired) {
       user = desired.metadata();
       size = pvc.isBound() && isLarger(desired.size(), size) ? desired.size() : size;
     }
@@ -34,7 +34,7 @@ public final class PvcManifest {
             .put("name", ref.name())
             .put("namespace", owner.key().namespace())
             .put("labels", labels(owner, pvc.rack(), pvc.volume(), user))
-            .put("annotations", annotations(user, pvc.goesWithItsPod(owner.spec())))
+            .put("annotations", annotations(user, pvc.isCascadeDeleted(owner.spec())))
             .build();
     return new Manifest(
         ref,

@@ -62,7 +62,7 @@ public final class StatefulSetManifest {
     Optional<VolumeInitMarker> mark = VolumeInitMarker.of(owner, rack, existing);
     List<JsonValue> templates = new ArrayList<>();
     for (Volume volume : owner.spec().storageOf(rack).volumes()) {
-      if (volume.source() instanceof VolumeSource.Claim pvc) {
+      if (volume.source() instanceof VolumeSource.PvcTemplate pvc) {
         Optional<JsonObject> old = existing.flatMap(set -> claimTemplate(set, volume.name()));
         JsonObjectBuilder metadata = JsonObject.build().put("name", volume.name());
         String size = pvc.size();
@@ -97,7 +97,7 @@ public final class StatefulSetManifest {
   }
 
   private static JsonObject claimTemplate(
-      JsonObject metadata, VolumeSource.Claim pvc, String size) {
+      JsonObject metadata, VolumeSource.PvcTemplate pvc, String size) {
     JsonObject spec =
         JsonObject.build()
             .put("accessModes", pvc.accessModes())

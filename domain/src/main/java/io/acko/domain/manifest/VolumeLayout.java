@@ -61,12 +61,12 @@ record VolumeLayout(
     volumes.add(volume(CONFIG_VOLUME, "emptyDir", JsonObject.EMPTY));
     // The kubelet updates a downward API file as soon as the annotation changes.
     if (needsAddresses) {
-      JsonObject field = annotationRef(ObjectNames.ADVERTISED);
+      JsonObject field = annotationRef(ObjectNames.ADVERTISED_ADDRESSES);
       volumes.add(downwardApiVolume(ObjectNames.ADVERTISED_VOLUME, "addresses", field));
     }
     if (mark.isPresent()) {
       JsonObject field =
-          annotationRef(ObjectNames.VOLUME_ORDER).with("apiVersion", JsonValue.of("v1"));
+          annotationRef(ObjectNames.VOLUME_INIT_COMMAND).with("apiVersion", JsonValue.of("v1"));
       volumes.add(downwardApiVolume(COMMAND_VOLUME, "order", field));
     }
     return JsonArray.of(volumes);
@@ -109,7 +109,7 @@ record VolumeLayout(
   }
 
   private Stream<String> preparedVolumes(boolean block) {
-    return storage.claims().stream()
+    return storage.pvcVolumes().stream()
         .filter(volume -> volume.isBlock() == block)
         .map(Volume::name)
         .filter(name -> mark.filter(one -> one.volumes().contains(name)).isPresent());

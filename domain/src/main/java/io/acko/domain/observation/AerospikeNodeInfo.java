@@ -25,7 +25,7 @@ public record AerospikeNodeInfo(
 
   /** Returns the node's master record count in a namespace; 0 if it does not have the namespace. */
   public Reading<Long> masterObjects(String namespace) {
-    return namespaces.then(
+    return namespaces.flatMap(
         all ->
             Optional.ofNullable(all.get(namespace))
                 .map(ObservedNamespace::masterObjects)

@@ -14,7 +14,7 @@ import java.util.SortedMap;
 public record AerospikeState(
     SortedMap<String, Reading<AerospikeNodeInfo>> nodes, ObservedRuntimeConfig settings) {
   static final AerospikeState NOT_QUERIED =
-      new AerospikeState(Collections.emptySortedMap(), ObservedRuntimeConfig.UNASKED);
+      new AerospikeState(Collections.emptySortedMap(), ObservedRuntimeConfig.NOT_QUERIED);
 
   public AerospikeState {
     nodes = ImmutableSortedMap.copyOf(nodes);

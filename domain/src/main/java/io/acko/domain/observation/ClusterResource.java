@@ -25,7 +25,7 @@ import java.util.TreeSet;
  *
  * @param spec the effective spec, with the template's values as defaults
  * @param status the status written by earlier reconciles
- * @param written the spec as the user wrote it
+ * @param rawSpec the spec as the user wrote it
  * @param template the resolution of {@code spec.templateRef}
  */
 public record ClusterResource(
@@ -38,7 +38,7 @@ public record ClusterResource(
     SortedMap<String, String> annotations,
     ClusterSpec spec,
     ClusterStatus status,
-    JsonObject written,
+    JsonObject rawSpec,
     TemplateResolution template) {
 
   /** Creates a resource whose template has not been resolved. */
@@ -91,8 +91,8 @@ public record ClusterResource(
    * Returns whether the cluster is hibernating, hibernated or resuming. It is then neither scaled
    * up nor restarted, because pods get the current revision when they resume.
    */
-  public boolean rests() {
-    return lifecycle().isHibernated() || status.ledger().hibernation().isPresent();
+  public boolean isHibernatedOrResuming() {
+    return lifecycle().isHibernated() || status.operatorState().hibernation().isPresent();
   }
 
   /** Returns the force-reconcile annotation, if there is one. */
@@ -120,25 +120,25 @@ public record ClusterResource(
   public ClusterResource withoutAnnotation(String annotation) {
     TreeMap<String, String> rest = new TreeMap<>(annotations);
     rest.remove(annotation);
-    return bearing(finalizers, rest);
+    return withMetadata(finalizers, rest);
   }
 
   /** Returns a copy with different finalizers and annotations. */
-  public ClusterResource bearing(
+  public ClusterResource withMetadata(
       SortedSet<String> otherFinalizers, SortedMap<String, String> otherAnnotations) {
     return copy(otherFinalizers, otherAnnotations, spec, status, template);
   }
 
   /** Returns the resolver that selects the template snapshot. */
-  public TemplateResolver templateChoice() {
+  public TemplateResolver templateResolver() {
     boolean asked = "true".equals(annotations.get(TemplateResolver.RESYNC));
-    return new TemplateResolver(written, status.templateSnapshot(), asked);
+    return new TemplateResolver(rawSpec, status.templateSnapshot(), asked);
   }
 
   /** Returns a copy whose spec has the template's values as defaults. */
   public ClusterResource with(TemplateResolution use) {
     JsonObject below = use.values().found().orElse(JsonObject.EMPTY);
-    JsonObject effective = EffectiveSpec.of(written, below, names());
+    JsonObject effective = EffectiveSpec.of(rawSpec, below, names());
     ClusterSpec merged = effective.equals(spec.document()) ? spec : ClusterSpec.read(effective);
     return copy(finalizers, annotations, merged, withTemplateDefaults(status), use);
   }
@@ -150,10 +150,10 @@ public record ClusterResource(
   private ClusterStatus withTemplateDefaults(ClusterStatus stored) {
     return stored
         .templateSnapshot()
-        .filter(_ -> stored.isForeign())
+        .filter(_ -> stored.isWrittenByAcko())
         .flatMap(
             copy -> stored.appliedSpec().map(spec -> EffectiveSpec.of(spec, copy.spec(), names())))
-        .map(stored::applied)
+        .map(stored::withAppliedSpec)
         .orElse(stored);
   }
 
@@ -173,7 +173,7 @@ public record ClusterResource(
         otherAnnotations,
         otherSpec,
         otherStatus,
-        written,
+        rawSpec,
         otherTemplate);
   }
 }

@@ -47,7 +47,7 @@ public final class ConfigHash {
 
   /** Returns the hash from a pod's annotations. A dynamic change takes precedence over the file. */
   public static String of(Function<String, Optional<String>> annotation, String copied) {
-    boolean changed = annotation.apply(ObjectNames.CHANGED_IN).isPresent();
+    boolean changed = annotation.apply(ObjectNames.DYNAMIC_CONFIG_RUN_ID).isPresent();
     return of(annotation.apply(ObjectNames.CONFIG_HASH).orElse(""), changed ? "" : copied);
   }
 }

@@ -27,8 +27,8 @@ public record KubernetesNodeAddresses(
     TreeMap<String, String> configured = new TreeMap<>();
     Map<String, String> annotations = node.map("metadata").map("annotations").texts();
     for (AccessAddressType channel : AccessAddressType.values()) {
-      Optional.ofNullable(annotations.get(channel.hostAnnotation()))
-          .ifPresent(address -> configured.put(channel.hostAnnotation(), address));
+      Optional.ofNullable(annotations.get(channel.nodeAnnotation()))
+          .ifPresent(address -> configured.put(channel.nodeAnnotation(), address));
     }
     return new KubernetesNodeAddresses(
         node.text("metadata", "name").orElse(""),
@@ -41,12 +41,12 @@ public record KubernetesNodeAddresses(
 
   /** Returns the address in the node annotation for an access type. */
   public Reading<String> configured(AccessAddressType channel) {
-    return Optional.ofNullable(configured.get(channel.hostAnnotation()))
+    return Optional.ofNullable(configured.get(channel.nodeAnnotation()))
         .<Reading<String>>map(Reading.Known::new)
         .orElseGet(
             () ->
                 new Reading.Unknown<>(
-                    "Kubernetes node " + host + " has no annotation " + channel.hostAnnotation()));
+                    "Kubernetes node " + host + " has no annotation " + channel.nodeAnnotation()));
   }
 
   /** Returns the ExternalIP, or the annotated address if there is none. */
@@ -60,6 +60,6 @@ public record KubernetesNodeAddresses(
                     "Kubernetes node "
                         + host
                         + " has no ExternalIP and no annotation "
-                        + channel.hostAnnotation()));
+                        + channel.nodeAnnotation()));
   }
 }

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * @param unserved the kinds that the API server does not serve
  * @param hosts the Kubernetes node addresses of pods that wait for their access addresses, by pod
  *     name
- * @param surroundings the resources that were read directly because they have no informer
+ * @param unwatched the resources that were read directly because they have no informer
  */
 public record KubernetesState(
     SortedMap<ObjectRef, ObservedObject> objects,
@@ -28,7 +28,7 @@ public record KubernetesState(
     Map<ObjectKind, ResourceVersion> seenUpTo,
     Set<ObjectKind> unserved,
     SortedMap<String, Reading<KubernetesNodeAddresses>> hosts,
-    UnwatchedResources surroundings) {
+    UnwatchedResources unwatched) {
 
   public KubernetesState {
     objects = ImmutableSortedMap.copyOf(objects);
@@ -39,14 +39,14 @@ public record KubernetesState(
   }
 
   KubernetesState withUnserved(Set<ObjectKind> kinds) {
-    return new KubernetesState(objects, pods, seenUpTo, kinds, hosts, surroundings);
+    return new KubernetesState(objects, pods, seenUpTo, kinds, hosts, unwatched);
   }
 
   KubernetesState withHosts(SortedMap<String, Reading<KubernetesNodeAddresses>> addresses) {
-    return new KubernetesState(objects, pods, seenUpTo, unserved, addresses, surroundings);
+    return new KubernetesState(objects, pods, seenUpTo, unserved, addresses, unwatched);
   }
 
-  KubernetesState withSurroundings(UnwatchedResources read) {
+  KubernetesState withUnwatched(UnwatchedResources read) {
     TreeMap<ObjectRef, ObservedObject> all = new TreeMap<>(objects);
     read.objects()
         .forEach(

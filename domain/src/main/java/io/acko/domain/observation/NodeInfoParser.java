@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 record NodeInfoParser(Reading<InfoFields> fields, String command) {
   private static final Pattern IDS = Pattern.compile("null|[0-9A-Fa-f]+(,[0-9A-Fa-f]+)*");
 
-  Reading<Boolean> truth(String key) {
-    return fact(response -> response.truth(key));
+  Reading<Boolean> bool(String key) {
+    return fact(response -> response.bool(key));
   }
 
   /** Reads a list of node IDs, which is the text {@code null} if it is empty. */
@@ -23,7 +23,7 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
         response ->
             response
                 .text(key)
-                .then(
+                .flatMap(
                     text ->
                         IDS.matcher(text).matches()
                             ? new Reading.Known<>(text)
@@ -54,8 +54,8 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
         count("objects"),
         count("master_objects"),
         storage(),
-        truth("stop_writes"),
-        truth("clock_skew_stop_writes"),
+        bool("stop_writes"),
+        bool("clock_skew_stop_writes"),
         new ObservedPartitions(
             count("unavailable_partitions"),
             count("dead_partitions"),
@@ -74,6 +74,6 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
   }
 
   private <T> Reading<T> fact(Function<InfoFields, Reading<T>> read) {
-    return fields.then(response -> read.apply(response).because(command));
+    return fields.flatMap(response -> read.apply(response).withSubject(command));
   }
 }

@@ -67,7 +67,7 @@ public record NodeInfoQuery(int size) {
             .map(endpoints -> endpoints.stream().map(HostAndPort::text).toList()),
         membership(statistics, first),
         new ObservedMigrations(
-            statistics.truth("migrate_allowed"),
+            statistics.bool("migrate_allowed"),
             statistics.count("migrate_partitions_remaining"),
             first.reading(PARTITION_GENERATION)),
         host(statistics),
@@ -76,8 +76,8 @@ public record NodeInfoQuery(int size) {
 
   /** Runs both requests against an in-process server. */
   public AerospikeNodeInfo of(UnaryOperator<String> server) {
-    InfoResponses first = first().answeredBy(server);
-    return read(first, second(first).answeredBy(server));
+    InfoResponses first = first().runAgainst(server);
+    return read(first, second(first).runAgainst(server));
   }
 
   private InfoCommand<String> stable() {
@@ -88,8 +88,8 @@ public record NodeInfoQuery(int size) {
     return new ObservedMembership(
         statistics.number("cluster_size"),
         statistics.hex("cluster_key"),
-        statistics.truth("cluster_integrity"),
-        statistics.truth("cluster_is_member"),
+        statistics.bool("cluster_integrity"),
+        statistics.bool("cluster_is_member"),
         statistics.ids("cluster_duplicate_nodes"),
         stability(first));
   }
@@ -98,11 +98,11 @@ public record NodeInfoQuery(int size) {
     return switch (answers.to(stable())) {
       case InfoResponse.Value<String>(String key) ->
           new Reading.Known<>(new ClusterStability.Stable(size, key));
-      case InfoResponse.Refused<String>(InfoErrorCode code, String text)
+      case InfoResponse.Rejected<String>(InfoErrorCode code, String text)
           when code.equals(InfoErrorCode.CLUSTER_KEY_MISMATCH) ->
           new Reading.Known<>(new ClusterStability.Unstable(text));
-      case InfoResponse.Refused<String> _, InfoResponse.Unparsable<String> _ ->
-          new Reading.Unknown<>(answers.reading(stable()).unknown().orElse(""));
+      case InfoResponse.Rejected<String> _, InfoResponse.Unparsable<String> _ ->
+          new Reading.Unknown<>(answers.reading(stable()).unknownReason().orElse(""));
     };
   }
 

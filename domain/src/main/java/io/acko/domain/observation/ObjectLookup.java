@@ -13,5 +13,5 @@ public sealed interface ObjectLookup {
   record KindUnknown() implements ObjectLookup {}
 
   /** The read failed or was not attempted. */
-  record Unclear(String why) implements ObjectLookup {}
+  record Failed(String why) implements ObjectLookup {}
 }

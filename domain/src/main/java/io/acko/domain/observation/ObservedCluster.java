@@ -29,7 +29,7 @@ public record ObservedCluster(
             seenUpTo,
             Set.of(),
             Collections.emptySortedMap(),
-            UnwatchedResources.UNASKED),
+            UnwatchedResources.NOT_QUERIED),
         AerospikeState.NOT_QUERIED);
   }
 
@@ -86,8 +86,8 @@ public record ObservedCluster(
   }
 
   /** Adds the unwatched resources. Those that were found also become part of {@link #objects}. */
-  public ObservedCluster withSurroundings(UnwatchedResources read) {
-    return new ObservedCluster(resource, kubernetes.withSurroundings(read), aerospike);
+  public ObservedCluster withUnwatched(UnwatchedResources read) {
+    return new ObservedCluster(resource, kubernetes.withUnwatched(read), aerospike);
   }
 
   public ObservedCluster withNodes(SortedMap<String, Reading<AerospikeNodeInfo>> responses) {

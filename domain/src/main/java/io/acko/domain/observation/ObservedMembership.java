@@ -27,12 +27,12 @@ public record ObservedMembership(
     Reading<String> twins,
     Reading<ClusterStability> stability) {
   /** The value of {@code cluster_duplicate_nodes} if there are no duplicates. */
-  public static final String NO_TWINS = "null";
+  public static final String NO_DUPLICATES = "null";
 
   /** Returns why the size, key, integrity or membership is unknown, if one of them is. */
   public Optional<String> unknown() {
     return Stream.of(size, key, integrity, member)
-        .flatMap(reading -> reading.unknown().stream())
+        .flatMap(reading -> reading.unknownReason().stream())
         .findFirst();
   }
 }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  */
 public record ObservedRuntimeConfig(SortedMap<String, SortedMap<String, Reading<String>>> byPod) {
   /** No node was queried. */
-  public static final ObservedRuntimeConfig UNASKED =
+  public static final ObservedRuntimeConfig NOT_QUERIED =
       new ObservedRuntimeConfig(Collections.emptySortedMap());
 
   public ObservedRuntimeConfig {

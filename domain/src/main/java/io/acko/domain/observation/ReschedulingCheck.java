@@ -21,8 +21,8 @@ public final class ReschedulingCheck {
   private ReschedulingCheck() {}
 
   /** Returns why the pod cannot move; empty if it may be able to. */
-  public static Optional<String> obstacle(ObservedCluster cluster, ObservedPod pod, Rack rack) {
-    Reading<SortedSet<String>> machines = cluster.kubernetes().surroundings().machines();
+  public static Optional<String> blocker(ObservedCluster cluster, ObservedPod pod, Rack rack) {
+    Reading<SortedSet<String>> machines = cluster.kubernetes().unwatched().schedulableNodes();
     if (machines instanceof Reading.Unknown<SortedSet<String>>(String why)) {
       return Optional.of("the Kubernetes nodes could not be listed: " + why);
     }
@@ -36,8 +36,8 @@ public final class ReschedulingCheck {
       Reading<SortedSet<String>> reach =
           cluster
               .kubernetes()
-              .surroundings()
-              .reach()
+              .unwatched()
+              .volumeNodes()
               .getOrDefault(volume.getValue(), new Reading.Known<>(candidates));
       switch (reach) {
         case Reading.Unknown<SortedSet<String>>(String why) -> {
@@ -59,7 +59,7 @@ public final class ReschedulingCheck {
   private static SortedSet<String> free(
       ObservedCluster cluster, ObservedPod pod, SortedSet<String> machines) {
     TreeSet<String> free = new TreeSet<>(machines);
-    free.removeAll(cluster.resource().spec().blockedMachines());
+    free.removeAll(cluster.resource().spec().blockedNodes());
     pod.nodeName().ifPresent(free::remove);
     if (!cluster.resource().spec().pod().multiPodPerHost()) {
       cluster.pods().forEach(other -> other.nodeName().ifPresent(free::remove));

@@ -14,7 +14,7 @@ public sealed interface TemplateResolution {
   ReadResult<JsonObject> values();
 
   /** Returns the snapshot to store in the status, given the current one. */
-  Optional<TemplateSnapshot> kept(Optional<TemplateSnapshot> before);
+  Optional<TemplateSnapshot> snapshotToStore(Optional<TemplateSnapshot> before);
 
   /** The spec has no template reference. */
   record None() implements TemplateResolution {
@@ -24,7 +24,7 @@ public sealed interface TemplateResolution {
     }
 
     @Override
-    public Optional<TemplateSnapshot> kept(Optional<TemplateSnapshot> before) {
+    public Optional<TemplateSnapshot> snapshotToStore(Optional<TemplateSnapshot> before) {
       return Optional.empty();
     }
   }
@@ -37,7 +37,7 @@ public sealed interface TemplateResolution {
     }
 
     @Override
-    public Optional<TemplateSnapshot> kept(Optional<TemplateSnapshot> before) {
+    public Optional<TemplateSnapshot> snapshotToStore(Optional<TemplateSnapshot> before) {
       return Optional.of(snapshot);
     }
   }
@@ -50,7 +50,7 @@ public sealed interface TemplateResolution {
     }
 
     @Override
-    public Optional<TemplateSnapshot> kept(Optional<TemplateSnapshot> before) {
+    public Optional<TemplateSnapshot> snapshotToStore(Optional<TemplateSnapshot> before) {
       return before;
     }
   }

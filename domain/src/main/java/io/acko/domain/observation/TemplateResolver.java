@@ -14,10 +14,10 @@ import java.util.Optional;
  * template, so that editing a template does not restart all its clusters.
  *
  * @param spec the spec as the user wrote it
- * @param kept the snapshot in the status
- * @param asked whether the resync annotation is set
+ * @param snapshot the snapshot in the status
+ * @param resyncRequested whether the resync annotation is set
  */
-public record TemplateResolver(JsonObject spec, Optional<TemplateSnapshot> kept, boolean asked) {
+public record TemplateResolver(JsonObject spec, Optional<TemplateSnapshot> snapshot, boolean resyncRequested) {
   /** The annotation that requests a new snapshot if its value is {@code true}. */
   public static final String RESYNC = "acko.io/resync-template";
 
@@ -36,9 +36,9 @@ public record TemplateResolver(JsonObject spec, Optional<TemplateSnapshot> kept,
   }
 
   private TemplateResolution named(String name, ReadResult<JsonObject> live, Instant now) {
-    Optional<TemplateSnapshot> own = kept.filter(copy -> copy.name().equals(name));
+    Optional<TemplateSnapshot> own = snapshot.filter(copy -> copy.name().equals(name));
     Optional<JsonObject> found = live.found();
-    if (own.isPresent() && (!asked || isPaused() || found.isEmpty())) {
+    if (own.isPresent() && (!resyncRequested || isPaused() || found.isEmpty())) {
       return new TemplateResolution.Applied(compared(own.get(), live));
     }
     return found

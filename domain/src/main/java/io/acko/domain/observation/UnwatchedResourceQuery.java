@@ -14,11 +14,11 @@ import java.util.stream.Stream;
  * The resources without an informer that a reconcile must read directly.
  *
  * @param objects objects of unwatched kinds
- * @param machines whether to list the Kubernetes nodes
+ * @param listNodes whether to list the Kubernetes nodes
  * @param volumes the PersistentVolumes whose node affinity is needed
  */
 public record UnwatchedResourceQuery(
-    SortedSet<ObjectRef> objects, boolean machines, SortedSet<String> volumes) {
+    SortedSet<ObjectRef> objects, boolean listNodes, SortedSet<String> volumes) {
   public UnwatchedResourceQuery {
     objects = Collections.unmodifiableSortedSet(new TreeSet<>(objects));
     volumes = Collections.unmodifiableSortedSet(new TreeSet<>(volumes));
@@ -37,7 +37,7 @@ public record UnwatchedResourceQuery(
         cluster.pods().stream()
             .filter(
                 pod ->
-                    pod.isOnAnyNodeOf(resource.spec().blockedMachines())
+                    pod.isOnAnyNodeOf(resource.spec().blockedNodes())
                         || mayHaveLostVolume(resource, pod))
             .toList();
     TreeSet<String> volumes = new TreeSet<>();
@@ -47,7 +47,7 @@ public record UnwatchedResourceQuery(
 
   /** Without deleteLocalStorageOnRestart the operator would not act on the result. */
   private static boolean mayHaveLostVolume(ClusterResource resource, ObservedPod pod) {
-    return pod.awaitsNode() && !resource.spec().storage().releasedOnRestart().isEmpty();
+    return pod.awaitsNode() && !resource.spec().storage().classesDeletedOnRestart().isEmpty();
   }
 
   private static SortedSet<ObjectRef> forPrometheus(ClusterResource resource) {
@@ -74,6 +74,6 @@ public record UnwatchedResourceQuery(
 
   /** Returns whether there is nothing to read. */
   public boolean isEmpty() {
-    return objects.isEmpty() && !machines && volumes.isEmpty();
+    return objects.isEmpty() && !listNodes && volumes.isEmpty();
   }
 }

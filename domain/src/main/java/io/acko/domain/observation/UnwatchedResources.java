@@ -12,17 +12,17 @@ import java.util.TreeSet;
  * The resources without an informer that were read for one reconcile.
  *
  * @param objects the result of each lookup
- * @param machines the names of the ready, schedulable Kubernetes nodes
- * @param reach for each PersistentVolume, the Kubernetes nodes that can access it; no entry if all
+ * @param schedulableNodes the names of the ready, schedulable Kubernetes nodes
+ * @param volumeNodes for each PersistentVolume, the Kubernetes nodes that can access it; no entry if all
  *     can
  */
 public record UnwatchedResources(
     SortedMap<ObjectRef, ObjectLookup> objects,
-    Reading<SortedSet<String>> machines,
-    SortedMap<String, Reading<SortedSet<String>>> reach) {
+    Reading<SortedSet<String>> schedulableNodes,
+    SortedMap<String, Reading<SortedSet<String>>> volumeNodes) {
 
   /** Nothing was read. */
-  public static final UnwatchedResources UNASKED =
+  public static final UnwatchedResources NOT_QUERIED =
       new UnwatchedResources(
           Collections.emptySortedMap(),
           new Reading.Unknown<>("not queried"),
@@ -30,12 +30,12 @@ public record UnwatchedResources(
 
   public UnwatchedResources {
     objects = ImmutableSortedMap.copyOf(objects);
-    machines = machines.map(names -> Collections.unmodifiableSortedSet(new TreeSet<>(names)));
-    reach = ImmutableSortedMap.copyOf(reach);
+    schedulableNodes = schedulableNodes.map(names -> Collections.unmodifiableSortedSet(new TreeSet<>(names)));
+    volumeNodes = ImmutableSortedMap.copyOf(volumeNodes);
   }
 
   /** Returns the result of a lookup, which is unclear if there was none. */
   public ObjectLookup of(ObjectRef ref) {
-    return objects.getOrDefault(ref, new ObjectLookup.Unclear("not queried"));
+    return objects.getOrDefault(ref, new ObjectLookup.Failed("not queried"));
   }
 }

@@ -59,8 +59,8 @@ public record Manifest(ObjectRef ref, JsonObject body) {
   }
 
   /** Returns whether the object has every field of this manifest. Additional fields are ignored. */
-  public boolean isHeldBy(ObservedObject object) {
-    return ManifestMatcher.holds(object.body(), body);
+  public boolean matches(ObservedObject object) {
+    return ManifestMatcher.matches(object.body(), body);
   }
 
   /** Returns the value of the hash annotation. */

@@ -40,7 +40,7 @@ final class ManifestMatcher {
 
   private ManifestMatcher() {}
 
-  static boolean holds(JsonValue observed, JsonValue desired) {
+  static boolean matches(JsonValue observed, JsonValue desired) {
     return observed.equals(desired)
         || switch (desired) {
           case JsonObject map ->
@@ -67,7 +67,7 @@ final class ManifestMatcher {
     }
     return observed
         .get(name)
-        .map(actual -> holds(actual, desired))
+        .map(actual -> matches(actual, desired))
         .orElseGet(() -> isUnset(desired));
   }
 
@@ -87,7 +87,7 @@ final class ManifestMatcher {
     for (int i = 0; i < desired.size(); i++) {
       JsonValue item = desired.get(i);
       Optional<JsonValue> counterpart = counterpart(observed, item, i);
-      if (counterpart.isEmpty() || !holds(counterpart.get(), item)) {
+      if (counterpart.isEmpty() || !matches(counterpart.get(), item)) {
         return false;
       }
     }

@@ -1,12 +1,12 @@
 package io.acko.domain.plan;
 
-import io.acko.domain.breaker.CircuitBreaker;
-import io.acko.domain.breaker.CircuitBreakerEvent;
-import io.acko.domain.failure.Finding;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.status.OperatorState;
 import java.time.Instant;
 import java.util.List;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.breaker.CircuitBreakerEvent;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.status.OperatorState;
 
 /**
  * The result of planning a reconcile, before its steps run.
@@ -14,19 +14,19 @@ import java.util.List;
  * @param observed the state that the plan is based on
  * @param breaker the circuit breaker after its permit decision
  * @param events the circuit breaker events so far
- * @param ledger the state to persist whatever the outcome of the steps
- * @param accomplished the state to persist if every step succeeds
+ * @param stateAlways the state to persist whatever the outcome of the steps
+ * @param stateOnSuccess the state to persist if every step succeeds
  * @param warnings the validation warnings for the spec
  */
 public record ReconcileDecision(
     ObservedCluster observed,
-    ReconcileMode course,
+    ReconcileMode mode,
     ReconcilePlan plan,
     CircuitBreaker breaker,
     List<CircuitBreakerEvent> events,
-    OperatorState ledger,
-    OperatorState accomplished,
-    List<Finding> warnings,
+    OperatorState stateAlways,
+    OperatorState stateOnSuccess,
+    List<ValidationFinding> warnings,
     Instant at) {
   public ReconcileDecision {
     events = List.copyOf(events);

@@ -8,9 +8,9 @@ import java.util.List;
 public sealed interface ReconcileMode {
 
   /** The resource is being deleted. Only the deletion steps run. */
-  record Deleting(List<WaitReason> awaited) implements ReconcileMode {
+  record Deleting(List<WaitReason> waits) implements ReconcileMode {
     public Deleting {
-      awaited = List.copyOf(awaited);
+      waits = List.copyOf(waits);
     }
   }
 
@@ -24,9 +24,9 @@ public sealed interface ReconcileMode {
   record Invalid(Failure failure) implements ReconcileMode {}
 
   /** The spec is applied. Waits are reported and do not count as failures. */
-  record Active(List<WaitReason> awaited) implements ReconcileMode {
+  record Active(List<WaitReason> waits) implements ReconcileMode {
     public Active {
-      awaited = List.copyOf(awaited);
+      waits = List.copyOf(waits);
     }
   }
 }

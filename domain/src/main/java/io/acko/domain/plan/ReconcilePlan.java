@@ -56,7 +56,7 @@ public record ReconcilePlan(List<Step> steps, List<Step> independent) {
 
   private OptionalInt firstBlocking(List<StepOutcome> outcomes) {
     return IntStream.range(0, outcomes.size())
-        .filter(i -> i >= steps.size() || !steps.get(i).isAside())
+        .filter(i -> i >= steps.size() || !steps.get(i).isBestEffort())
         .filter(i -> !(outcomes.get(i) instanceof StepOutcome.Done))
         .filter(i -> !(outcomes.get(i) instanceof StepOutcome.Unchanged))
         .findFirst();

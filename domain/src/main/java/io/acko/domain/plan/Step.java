@@ -28,7 +28,7 @@ public sealed interface Step {
    * This applies to steps that disrupt a pod, delete an object, change {@code aerospike.conf} or
    * send commands. A scale-up cannot be recognized from the step alone.
    */
-  default boolean restsOnTheView() {
+  default boolean requiresFreshRead() {
     return disrupts();
   }
 
@@ -36,21 +36,21 @@ public sealed interface Step {
    * Returns whether the step is best effort. Its failure is reported, but blocks no other step and
    * is not counted by the circuit breaker.
    */
-  default boolean isAside() {
-    return target().kind().isLookedUp();
+  default boolean isBestEffort() {
+    return target().kind().isUnwatched();
   }
 
   /**
    * Turns the failure of a best-effort step into a retry, so that the breaker does not count it.
    */
   default StepOutcome effectiveOutcome(StepOutcome outcome) {
-    return isAside() && outcome instanceof StepOutcome.Failed(var failure)
+    return isBestEffort() && outcome instanceof StepOutcome.Failed(var failure)
         ? new StepOutcome.Deferred(target() + ": " + failure.message(), Duration.ofMinutes(1))
         : outcome;
   }
 
   /** A write to the API server. */
-  sealed interface OnObject extends Step {}
+  sealed interface ApiWrite extends Step {}
 
   /**
    * Applies an object with server-side apply.
@@ -59,7 +59,7 @@ public sealed interface Step {
    * @param version the required resourceVersion, if the manifest repeats observed values
    */
   record Apply(Manifest manifest, Optional<Uid> expected, Optional<ResourceVersion> version)
-      implements OnObject {
+      implements ApiWrite {
     /** Creates the step without a resourceVersion precondition. */
     public Apply(Manifest manifest, Optional<Uid> expected) {
       this(manifest, expected, Optional.empty());
@@ -72,18 +72,18 @@ public sealed interface Step {
 
     /** A pod that starts with a configuration from a stale cache would need another restart. */
     @Override
-    public boolean restsOnTheView() {
+    public boolean requiresFreshRead() {
       return expected.isPresent() && target().kind() == ObjectKind.CONFIG_MAP;
     }
   }
 
   /** Patches the metadata of the cluster resource. */
-  record PatchMetadata(ObjectRef target, MetadataPatch amendment, WritePrecondition precondition)
-      implements OnObject {
+  record PatchMetadata(ObjectRef target, MetadataPatch patch, WritePrecondition precondition)
+      implements ApiWrite {
     /** Once the finalizer is gone, a PVC that the cache missed would never be deleted. */
     @Override
-    public boolean restsOnTheView() {
-      return amendment instanceof MetadataPatch.RemoveFinalizer;
+    public boolean requiresFreshRead() {
+      return patch instanceof MetadataPatch.RemoveFinalizer;
     }
   }
 
@@ -91,9 +91,9 @@ public sealed interface Step {
    * Deletes an object without causing a further disruption: a PDB, an empty StatefulSet, a pod
    * whose Aerospike node is down, or the PVC of a pod that was just deleted.
    */
-  record Delete(ObjectRef target, WritePrecondition precondition, String why) implements OnObject {
+  record Delete(ObjectRef target, WritePrecondition precondition, String reason) implements ApiWrite {
     @Override
-    public boolean restsOnTheView() {
+    public boolean requiresFreshRead() {
       return true;
     }
   }
@@ -103,8 +103,8 @@ public sealed interface Step {
    *
    * @param from the current replica count
    */
-  record Scale(ObjectRef target, int from, int replicas, WritePrecondition precondition, String why)
-      implements OnObject {
+  record Scale(ObjectRef target, int from, int replicas, WritePrecondition precondition, String reason)
+      implements ApiWrite {
     @Override
     public boolean disrupts() {
       return replicas < from;
@@ -114,10 +114,10 @@ public sealed interface Step {
   /**
    * Removes a pod, so that its StatefulSet recreates it.
    *
-   * @param manner whether the pod is evicted or deleted
+   * @param method whether the pod is evicted or deleted
    */
-  record RestartPod(String pod, WritePrecondition precondition, String why, Method manner)
-      implements OnObject {
+  record RestartPod(String pod, WritePrecondition precondition, String reason, RemovalMethod method)
+      implements ApiWrite {
     @Override
     public ObjectRef target() {
       return new ObjectRef(ObjectKind.POD, pod);
@@ -130,11 +130,11 @@ public sealed interface Step {
   }
 
   /** How a pod is removed. */
-  enum Method {
+  enum RemovalMethod {
     /** Uses the eviction API, which respects a PDB that the user manages. */
-    EVICTED,
+    EVICT,
     /** Deletes the pod directly, because the operator's own PDB blocks all evictions by then. */
-    DELETED
+    DELETE
   }
 
   /**
@@ -142,12 +142,12 @@ public sealed interface Step {
    * change.
    *
    * @param configHash the hash of the new configuration
-   * @param process the container run that has the change; the next run starts from the old file
+   * @param containerRunId the container run that has the change; the next run starts from the old file
    *     again
    */
   record RecordConfigHash(
-      String pod, String configHash, String process, WritePrecondition precondition)
-      implements OnObject {
+      String pod, String configHash, String containerRunId, WritePrecondition precondition)
+      implements ApiWrite {
     @Override
     public ObjectRef target() {
       return new ObjectRef(ObjectKind.POD, pod);
@@ -159,34 +159,34 @@ public sealed interface Step {
    * resourceVersion, because a concurrent change may invalidate the value.
    */
   record Annotate(ObjectRef target, String annotation, String value, WritePrecondition precondition)
-      implements OnObject {
+      implements ApiWrite {
 
     /** Returns whether the only purpose is to bump the resourceVersion as a fence (ADR 0047). */
-    public boolean revokes() {
-      return annotation.equals(ObjectNames.REVOKED_VERSION);
+    public boolean isFence() {
+      return annotation.equals(ObjectNames.FENCED_VERSION);
     }
   }
 
   /**
    * Sets the pod's {@code acko.io/aerospike-ready} readiness gate condition.
    *
-   * @param holds whether the gate is satisfied
-   * @param why the CamelCase condition reason
+   * @param satisfied whether the gate is satisfied
+   * @param reason the CamelCase condition reason
    * @param message the condition message; may be empty
    * @param at the transition time, in whole seconds
    * @param uid the pod's UID. There is no resourceVersion precondition, because the kubelet updates
    *     the pod often
    */
   record SetReadinessGate(
-      String pod, boolean holds, String why, String message, Instant at, Uid uid)
-      implements OnObject {
+      String pod, boolean satisfied, String reason, String message, Instant at, Uid uid)
+      implements ApiWrite {
     @Override
     public ObjectRef target() {
       return new ObjectRef(ObjectKind.POD, pod);
     }
 
     @Override
-    public boolean isAside() {
+    public boolean isBestEffort() {
       return true;
     }
   }
@@ -197,14 +197,14 @@ public sealed interface Step {
    * @param target the cluster resource that the nodes belong to
    */
   record SendInfoCommands(
-      ObjectRef target, List<AerospikeEndpoint> nodes, List<AdminCommand> orders) implements Step {
+      ObjectRef target, List<AerospikeEndpoint> nodes, List<AdminCommand> commands) implements Step {
     public SendInfoCommands {
       nodes = List.copyOf(nodes);
-      orders = List.copyOf(orders);
+      commands = List.copyOf(commands);
     }
 
     @Override
-    public boolean restsOnTheView() {
+    public boolean requiresFreshRead() {
       return true;
     }
   }

@@ -14,15 +14,15 @@ public sealed interface StepOutcome {
   record Unchanged() implements StepOutcome {}
 
   /** The object changed concurrently, or this replica lost leadership. Not counted as a failure. */
-  record Conflict(String why) implements StepOutcome {}
+  record Conflict(String message) implements StepOutcome {}
 
   /**
    * The step must be retried later, for example because a PDB denied an eviction or an Aerospike
    * node did not respond. Not counted as a failure.
    *
-   * @param pause the delay before the retry
+   * @param retryDelay the delay before the retry
    */
-  record Deferred(String why, Duration pause) implements StepOutcome {}
+  record Deferred(String message, Duration retryDelay) implements StepOutcome {}
 
   /** The write failed, or its result is unknown. */
   record Failed(Failure failure) implements StepOutcome {}

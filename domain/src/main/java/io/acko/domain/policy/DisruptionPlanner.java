@@ -53,7 +53,7 @@ public final class DisruptionPlanner {
   public static PolicyResult plan(
       ReconcileContext context, DisruptionRequest request, String description, List<Step> steps) {
     return switch (DisruptionApproval.of(
-        context.observed(), context.ledger(), request, context.now(), context.delays())) {
+        context.observed(), context.operatorState(), request, context.now(), context.delays())) {
       case DisruptionApproval.Granted _ -> start(context, request, steps);
       case DisruptionApproval.AwaitingConfirmation(OperatorState recorded, Duration remaining) ->
           new PolicyResult.Wait(
@@ -78,7 +78,7 @@ public final class DisruptionPlanner {
         pod.name(),
         new WritePrecondition(pod.uid(), pod.version()),
         reason,
-        context.spec().disruptionBudgetDisabled() ? Step.Method.EVICTED : Step.Method.DELETED);
+        context.spec().disruptionBudgetDisabled() ? Step.RemovalMethod.EVICT : Step.RemovalMethod.DELETE);
   }
 
   private static PolicyResult start(
@@ -89,15 +89,15 @@ public final class DisruptionPlanner {
       all.addAll(LocalPvcs.release(context.observed(), request.pods()));
     }
     return new PolicyResult.Apply(
-        List.copyOf(all), Optional.of(context.ledger()), Optional.of(context.ledger()));
+        List.copyOf(all), Optional.of(context.operatorState()), Optional.of(context.operatorState()));
   }
 
   private static PolicyResult blocked(String description, List<DisruptionBlocker> blockers) {
-    SafetyCheck first = blockers.getFirst().rule();
+    SafetyCheck first = blockers.getFirst().check();
     String text =
         blockers.stream()
             .limit(MAX_REPORTED_BLOCKERS)
-            .map(DisruptionBlocker::text)
+            .map(DisruptionBlocker::message)
             .collect(Collectors.joining("; "));
     int more = blockers.size() - MAX_REPORTED_BLOCKERS;
     // This reconcile's status write satisfies the generation check but may not trigger a reconcile.

@@ -1,12 +1,12 @@
 package io.acko.domain.policy;
 
+import java.util.List;
+import java.util.Optional;
 import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.status.OperatorState;
-import java.util.List;
-import java.util.Optional;
 
 /** The result of evaluating a {@link ReconcilePolicy}. */
 public sealed interface PolicyResult {
@@ -17,13 +17,13 @@ public sealed interface PolicyResult {
   /**
    * Steps to execute.
    *
-   * @param remembered the operator state to store whatever the outcome; empty to keep the observed
+   * @param stateAlways the operator state to store whatever the outcome; empty to keep the observed
    *     one
-   * @param accomplished the operator state to store if all steps succeed; empty to keep the
+   * @param stateOnSuccess the operator state to store if all steps succeed; empty to keep the
    *     observed one
    */
   record Apply(
-      List<Step> steps, Optional<OperatorState> remembered, Optional<OperatorState> accomplished)
+      List<Step> steps, Optional<OperatorState> stateAlways, Optional<OperatorState> stateOnSuccess)
       implements PolicyResult {
     public Apply {
       steps = List.copyOf(steps);
@@ -38,9 +38,9 @@ public sealed interface PolicyResult {
    * The policy must wait. This is not a failure, but it blocks the pipeline stages that depend on
    * it.
    *
-   * @param remembered the operator state to store before the policy can continue
+   * @param state the operator state to store before the policy can continue
    */
-  record Wait(WaitReason awaited, Optional<OperatorState> remembered) implements PolicyResult {
+  record Wait(WaitReason reason, Optional<OperatorState> state) implements PolicyResult {
     public Wait(WaitReason awaited) {
       this(awaited, Optional.empty());
     }
@@ -54,7 +54,7 @@ public sealed interface PolicyResult {
     return steps.isEmpty() ? new InSync() : new Apply(steps);
   }
 
-  static PolicyResult reject(List<Finding> violations) {
+  static PolicyResult reject(List<ValidationFinding> violations) {
     return new Fail(new Failure.InvalidSpec(violations));
   }
 }

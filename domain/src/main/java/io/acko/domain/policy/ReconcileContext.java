@@ -24,15 +24,15 @@ import java.util.Optional;
 /**
  * The input of a {@link ReconcilePolicy}.
  *
- * @param ledger the stored operator state, updated with this observation
- * @param judged the validation result, computed once per reconcile; empty during deletion
+ * @param operatorState the stored operator state, updated with this observation
+ * @param validation the validation result, computed once per reconcile; empty during deletion
  */
 public record ReconcileContext(
     ObservedCluster observed,
-    OperatorState ledger,
+    OperatorState operatorState,
     Instant now,
     ReconcileDelays delays,
-    ValidatedSpec judged) {
+    ValidatedSpec validation) {
 
   /** Creates a context with the default delays. */
   public ReconcileContext(ObservedCluster observed, Instant now) {
@@ -43,7 +43,7 @@ public record ReconcileContext(
   public ReconcileContext(ObservedCluster observed, Instant now, ReconcileDelays delays) {
     this(
         observed,
-        OperationProgress.follow(DisruptionStateTracker.follow(observed, now), observed, now),
+        OperationProgress.update(DisruptionStateTracker.update(observed, now), observed, now),
         now,
         delays,
         observed.resource().deleting()
@@ -52,7 +52,7 @@ public record ReconcileContext(
   }
 
   /** Returns the pending dynamic configuration change, if there is one. */
-  public Optional<DynamicConfigPlan> live() {
+  public Optional<DynamicConfigPlan> dynamicConfigPlan() {
     return DynamicConfigPlan.of(observed);
   }
 
@@ -67,8 +67,8 @@ public record ReconcileContext(
   /**
    * Returns whether the cluster is hibernating or hibernated, so that no node needs to be queried.
    */
-  public boolean isAsleep() {
-    return HibernationProgress.hasBegun(observed);
+  public boolean isHibernating() {
+    return HibernationProgress.hasStarted(observed);
   }
 
   public ObjectNames names() {
@@ -86,7 +86,7 @@ public record ReconcileContext(
         current
             .filter(_ -> desired.ref().kind() == ObjectKind.STATEFUL_SET)
             .map(ObservedObject::version);
-    return current.filter(desired::isHeldBy).isPresent()
+    return current.filter(desired::matches).isPresent()
         ? List.of()
         : List.of(new Step.Apply(desired, current.map(ObservedObject::uid), version));
   }
@@ -99,8 +99,8 @@ public record ReconcileContext(
   }
 
   /** Returns whether the cluster has ever been observed stable. */
-  public boolean hasEverComeTogether() {
-    return ledger.disruption().lastStable().isPresent()
+  public boolean hasEverFormed() {
+    return operatorState.disruption().lastStable().isPresent()
         || resource().status().appliedSpec().isPresent();
   }
 }

@@ -5,5 +5,5 @@ package io.acko.domain.policy;
 public interface ReconcilePolicy {
 
   /** Decides what to do next. This is a pure function. */
-  PolicyResult examine(ReconcileContext context);
+  PolicyResult evaluate(ReconcileContext context);
 }

@@ -1,11 +1,20 @@
 package io.acko.domain.reconcile;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.breaker.CircuitBreakerEvent;
 import io.acko.domain.breaker.CircuitBreakerTransition;
-import io.acko.domain.breaker.HalfOpen;
-import io.acko.domain.breaker.Open;
+import io.acko.domain.breaker.HalfOpenState;
+import io.acko.domain.breaker.OpenState;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.ClusterResource;
@@ -26,15 +35,6 @@ import io.acko.domain.reconcile.report.StatusInput;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.OperatorState;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Derives the circuit breaker state, status, events and requeue time from the step outcomes. */
 final class OutcomeEvaluator {
@@ -49,23 +49,23 @@ final class OutcomeEvaluator {
     this.defaultConfig = defaultConfig;
   }
 
-  ReconcileResult settle(ReconcileDecision decision, List<StepOutcome> outcomes, Instant time) {
+  ReconcileResult evaluate(ReconcileDecision decision, List<StepOutcome> outcomes, Instant time) {
     Instant now = time.truncatedTo(ChronoUnit.MILLIS);
     ClusterResource resource = decision.observed().resource();
     CircuitBreakerTransition transition = transition(decision, outcomes, now);
     List<ClusterEvent> events = events(decision, outcomes, transition);
-    if (decision.course() instanceof ReconcileMode.Deleting(List<WaitReason> waits)) {
-      Optional<ClusterStatus> deleting = StatusCalculator.leaving(resource.status(), waits, now);
+    if (decision.mode() instanceof ReconcileMode.Deleting(List<WaitReason> waits)) {
+      Optional<ClusterStatus> deleting = StatusCalculator.deletingStatus(resource.status(), waits, now);
       return new ReconcileResult(
-          events, deleting, List.of(), RequeuePolicy.ofDeletion(outcomes, now));
+          events, deleting, List.of(), RequeueCalculator.ofDeletion(outcomes, now));
     }
     StatusInput result = result(decision, outcomes, transition, now);
-    ClusterStatus status = statusCalculator.compose(result);
+    ClusterStatus status = statusCalculator.calculate(result);
     events.addAll(EventFactory.of(resource, status));
     Requeue requeue =
-        RequeuePolicy.of(decision, outcomes, transition.next(), status, now, delays)
+        RequeueCalculator.of(decision, outcomes, transition.next(), status, now, delays)
             .or(new Requeue(StatusCalculator.overdueAt(status).filter(now::isBefore)));
-    Duration debounce = StatusCalculator.patience(resource.status(), status, result);
+    Duration debounce = StatusCalculator.debounce(resource.status(), status, result);
     boolean postpone = !status.equals(resource.status()) && debounce.isPositive();
     return new ReconcileResult(
         events,
@@ -81,7 +81,7 @@ final class OutcomeEvaluator {
       Instant now) {
     return new StatusInput(
         reportedObservation(decision, transition),
-        withDeferredSteps(decision.course(), outcomes),
+        withDeferredSteps(decision.mode(), outcomes),
         hasChanges(decision, outcomes),
         transition.next(),
         stateToPersist(decision, outcomes),
@@ -93,13 +93,13 @@ final class OutcomeEvaluator {
   private static OperatorState stateToPersist(
       ReconcileDecision decision, List<StepOutcome> outcomes) {
     if (decision.plan().succeeded(outcomes)) {
-      return decision.accomplished();
+      return decision.stateOnSuccess();
     }
-    return StepOutcomes.endedBeforeItsOrders(decision, outcomes)
+    return StepOutcomes.endedBeforeInfoCommands(decision, outcomes)
         ? decision
-            .ledger()
-            .withDynamicConfig(decision.observed().resource().status().ledger().dynamicConfig())
-        : decision.ledger();
+            .stateAlways()
+            .withDynamicConfig(decision.observed().resource().status().operatorState().dynamicConfig())
+        : decision.stateAlways();
   }
 
   /**
@@ -109,7 +109,7 @@ final class OutcomeEvaluator {
    */
   private static ObservedCluster reportedObservation(
       ReconcileDecision decision, CircuitBreakerTransition transition) {
-    return transition.next().state() instanceof Open
+    return transition.next().state() instanceof OpenState
         ? decision.observed().withNodes(Collections.emptySortedMap())
         : decision.observed();
   }
@@ -121,8 +121,8 @@ final class OutcomeEvaluator {
   private static boolean hasChanges(ReconcileDecision decision, List<StepOutcome> outcomes) {
     List<Step> steps = decision.plan().inRunOrder(outcomes);
     // Before a disruption the PDB is updated alone, so other writes may still be pending.
-    boolean disruptionRecorded = decision.ledger().disruption().current().isPresent();
-    boolean conflicted = StepOutcomes.isSuperseded(outcomes);
+    boolean disruptionRecorded = decision.stateAlways().disruption().current().isPresent();
+    boolean conflicted = StepOutcomes.hasConflict(outcomes);
     return IntStream.range(0, steps.size())
         .filter(i -> i >= outcomes.size() ? conflicted : isChange(outcomes.get(i)))
         .mapToObj(steps::get)
@@ -141,7 +141,7 @@ final class OutcomeEvaluator {
         outcomes.stream()
             .filter(StepOutcome.Deferred.class::isInstance)
             .map(StepOutcome.Deferred.class::cast)
-            .map(one -> new WaitReason("Deferred", one.why(), Optional.of(one.pause())))
+            .map(one -> new WaitReason("Deferred", one.message(), Optional.of(one.retryDelay())))
             .toList();
     return course instanceof ReconcileMode.Active(List<WaitReason> waits)
         ? new ReconcileMode.Active(Stream.concat(waits.stream(), deferred.stream()).toList())
@@ -151,8 +151,8 @@ final class OutcomeEvaluator {
   private CircuitBreakerTransition transition(
       ReconcileDecision decision, List<StepOutcome> outcomes, Instant now) {
     CircuitBreaker breaker = decision.breaker();
-    CircuitBreakerConfig config = Reconciler.policy(decision.observed().resource(), defaultConfig);
-    return switch (decision.course()) {
+    CircuitBreakerConfig config = Reconciler.breakerConfig(decision.observed().resource(), defaultConfig);
+    return switch (decision.mode()) {
       case ReconcileMode.Deleting _, ReconcileMode.Paused _, ReconcileMode.BreakerBlocked _ ->
           unchanged(breaker);
       case ReconcileMode.Invalid(Failure failure) -> breaker.failed(failure, now, config);
@@ -165,8 +165,8 @@ final class OutcomeEvaluator {
         // open for as long as the wait lasts.
         boolean succeeded =
             (waits.isEmpty() && decision.plan().succeeded(outcomes))
-                || breaker.state() instanceof HalfOpen;
-        yield succeeded && !StepOutcomes.isSuperseded(outcomes)
+                || breaker.state() instanceof HalfOpenState;
+        yield succeeded && !StepOutcomes.hasConflict(outcomes)
             ? breaker.succeeded()
             : unchanged(breaker);
       }
@@ -198,12 +198,12 @@ final class OutcomeEvaluator {
   }
 
   /** Removes the force annotations after the status write, so a crash does not lose the request. */
-  private static List<Step.OnObject> removeForceAnnotations(ReconcileDecision decision) {
+  private static List<Step.ApiWrite> removeForceAnnotations(ReconcileDecision decision) {
     ClusterResource resource = decision.observed().resource();
-    return decision.course() instanceof ReconcileMode.Paused
+    return decision.mode() instanceof ReconcileMode.Paused
         ? List.of()
         : resource.retryTokens().stream()
-            .<Step.OnObject>map(
+            .<Step.ApiWrite>map(
                 token ->
                     new Step.PatchMetadata(
                         resource.names().self(),

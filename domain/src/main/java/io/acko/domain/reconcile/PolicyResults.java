@@ -29,7 +29,7 @@ import java.util.Optional;
  *       steps are planned.
  * </ol>
  *
- * <p>Best-effort steps ({@link Step#isAside}) do not count as planned steps in rules 4 and 5.
+ * <p>Best-effort steps ({@link Step#isBestEffort}) do not count as planned steps in rules 4 and 5.
  */
 final class PolicyResults {
   private final List<Step> steps = new ArrayList<>();
@@ -49,7 +49,7 @@ final class PolicyResults {
           results.failure.isPresent() && stage.blockedBy().contains(BlockedBy.INVALID_SPEC);
       if (stage.modes().contains(mode) && !skipped) {
         for (ReconcilePolicy policy : stage.policies()) {
-          results.add(stage, policy.examine(context));
+          results.add(stage, policy.evaluate(context));
         }
       }
     }
@@ -69,7 +69,7 @@ final class PolicyResults {
     if (planClosed || (!waits.isEmpty() && stage.blockedBy().contains(BlockedBy.WAIT))) {
       return;
     }
-    if (apply.remembered().isPresent() || apply.accomplished().isPresent()) {
+    if (apply.stateAlways().isPresent() || apply.stateOnSuccess().isPresent()) {
       planClosed = true;
       if (hasRequiredSteps()) {
         return;
@@ -83,7 +83,7 @@ final class PolicyResults {
   }
 
   private boolean hasRequiredSteps() {
-    return !steps.stream().allMatch(Step::isAside);
+    return !steps.stream().allMatch(Step::isBestEffort);
   }
 
   ReconcilePlan plan() {
@@ -91,7 +91,7 @@ final class PolicyResults {
   }
 
   List<WaitReason> waits() {
-    return waits.stream().map(PolicyResult.Wait::awaited).toList();
+    return waits.stream().map(PolicyResult.Wait::reason).toList();
   }
 
   Optional<Failure> failure() {
@@ -101,16 +101,16 @@ final class PolicyResults {
   /** Returns the disruption state to persist whatever the outcome of the steps, if it changes. */
   Optional<OperatorState> stateAlways() {
     return exclusive
-        .flatMap(PolicyResult.Apply::remembered)
+        .flatMap(PolicyResult.Apply::stateAlways)
         .or(
             () ->
                 waits.isEmpty() || hasRequiredSteps()
                     ? Optional.empty()
-                    : waits.getFirst().remembered());
+                    : waits.getFirst().state());
   }
 
   /** Returns the disruption state to persist if every step succeeds, if it changes. */
   Optional<OperatorState> stateOnSuccess() {
-    return exclusive.flatMap(PolicyResult.Apply::accomplished);
+    return exclusive.flatMap(PolicyResult.Apply::stateOnSuccess);
   }
 }

@@ -1,10 +1,15 @@
 package io.acko.domain.reconcile;
 
+import io.acko.domain.reconcile.PipelineStage.Mode;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.breaker.CircuitBreakerDecision;
 import io.acko.domain.breaker.CircuitBreakerTransition;
-import io.acko.domain.breaker.InputFingerprint;
-import io.acko.domain.breaker.Open;
-import io.acko.domain.breaker.ReconcilePermit;
+import io.acko.domain.breaker.OpenState;
+import io.acko.domain.breaker.ReconcileInputHash;
 import io.acko.domain.disruption.DisruptionStateTracker;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.json.JsonDigest;
@@ -18,19 +23,14 @@ import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.policy.ReconcileContext;
-import io.acko.domain.reconcile.PipelineStage.Mode;
 import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.state.dynamicconfig.GetConfigQuery;
 import io.acko.domain.status.OperatorState;
-import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * Reconciles a cluster in two pure functions.
  *
- * <p>{@link #decide} plans the writes, and {@link #settle} evaluates their outcomes. The caller
+ * <p>{@link #plan} plans the writes, and {@link #complete} evaluates their outcomes. The caller
  * runs the steps in between, so a reconcile can be previewed, replayed and simulated.
  */
 public final class Reconciler {
@@ -63,22 +63,22 @@ public final class Reconciler {
    * Returns the Aerospike nodes to query before planning. There are none during deletion, or while
    * the breaker is open and no pod waits for its readiness gate.
    */
-  public List<AerospikeEndpoint> inquiry(ObservedCluster observed, Instant now) {
+  public List<AerospikeEndpoint> nodesToQuery(ObservedCluster observed, Instant now) {
     ClusterResource resource = observed.resource();
     boolean blocked =
-        resource.status().breaker().state() instanceof Open
-            && (resource.spec().paused() || permit(resource, now) instanceof ReconcilePermit.Deny);
+        resource.status().breaker().state() instanceof OpenState
+            && (resource.spec().paused() || permit(resource, now) instanceof CircuitBreakerDecision.Deny);
     boolean skipQueries = blocked && observed.pods().stream().noneMatch(ObservedPod::waitsForGate);
     return resource.deleting() || skipQueries ? List.of() : observed.servers();
   }
 
   /** Returns the runtime configuration to read before planning; empty without a dynamic change. */
-  public Optional<GetConfigQuery> settingsInquiry(ObservedCluster observed) {
+  public Optional<GetConfigQuery> runtimeConfigQuery(ObservedCluster observed) {
     return GetConfigQuery.of(observed);
   }
 
   /** Selects the cluster's mode, evaluates the policies that run in it and returns the plan. */
-  public ReconcileDecision decide(ObservedCluster observed, Instant now) {
+  public ReconcileDecision plan(ObservedCluster observed, Instant now) {
     ClusterResource resource = observed.resource();
     ReconcileContext context = new ReconcileContext(observed, now, delays);
     CircuitBreakerTransition unchanged =
@@ -91,9 +91,9 @@ public final class Reconciler {
       return decision(
           context, new ReconcileMode.Paused(), evaluate(Mode.PAUSED, context), unchanged);
     }
-    ReconcilePermit permit = permit(resource, now);
+    CircuitBreakerDecision permit = permit(resource, now);
     if (permit
-        instanceof ReconcilePermit.Deny(CircuitBreakerTransition transition, Instant until)) {
+        instanceof CircuitBreakerDecision.Deny(CircuitBreakerTransition transition, Instant until)) {
       // The nodes were queried only for the readiness gates, so the status must not use the
       // answers.
       ReconcileContext withoutNodes =
@@ -104,7 +104,7 @@ public final class Reconciler {
           evaluate(Mode.BREAKER_OPEN, context),
           transition);
     }
-    PolicyResults results = evaluate(context.isAsleep() ? Mode.HIBERNATED : Mode.ACTIVE, context);
+    PolicyResults results = evaluate(context.isHibernating() ? Mode.HIBERNATED : Mode.ACTIVE, context);
     ReconcileMode mode =
         results
             .failure()
@@ -114,9 +114,9 @@ public final class Reconciler {
   }
 
   /** Derives the status, the events and the next reconcile from the outcomes of the steps. */
-  public ReconcileResult settle(
+  public ReconcileResult complete(
       ReconcileDecision decision, List<StepOutcome> outcomes, Instant now) {
-    return outcomeEvaluator.settle(decision, outcomes, now);
+    return outcomeEvaluator.evaluate(decision, outcomes, now);
   }
 
   private static PolicyResults evaluate(Mode mode, ReconcileContext context) {
@@ -129,7 +129,7 @@ public final class Reconciler {
       PolicyResults results,
       CircuitBreakerTransition breaker) {
     ObservedCluster observed = context.observed();
-    OperatorState current = DisruptionStateTracker.withoutIdleWord(context.ledger(), observed);
+    OperatorState current = DisruptionStateTracker.withoutUnstartedDisruption(context.operatorState(), observed);
     OperatorState always = results.stateAlways().orElse(current);
     return new ReconcileDecision(
         observed,
@@ -137,25 +137,25 @@ public final class Reconciler {
         results.plan(),
         breaker.next(),
         breaker.events(),
-        DisruptionStateTracker.withWhatIsGivenUp(always, observed),
-        DisruptionStateTracker.withWhatIsGivenUp(results.stateOnSuccess().orElse(always), observed),
-        context.judged().warnings(),
+        DisruptionStateTracker.withCancelledDisruption(always, observed),
+        DisruptionStateTracker.withCancelledDisruption(results.stateOnSuccess().orElse(always), observed),
+        context.validation().warnings(),
         context.now());
   }
 
-  private ReconcilePermit permit(ClusterResource resource, Instant now) {
+  private CircuitBreakerDecision permit(ClusterResource resource, Instant now) {
     return resource
         .status()
         .breaker()
         .permit(
-            InputFingerprint.of(
+            ReconcileInputHash.of(
                 resource.uid().text(),
                 resource.generation(),
                 references(resource.template()),
                 operatorVersion),
             resource.retryToken(),
             now,
-            policy(resource, defaultConfig));
+            breakerConfig(resource, defaultConfig));
   }
 
   /** Identifies the referenced template, so that a template change resets the circuit breaker. */
@@ -168,7 +168,7 @@ public final class Reconciler {
     };
   }
 
-  static CircuitBreakerConfig policy(ClusterResource resource, CircuitBreakerConfig defaultConfig) {
-    return resource.spec().circuitBreaker().over(defaultConfig);
+  static CircuitBreakerConfig breakerConfig(ClusterResource resource, CircuitBreakerConfig defaultConfig) {
+    return resource.spec().circuitBreaker().applyTo(defaultConfig);
   }
 }

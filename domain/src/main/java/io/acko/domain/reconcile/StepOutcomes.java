@@ -18,12 +18,12 @@ final class StepOutcomes {
         .findFirst();
   }
 
-  static boolean isSuperseded(List<StepOutcome> outcomes) {
+  static boolean hasConflict(List<StepOutcome> outcomes) {
     return outcomes.stream().anyMatch(StepOutcome.Conflict.class::isInstance);
   }
 
   /** Returns whether the plan has info commands but failed or conflicted before sending any. */
-  static boolean endedBeforeItsOrders(ReconcileDecision decision, List<StepOutcome> outcomes) {
+  static boolean endedBeforeInfoCommands(ReconcileDecision decision, List<StepOutcome> outcomes) {
     List<Step> steps = decision.plan().inRunOrder(outcomes);
     int first =
         (int) steps.stream().takeWhile(step -> !(step instanceof Step.SendInfoCommands)).count();

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param nodePort whether the advertised port is the node port of the pod's Service
  */
-public record AccessAddressSource(AccessAddressType channel, Origin origin, boolean nodePort) {
+public record AccessAddressSource(AccessAddressType type, Origin origin, boolean nodePort) {
 
   /** Where the address comes from. */
   public enum Origin {
@@ -19,7 +19,7 @@ public record AccessAddressSource(AccessAddressType channel, Origin origin, bool
     /** An annotation that the administrator sets on the Kubernetes node. */
     HOST_CONFIGURED,
     /** The address of the pod's LoadBalancer Service. */
-    BALANCER
+    LOAD_BALANCER
   }
 
   /** Parses one access type of {@code aerospikeNetworkPolicy}; absent if it is unknown. */
@@ -33,7 +33,7 @@ public record AccessAddressSource(AccessAddressType channel, Origin origin, bool
       case "hostExternal" ->
           Optional.of(
               via == NetworkSettings.ServiceType.LOAD_BALANCER
-                  ? new AccessAddressSource(channel, Origin.BALANCER, false)
+                  ? new AccessAddressSource(channel, Origin.LOAD_BALANCER, false)
                   : new AccessAddressSource(channel, Origin.HOST_EXTERNAL, nodePort));
       case "configuredIP" ->
           Optional.of(new AccessAddressSource(channel, Origin.HOST_CONFIGURED, nodePort));
@@ -46,20 +46,20 @@ public record AccessAddressSource(AccessAddressType channel, Origin origin, bool
     return switch (origin) {
       case POD -> "MY_POD_IP";
       case HOST -> "MY_NODE_IP";
-      case HOST_EXTERNAL, HOST_CONFIGURED, BALANCER -> channel.addressPlaceholder();
+      case HOST_EXTERNAL, HOST_CONFIGURED, LOAD_BALANCER -> type.addressPlaceholder();
     };
   }
 
   /** Returns whether the operator must pass the address or the port to the pod. */
-  public boolean isTold() {
-    return nodePort || isAddressTold();
+  public boolean isInjected() {
+    return nodePort || isAddressInjected();
   }
 
   /** Returns whether the operator must pass the address to the pod. */
-  public boolean isAddressTold() {
+  public boolean isAddressInjected() {
     return switch (origin) {
       case POD, HOST -> false;
-      case HOST_EXTERNAL, HOST_CONFIGURED, BALANCER -> true;
+      case HOST_EXTERNAL, HOST_CONFIGURED, LOAD_BALANCER -> true;
     };
   }
 }

@@ -44,7 +44,7 @@ public enum AccessAddressType {
   }
 
   /** Returns the Kubernetes node annotation that holds the address for {@code configuredIP}. */
-  public String hostAnnotation() {
+  public String nodeAnnotation() {
     return "acko.io/" + addressSetting();
   }
 }

@@ -30,7 +30,7 @@ public record CircuitBreakerOverrides(
         breaker.text("maxOpenDuration").flatMap(CircuitBreakerOverrides::duration));
   }
 
-  public CircuitBreakerConfig over(CircuitBreakerConfig operator) {
+  public CircuitBreakerConfig applyTo(CircuitBreakerConfig operator) {
     Duration initial = initialBackoff.orElse(operator.backoff().initial());
     Duration cap = maxBackoff.orElse(operator.backoff().cap());
     return new CircuitBreakerConfig(

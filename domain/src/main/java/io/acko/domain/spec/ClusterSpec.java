@@ -21,7 +21,7 @@ import java.util.TreeSet;
  * @param aerospikeConfig the server configuration, which is free-form
  * @param rollingUpdateBatchSize the top-level field; see {@link #restartBatch()}
  * @param maxUnavailable a number or a percentage, passed through to the PDB
- * @param blockedMachines {@code k8sNodeBlockList}: Kubernetes nodes that must not run a pod
+ * @param blockedNodes {@code k8sNodeBlockList}: Kubernetes nodes that must not run a pod
  * @param operation the first entry of {@code spec.operations}; validation allows only one
  * @param maintenanceWindows the valid windows; absent if disruptions are allowed at any time
  * @param hasAccessControl whether {@code aerospikeAccessControl} is set, which CE does not support
@@ -42,7 +42,7 @@ public record ClusterSpec(
     Optional<IntOrPercent> rollingUpdateBatchSize,
     boolean disruptionBudgetDisabled,
     Optional<JsonValue> maxUnavailable,
-    SortedSet<String> blockedMachines,
+    SortedSet<String> blockedNodes,
     Optional<OnDemandOperation> operation,
     Optional<List<MaintenanceWindow>> maintenanceWindows,
     boolean paused,
@@ -54,7 +54,7 @@ public record ClusterSpec(
     JsonObject document) {
 
   public ClusterSpec {
-    blockedMachines = Collections.unmodifiableSortedSet(new TreeSet<>(blockedMachines));
+    blockedNodes = Collections.unmodifiableSortedSet(new TreeSet<>(blockedNodes));
   }
 
   /** Parses a spec. */

@@ -22,15 +22,15 @@ public final class EffectiveSpec {
    * @param template the spec of the template; empty if there is none
    */
   public static JsonObject of(JsonObject spec, JsonObject template, ObjectNames names) {
-    JsonObject base = TemplateOverridesMerge.overridden(template, spec.map("overrides"));
+    JsonObject base = TemplateOverridesMerge.apply(template, spec.map("overrides"));
     if (base.isEmpty()) {
       return spec;
     }
     JsonObject effective = spec;
-    effective = orElse(effective, "size", base, EffectiveSpec::isNone);
-    effective = orElse(effective, "image", base, EffectiveSpec::isNone);
-    effective = new TemplateConfigMerge(base.map("aerospikeConfig")).under(effective);
-    effective = new TemplatePodMerge(base, names).under(effective);
+    effective = orElse(effective, "size", base, EffectiveSpec::isUnset);
+    effective = orElse(effective, "image", base, EffectiveSpec::isUnset);
+    effective = new TemplateConfigMerge(base.map("aerospikeConfig")).mergeInto(effective);
+    effective = new TemplatePodMerge(base, names).mergeInto(effective);
     effective = withStorage(effective, base);
     effective = withMonitoring(effective, base);
     return orElse(effective, "aerospikeNetworkPolicy", base, JsonValue::isEmpty);
@@ -40,7 +40,7 @@ public final class EffectiveSpec {
     return spec.get("monitoring").filter(own -> !own.isEmpty()).isPresent()
             || !(base.get("monitoring").orElse(null) instanceof JsonObject monitoring)
         ? spec
-        : spec.with("monitoring", MonitoringDefaults.complete(monitoring));
+        : spec.with("monitoring", MonitoringDefaults.applyDefaults(monitoring));
   }
 
   private static JsonObject withStorage(JsonObject spec, JsonObject base) {
@@ -63,7 +63,7 @@ public final class EffectiveSpec {
             .orElse(JsonArray.ofTexts(List.of("ReadWriteOnce")));
     JsonObject claim =
         JsonObject.build()
-            .put("storageClass", storage.get("storageClassName").filter(name -> !isNone(name)))
+            .put("storageClass", storage.get("storageClassName").filter(name -> !isUnset(name)))
             .put(
                 "volumeMode",
                 storage.text("volumeMode").filter(m -> !m.isEmpty()).orElse("Filesystem"))
@@ -85,7 +85,7 @@ public final class EffectiveSpec {
   }
 
   /** Returns whether a value counts as unset: absent, zero or the empty string. */
-  static boolean isNone(JsonValue value) {
+  static boolean isUnset(JsonValue value) {
     return value.isEmpty()
         || value.asText().filter(text -> text.isEmpty() || text.equals("0")).isPresent();
   }

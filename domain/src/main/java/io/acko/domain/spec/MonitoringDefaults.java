@@ -13,7 +13,7 @@ public final class MonitoringDefaults {
   private MonitoringDefaults() {}
 
   /** Returns the section with its defaults; unchanged if monitoring is disabled. */
-  public static JsonObject complete(JsonObject monitoring) {
+  public static JsonObject applyDefaults(JsonObject monitoring) {
     if (!isEnabled(monitoring)) {
       return monitoring;
     }
@@ -30,7 +30,7 @@ public final class MonitoringDefaults {
   }
 
   private static JsonObject orElse(JsonObject map, String field, JsonValue defaultValue) {
-    return map.get(field).filter(value -> !EffectiveSpec.isNone(value)).isPresent()
+    return map.get(field).filter(value -> !EffectiveSpec.isUnset(value)).isPresent()
         ? map
         : map.with(field, defaultValue);
   }

@@ -27,15 +27,15 @@ public enum ObjectKind {
   private static final Set<ObjectKind> UNWATCHED = EnumSet.of(SERVICE_MONITOR, PROMETHEUS_RULE);
 
   private static final List<ObjectKind> WATCHED =
-      Arrays.stream(values()).filter(kind -> !kind.isLookedUp()).toList();
+      Arrays.stream(values()).filter(kind -> !kind.isUnwatched()).toList();
 
   /** Returns the kinds that are watched. */
-  public static List<ObjectKind> followed() {
+  public static List<ObjectKind> watched() {
     return WATCHED;
   }
 
   /** Returns whether this kind is read on demand instead of watched. */
-  public boolean isLookedUp() {
+  public boolean isUnwatched() {
     return UNWATCHED.contains(this);
   }
 
@@ -62,7 +62,7 @@ public enum ObjectKind {
   }
 
   /** Returns whether this is a watched kind whose CRD may not be installed. */
-  public boolean mayBeUnserved() {
+  public boolean mayBeUninstalled() {
     return this == CILIUM_NETWORK_POLICY;
   }
 }

@@ -33,33 +33,33 @@ public record ObjectNames(ClusterKey cluster) {
   public static final String VOLUME_STATE = "acko.io/volume-state";
 
   /** Pod annotation: the id that marks the PVCs of its StatefulSet for initialization. */
-  public static final String CLAIM_MARK = "acko.io/volume-init-id";
+  public static final String VOLUME_INIT_ID = "acko.io/volume-init-id";
 
   /** Pod annotation: the init or wipe command to run on its volumes before the server starts. */
-  public static final String VOLUME_ORDER = "acko.io/volume-init-command";
+  public static final String VOLUME_INIT_COMMAND = "acko.io/volume-init-command";
 
   public static final String CONFIG_HASH = "acko.io/config-hash";
 
   /** Pod annotation: the container run whose configuration was changed dynamically. */
-  public static final String CHANGED_IN = "acko.io/dynamic-config-run-id";
+  public static final String DYNAMIC_CONFIG_RUN_ID = "acko.io/dynamic-config-run-id";
 
   /**
    * The annotation that is written to bump the resourceVersion of a cancelled disruption's target
    * (ADR 0047).
    */
-  public static final String REVOKED_VERSION = "acko.io/fenced-version";
+  public static final String FENCED_VERSION = "acko.io/fenced-version";
 
   /** Pod annotation: the access addresses that the operator passes to the init container. */
-  public static final String ADVERTISED = "acko.io/advertised-addresses";
+  public static final String ADVERTISED_ADDRESSES = "acko.io/advertised-addresses";
 
-  /** The downward API volume that exposes {@link #ADVERTISED}, in the pods that need it. */
+  /** The downward API volume that exposes {@link #ADVERTISED_ADDRESSES}, in the pods that need it. */
   public static final String ADVERTISED_VOLUME = "aerospike-advertised";
 
   /** Pod annotation: the Kubernetes nodes that were on the block list when the pod was created. */
-  public static final String KEEPS_OFF = "acko.io/blocked-nodes";
+  public static final String BLOCKED_NODES = "acko.io/blocked-nodes";
 
   /** StatefulSet annotation: the number of replicas before hibernation. */
-  public static final String ASLEEP = "acko.io/hibernated-replicas";
+  public static final String HIBERNATED_REPLICAS = "acko.io/hibernated-replicas";
 
   public static final String POD_SPEC_HASH = "acko.io/podspec-hash";
   public static final String FINALIZER = "acko.io/storage-finalizer";
@@ -74,7 +74,7 @@ public record ObjectNames(ClusterKey cluster) {
    * The init container that delays the server until the operator confirms that the volumes are
    * ready.
    */
-  public static final String GATE_CONTAINER = "aerospike-wait-volumes";
+  public static final String WAIT_VOLUMES_CONTAINER = "aerospike-wait-volumes";
 
   public static final String EXPORTER_CONTAINER = "aerospike-prometheus-exporter";
   public static final String NAME_LABEL = "app.kubernetes.io/name";
@@ -132,7 +132,7 @@ public record ObjectNames(ClusterKey cluster) {
   }
 
   /** Returns the PVC that the StatefulSet controller creates for a pod's volume. */
-  public static ObjectRef claim(String volume, String pod) {
+  public static ObjectRef pvc(String volume, String pod) {
     return new ObjectRef(ObjectKind.PERSISTENT_VOLUME_CLAIM, volume + "-" + pod);
   }
 

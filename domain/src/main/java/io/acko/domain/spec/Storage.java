@@ -9,18 +9,18 @@ import java.util.Optional;
  * The volumes of a cluster or rack.
  *
  * @param cleanupThreads how many volumes of a pod are initialized or wiped in parallel
- * @param releasedOnRestart the storage classes whose PVCs are deleted on a planned restart, so that
+ * @param classesDeletedOnRestart the storage classes whose PVCs are deleted on a planned restart, so that
  *     the pod can move to another Kubernetes node; empty unless {@code deleteLocalStorageOnRestart}
  *     is set
  */
-public record Storage(List<Volume> volumes, int cleanupThreads, List<String> releasedOnRestart) {
+public record Storage(List<Volume> volumes, int cleanupThreads, List<String> classesDeletedOnRestart) {
 
   /** No volumes. */
   public static final Storage NONE = new Storage(List.of(), 1, List.of());
 
   public Storage {
     volumes = List.copyOf(volumes);
-    releasedOnRestart = List.copyOf(releasedOnRestart);
+    classesDeletedOnRestart = List.copyOf(classesDeletedOnRestart);
   }
 
   static Storage read(JsonObject storage) {
@@ -35,21 +35,21 @@ public record Storage(List<Volume> volumes, int cleanupThreads, List<String> rel
   }
 
   /** Returns the volumes that are backed by PVCs, in spec order. */
-  public List<Volume> claims() {
+  public List<Volume> pvcVolumes() {
     return volumes.stream()
-        .filter(volume -> volume.source() instanceof VolumeSource.Claim)
+        .filter(volume -> volume.source() instanceof VolumeSource.PvcTemplate)
         .toList();
   }
 
   /** Returns the volume with this name, if it is backed by a PVC. */
-  public Optional<Volume> claim(String name) {
-    return claims().stream().filter(volume -> volume.name().equals(name)).findFirst();
+  public Optional<Volume> pvcVolume(String name) {
+    return pvcVolumes().stream().filter(volume -> volume.name().equals(name)).findFirst();
   }
 
   /** Returns the volume that contains a file: the one with the longest matching mount path. */
-  public Optional<Volume> holding(String file) {
+  public Optional<Volume> volumeContaining(String file) {
     return volumes.stream()
-        .filter(volume -> volume.isAbove(file))
+        .filter(volume -> volume.containsPath(file))
         .max(Comparator.comparingInt(volume -> volume.mount().length()));
   }
 }

@@ -15,7 +15,7 @@ record TemplateConfigMerge(JsonObject config) {
   private static final String CONFIG = "aerospikeConfig";
   private static final List<String> HEARTBEAT = List.of("mode", "interval", "timeout");
 
-  JsonObject under(JsonObject spec) {
+  JsonObject mergeInto(JsonObject spec) {
     JsonValue own = spec.get(CONFIG).orElse(JsonObject.EMPTY);
     if (config.isEmpty() || !(own instanceof JsonObject written)) {
       return spec;
@@ -41,7 +41,7 @@ record TemplateConfigMerge(JsonObject config) {
     }
     JsonObject merged = own;
     for (String field : HEARTBEAT) {
-      Optional<JsonValue> value = given.get(field).filter(one -> !EffectiveSpec.isNone(one));
+      Optional<JsonValue> value = given.get(field).filter(one -> !EffectiveSpec.isUnset(one));
       merged =
           own.get(field).isEmpty() && value.isPresent() ? merged.with(field, value.get()) : merged;
     }

@@ -19,7 +19,7 @@ final class TemplateOverridesMerge {
 
   private TemplateOverridesMerge() {}
 
-  static JsonObject overridden(JsonObject template, JsonObject overrides) {
+  static JsonObject apply(JsonObject template, JsonObject overrides) {
     JsonObject all = template;
     for (String field : REPLACED_FIELDS) {
       Optional<JsonValue> over = overrides.get(field).filter(value -> !value.isEmpty());

@@ -15,7 +15,7 @@ record TemplatePodMerge(JsonObject template, ObjectNames names) {
   private static final List<String> SCHEDULING =
       List.of("tolerations", "topologySpreadConstraints", "podManagementPolicy");
 
-  JsonObject under(JsonObject spec) {
+  JsonObject mergeInto(JsonObject spec) {
     JsonValue own = spec.get("podSpec").orElse(JsonObject.EMPTY);
     if (!own.isEmpty() && !(own instanceof JsonObject)) {
       return spec;

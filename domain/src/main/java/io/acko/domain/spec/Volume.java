@@ -51,7 +51,7 @@ public record Volume(
   private static VolumeInitMethod method(
       JsonObject volume, String field, VolumeSource source, JsonObject storage) {
     return switch (source) {
-      case VolumeSource.Claim claim ->
+      case VolumeSource.PvcTemplate claim ->
           volume
               .nonEmptyText(field)
               .or(() -> policy(source, storage).text(field))
@@ -63,20 +63,20 @@ public record Volume(
 
   private static JsonObject policy(VolumeSource source, JsonObject storage) {
     return switch (source) {
-      case VolumeSource.Claim claim ->
+      case VolumeSource.PvcTemplate claim ->
           storage.map(claim.isBlock() ? "blockVolumePolicy" : "filesystemVolumePolicy");
       case VolumeSource.PassedThrough _, VolumeSource.Missing _ -> JsonObject.EMPTY;
     };
   }
 
   /** Returns whether the volume has an init or wipe method. */
-  public boolean isEverCleared() {
+  public boolean hasInitOrWipeMethod() {
     return init != VolumeInitMethod.NONE || wipe != VolumeInitMethod.NONE;
   }
 
   /** Returns whether the volume is a raw block device. */
   public boolean isBlock() {
-    return source instanceof VolumeSource.Claim claim && claim.isBlock();
+    return source instanceof VolumeSource.PvcTemplate claim && claim.isBlock();
   }
 
   /** Returns the mount path in the server container, or the empty string. */
@@ -92,12 +92,12 @@ public record Volume(
   }
 
   /** Returns whether a file is under this volume's mount path. */
-  public boolean isAbove(String file) {
-    return isAbove(mount(), file);
+  public boolean containsPath(String file) {
+    return containsPath(mount(), file);
   }
 
   /** Returns whether a path is the directory itself or inside it. */
-  public static boolean isAbove(String directory, String file) {
+  public static boolean containsPath(String directory, String file) {
     return !directory.isEmpty()
         && (file.equals(directory)
             || file.startsWith(directory.equals("/") ? "/" : directory + "/"));

@@ -9,7 +9,7 @@ import java.util.Optional;
 public sealed interface VolumeSource {
 
   /** One PVC per pod. */
-  record Claim(
+  record PvcTemplate(
       Optional<String> storageClass,
       String mode,
       String size,
@@ -38,7 +38,7 @@ public sealed interface VolumeSource {
 
   private static VolumeSource readClaim(JsonObject claim) {
     JsonArray modes = claim.list("accessModes");
-    return new Claim(
+    return new PvcTemplate(
         claim.nonEmptyText("storageClass"),
         claim.nonEmptyText("volumeMode").orElse("Filesystem"),
         claim.text("size").orElse(""),

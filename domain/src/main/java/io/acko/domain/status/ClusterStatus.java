@@ -20,7 +20,7 @@ import java.util.SortedMap;
  * @param failedReconcileCount the number of consecutive failures
  * @param lastReconcileError at most 256 bytes; empty after a success
  * @param pendingRestartPods pods that need a restart to match the spec
- * @param ledger the state that must survive an operator restart
+ * @param operatorState the state that must survive an operator restart
  * @param templateSnapshot the snapshot of the template that the cluster uses
  * @param seedsEndpoint the seed address for clients outside the Kubernetes cluster
  * @param restarts the most recent restarts, newest first
@@ -44,7 +44,7 @@ public record ClusterStatus(
     String lastReconcileError,
     CircuitBreaker breaker,
     List<String> pendingRestartPods,
-    OperatorState ledger,
+    OperatorState operatorState,
     Optional<TemplateSnapshot> templateSnapshot,
     Optional<String> seedsEndpoint,
     List<PodRestart> restarts) {
@@ -65,23 +65,23 @@ public record ClusterStatus(
 
   /** Returns the condition of the given type if its status is {@code True}. */
   public Optional<Condition> trueCondition(ConditionType type) {
-    return condition(type).filter(condition -> condition.truth() == Condition.Status.TRUE);
+    return condition(type).filter(condition -> condition.status() == Condition.Status.TRUE);
   }
 
   /**
    * Returns whether ACKO wrote this status. This operator always sets {@code CircuitBreakerOpen}.
    */
-  public boolean isForeign() {
+  public boolean isWrittenByAcko() {
     return condition(ConditionType.CIRCUIT_BREAKER_OPEN).isEmpty();
   }
 
   /** Returns a copy with the given applied spec. */
-  public ClusterStatus applied(JsonObject spec) {
+  public ClusterStatus withAppliedSpec(JsonObject spec) {
     return toBuilder().appliedSpec(Optional.of(spec)).build();
   }
 
   /** Returns a copy with the given last reconcile time. */
-  public ClusterStatus reconciledAt(Optional<Instant> time) {
+  public ClusterStatus withLastReconcileTime(Optional<Instant> time) {
     return toBuilder().lastReconcileTime(time).build();
   }
 
@@ -116,7 +116,7 @@ public record ClusterStatus(
         .lastReconcileError(lastReconcileError)
         .breaker(breaker)
         .pendingRestartPods(pendingRestartPods)
-        .ledger(ledger)
+        .operatorState(operatorState)
         .templateSnapshot(templateSnapshot)
         .seedsEndpoint(seedsEndpoint)
         .restarts(restarts);
@@ -142,7 +142,7 @@ public record ClusterStatus(
     private String lastReconcileError = "";
     private CircuitBreaker breaker = CircuitBreaker.NEW;
     private List<String> pendingRestartPods = List.of();
-    private OperatorState ledger = OperatorState.EMPTY;
+    private OperatorState operatorState = OperatorState.EMPTY;
     private Optional<TemplateSnapshot> templateSnapshot = Optional.empty();
     private Optional<String> seedsEndpoint = Optional.empty();
     private List<PodRestart> restarts = List.of();
@@ -239,8 +239,8 @@ public record ClusterStatus(
       return this;
     }
 
-    public Builder ledger(OperatorState value) {
-      ledger = value;
+    public Builder operatorState(OperatorState value) {
+      operatorState = value;
       return this;
     }
 
@@ -279,7 +279,7 @@ public record ClusterStatus(
           lastReconcileError,
           breaker,
           pendingRestartPods,
-          ledger,
+          operatorState,
           templateSnapshot,
           seedsEndpoint,
           restarts);

@@ -5,15 +5,15 @@ import java.time.Instant;
 /**
  * A status condition of a cluster.
  *
- * @param since when its status last changed
+ * @param lastTransitionTime when its status last changed
  */
 public record Condition(
     ConditionType type,
-    Status truth,
+    Status status,
     String reason,
     String message,
     long observedGeneration,
-    Instant since) {
+    Instant lastTransitionTime) {
 
   /** The status of a condition. */
   public enum Status {

@@ -25,13 +25,13 @@ public sealed interface DisruptionType {
    * Removes the last pod of a StatefulSet.
    *
    * @param replicas the replica count before the scale-down
-   * @param records the record count of each namespace before the scale-down; empty until the
+   * @param recordCounts the record count of each namespace before the scale-down; empty until the
    *     disruption is recorded
    */
-  record ScaleDown(String statefulSet, int replicas, SortedMap<String, Long> records)
+  record ScaleDown(String statefulSet, int replicas, SortedMap<String, Long> recordCounts)
       implements DisruptionType {
     public ScaleDown {
-      records = ImmutableSortedMap.copyOf(records);
+      recordCounts = ImmutableSortedMap.copyOf(recordCounts);
     }
   }
 

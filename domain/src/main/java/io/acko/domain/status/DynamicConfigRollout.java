@@ -11,24 +11,24 @@ import java.util.TreeMap;
  * A dynamic configuration change, tracked until every Aerospike node has reported the new values or
  * its previous ones.
  *
- * @param wish the hash of the desired configuration; a different hash starts a new rollout
+ * @param configHash the hash of the desired configuration; a different hash starts a new rollout
  * @param stage the current stage
- * @param tries how often the commands were sent in this stage
- * @param servers the pods to change, by name. A recreated pod starts with the new file instead
- * @param wanted the configuration hash to record on each pod once it has the new values
- * @param before the previous values, by pod name and set-config command prefix
- * @param refused a description of the values that a node did not apply after a retry, by pod name
- * @param since when the rollout started
+ * @param attempts how often the commands were sent in this stage
+ * @param pods the pods to change, by name. A recreated pod starts with the new file instead
+ * @param desiredHashes the configuration hash to record on each pod once it has the new values
+ * @param previousValues the previous values, by pod name and set-config command prefix
+ * @param rejected a description of the values that a node did not apply after a retry, by pod name
+ * @param startTime when the rollout started
  */
 public record DynamicConfigRollout(
-    String wish,
+    String configHash,
     Stage stage,
-    int tries,
-    SortedMap<String, Uid> servers,
-    SortedMap<String, String> wanted,
-    SortedMap<String, SortedMap<String, String>> before,
-    SortedMap<String, String> refused,
-    Instant since) {
+    int attempts,
+    SortedMap<String, Uid> pods,
+    SortedMap<String, String> desiredHashes,
+    SortedMap<String, SortedMap<String, String>> previousValues,
+    SortedMap<String, String> rejected,
+    Instant startTime) {
 
   /** The stage of a rollout. */
   public enum Stage {
@@ -41,27 +41,27 @@ public record DynamicConfigRollout(
   }
 
   public DynamicConfigRollout {
-    servers = ImmutableSortedMap.copyOf(servers);
-    wanted = ImmutableSortedMap.copyOf(wanted);
+    pods = ImmutableSortedMap.copyOf(pods);
+    desiredHashes = ImmutableSortedMap.copyOf(desiredHashes);
     TreeMap<String, SortedMap<String, String>> copy = new TreeMap<>();
-    before.forEach((pod, values) -> copy.put(pod, ImmutableSortedMap.copyOf(values)));
-    before = Collections.unmodifiableSortedMap(copy);
-    refused = ImmutableSortedMap.copyOf(refused);
+    previousValues.forEach((pod, values) -> copy.put(pod, ImmutableSortedMap.copyOf(values)));
+    previousValues = Collections.unmodifiableSortedMap(copy);
+    rejected = ImmutableSortedMap.copyOf(rejected);
   }
 
   /** Returns a copy with one more attempt in this stage. */
-  public DynamicConfigRollout triedAgain() {
+  public DynamicConfigRollout withNextAttempt() {
     return new DynamicConfigRollout(
-        wish, stage, tries + 1, servers, wanted, before, refused, since);
+        configHash, stage, attempts + 1, pods, desiredHashes, previousValues, rejected, startTime);
   }
 
-  public DynamicConfigRollout in(Stage next) {
-    return new DynamicConfigRollout(wish, next, 0, servers, wanted, before, refused, since);
+  public DynamicConfigRollout withStage(Stage next) {
+    return new DynamicConfigRollout(configHash, next, 0, pods, desiredHashes, previousValues, rejected, startTime);
   }
 
   /** Returns a copy with the given rejected values, by pod name. */
-  public DynamicConfigRollout refusedBy(SortedMap<String, String> servers) {
+  public DynamicConfigRollout withRejected(SortedMap<String, String> servers) {
     return new DynamicConfigRollout(
-        wish, stage, tries, this.servers, wanted, before, servers, since);
+        configHash, stage, attempts, this.pods, desiredHashes, previousValues, servers, startTime);
   }
 }

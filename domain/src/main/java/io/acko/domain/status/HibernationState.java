@@ -12,14 +12,14 @@ import java.util.SortedMap;
  * returns even if {@code spec.size} has changed.
  *
  * @param replicas the replica count of each StatefulSet before hibernation
- * @param served the pods that were cluster members; none of them may become ready on its own
- * @param since when hibernation started
+ * @param memberPods the pods that were cluster members; none of them may become ready on its own
+ * @param startTime when hibernation started
  */
 public record HibernationState(
-    SortedMap<String, Integer> replicas, SortedMap<String, Uid> served, Instant since) {
+    SortedMap<String, Integer> replicas, SortedMap<String, Uid> memberPods, Instant startTime) {
   public HibernationState {
     replicas = ImmutableSortedMap.copyOf(replicas);
-    served = ImmutableSortedMap.copyOf(served);
+    memberPods = ImmutableSortedMap.copyOf(memberPods);
   }
 
   /** Returns the replica count to restore for a StatefulSet; 0 if none is recorded. */

@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * The progress of an on-demand operation, kept until it is removed from the spec.
  *
  * @param id the operation id; each id runs once, even if other fields change
- * @param due the pods still to restart, with their UIDs at the start. A pod that was recreated for
+ * @param pendingPods the pods still to restart, with their UIDs at the start. A pod that was recreated for
  *     any reason counts as restarted
  * @param completed the pods that were restarted
  * @param failed the pods that did not start again or do not belong to the cluster
@@ -24,7 +24,7 @@ public record OperationState(
     String id,
     OperationKind kind,
     Stage stage,
-    SortedMap<String, Uid> due,
+    SortedMap<String, Uid> pendingPods,
     SortedSet<String> completed,
     SortedSet<String> failed,
     String message) {
@@ -57,23 +57,23 @@ public record OperationState(
   }
 
   public OperationState {
-    due = ImmutableSortedMap.copyOf(due);
+    pendingPods = ImmutableSortedMap.copyOf(pendingPods);
     completed = Collections.unmodifiableSortedSet(new TreeSet<>(completed));
     failed = Collections.unmodifiableSortedSet(new TreeSet<>(failed));
   }
 
   /** Returns the state of an operation that has just started. */
-  public static OperationState begun(String id, OperationKind kind) {
+  public static OperationState started(String id, OperationKind kind) {
     return new OperationState(
         id, kind, Stage.IN_PROGRESS, new TreeMap<>(), new TreeSet<>(), new TreeSet<>(), "");
   }
 
-  public boolean isUnderWay() {
+  public boolean isInProgress() {
     return stage == Stage.IN_PROGRESS;
   }
 
   /** Returns whether the pod with this UID still has to be restarted. */
-  public boolean isDue(String pod, Uid uid) {
-    return isUnderWay() && uid.equals(due.get(pod));
+  public boolean isPending(String pod, Uid uid) {
+    return isInProgress() && uid.equals(pendingPods.get(pod));
   }
 }

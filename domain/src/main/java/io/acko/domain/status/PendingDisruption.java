@@ -13,16 +13,16 @@ import java.util.SortedMap;
  *
  * @param type the kind of disruption
  * @param pods the pods to restart or remove
- * @param served whether the pods were ready, in which case the cluster key changes when they leave
+ * @param wasReady whether the pods were ready, in which case the cluster key changes when they leave
  * @param clusterKey the cluster key of the first reading; empty if no reading was required
- * @param since the time of the first reading
+ * @param startTime the time of the first reading
  */
 public record PendingDisruption(
     DisruptionType type,
     SortedMap<String, Uid> pods,
-    boolean served,
+    boolean wasReady,
     String clusterKey,
-    Instant since) {
+    Instant startTime) {
 
   public PendingDisruption {
     pods = ImmutableSortedMap.copyOf(pods);
@@ -30,11 +30,11 @@ public record PendingDisruption(
 
   /** Returns whether both are equal except for their time. */
   public boolean isSameAs(PendingDisruption other) {
-    return takesTheSameAs(other) && served == other.served && clusterKey.equals(other.clusterKey);
+    return hasSameTargetAs(other) && wasReady == other.wasReady && clusterKey.equals(other.clusterKey);
   }
 
   /** Returns whether both have the same type and pods, and therefore need the same writes. */
-  public boolean takesTheSameAs(PendingDisruption other) {
+  public boolean hasSameTargetAs(PendingDisruption other) {
     return type.isSameAs(other.type) && pods.equals(other.pods);
   }
 }

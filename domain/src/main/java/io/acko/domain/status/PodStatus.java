@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * An entry of {@code status.pods}.
  *
- * @param liveChange empty unless the running Aerospike node was part of a dynamic change
+ * @param dynamicConfigStatus empty unless the running Aerospike node was part of a dynamic change
  * @param lastRestart why and when the operator last restarted the pod
  * @param nodeId empty, like the components after it, while the Aerospike node does not respond
  */
@@ -21,7 +21,7 @@ public record PodStatus(
     boolean runningAndReady,
     String configHash,
     String podSpecHash,
-    Optional<DynamicConfigStatus> liveChange,
+    Optional<DynamicConfigStatus> dynamicConfigStatus,
     boolean readinessGateSatisfied,
     Optional<Instant> unstableSince,
     Optional<LastRestart> lastRestart,

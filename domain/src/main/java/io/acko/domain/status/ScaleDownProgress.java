@@ -10,16 +10,16 @@ import java.util.SortedMap;
  * records and no longer list the removed node.
  *
  * @param pods the pods being removed
- * @param served whether the pods were ready, in which case the cluster key changes when they leave
+ * @param wasReady whether the pods were ready, in which case the cluster key changes when they leave
  * @param clusterKey the cluster key before the scale-down; empty if no reading was required
- * @param since when the scale-down was recorded
+ * @param startTime when the scale-down was recorded
  */
 public record ScaleDownProgress(
-    DisruptionType.ScaleDown removal,
+    DisruptionType.ScaleDown scaleDown,
     SortedMap<String, Uid> pods,
-    boolean served,
+    boolean wasReady,
     String clusterKey,
-    Instant since) {
+    Instant startTime) {
   public ScaleDownProgress {
     pods = ImmutableSortedMap.copyOf(pods);
   }

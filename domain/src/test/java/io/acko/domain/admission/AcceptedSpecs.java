@@ -52,7 +52,7 @@ public final class AcceptedSpecs {
                     .build())
             .put("spec", spec)
             .build();
-    return SpecValidator.judge(
+    return SpecValidator.validate(
             AdmissionRequest.of(
                 AdmissionOperation.CREATE, ResourceKind.CLUSTER, Optional.empty(), object))
         instanceof AdmissionResult.Allowed;

@@ -2,18 +2,18 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.aerospike.conffile.ConfParseResult;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.aerospike.validation.ConfigValidationResult;
 import io.acko.domain.aerospike.validation.EffectiveConfig;
-import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.spec.ClusterSpec;
-import java.util.Optional;
-import java.util.Random;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** The rendered file parses to the same tree and has no validation errors. */
 @Tag("slow")
@@ -26,13 +26,13 @@ class AcceptedSpecsTest extends AcceptedSpecsContract {
   @Override
   protected void start(AcceptedSpecs.Accepted accepted, ClusterSpec spec, String conf) {
     ConfParseResult parsed = ConfParser.parse(conf);
-    assertThat(parsed).as("%s%n%s", accepted, conf).isInstanceOf(ConfParseResult.Read.class);
-    ConfParseResult.Read read = (ConfParseResult.Read) parsed;
+    assertThat(parsed).as("%s%n%s", accepted, conf).isInstanceOf(ConfParseResult.Parsed.class);
+    ConfParseResult.Parsed read = (ConfParseResult.Parsed) parsed;
     assertThat(read.conf().text()).isEqualTo(conf);
     ParameterTable table = ParameterTable.of(ServerVersion.ofImage(spec.image()));
     EffectiveConfig config =
         EffectiveConfig.of(Optional.of(ConfDocument.of(read.conf())), "demo", table);
-    assertThat(Finding.errors(ConfigValidationResult.of(config, 0, table).findings()))
+    assertThat(ValidationFinding.errors(ConfigValidationResult.of(config, 0, table).findings()))
         .as("%s%n%s", accepted, conf)
         .isEmpty();
   }

@@ -2,21 +2,21 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Clusters;
-import io.acko.domain.admission.rules.RuleCatalog;
-import io.acko.domain.failure.Finding;
-import io.acko.domain.failure.ReadResult;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import io.acko.domain.Clusters;
+import io.acko.domain.admission.rules.RuleCatalog;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.ValidationFinding;
 
 class AccessControlRulesTest {
 
-  private static List<Finding> findings(String acl) {
+  private static List<ValidationFinding> findings(String acl) {
     AdmissionRequest request =
-        Example.of("", false, "{aerospikeAccessControl: " + acl + "}").request();
+        RuleExample.of("", false, "{aerospikeAccessControl: " + acl + "}").request();
     return RuleCatalog.findings(
             ValidationInputFactory.ofCluster(
                 Clusters.KEY, request.after().map("spec"), new ReadResult.NotFound<>()))
@@ -32,7 +32,7 @@ class AccessControlRulesTest {
             findings(
                 "{users: [$ADMIN, {name: app, secretName: s, roles: [reader, sindex-admin]}],"
                     + " roles: [{name: reader, privileges: [read, read.test, read.other, truncate]}]}"))
-        .extracting(Finding::rule)
+        .extracting(ValidationFinding::rule)
         .containsExactly("acl-on-community");
   }
 

@@ -2,17 +2,17 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.admission.rules.ResourceKind;
-import io.acko.domain.failure.Finding;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.RandomDocuments;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import io.acko.domain.admission.rules.ResourceKind;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.RandomDocuments;
 
 /** Validation is total and deterministic, even for malformed documents. */
 @Tag("slow")
@@ -24,7 +24,7 @@ class AnyDocumentTest {
   void validatesAnyDocumentDeterministically() {
     Random random = new Random(SEED);
     RandomDocuments documents = new RandomDocuments(random);
-    List<Example> examples = Examples.all();
+    List<RuleExample> examples = RuleExamples.all();
     for (int i = 0; i < 6000; i++) {
       AdmissionRequest request = examples.get(random.nextInt(examples.size())).request();
       JsonObject after = documents.mutated(documents.mutated(request.after())).asMap();
@@ -36,12 +36,12 @@ class AnyDocumentTest {
               random.nextBoolean() ? Optional.of(before) : Optional.empty(),
               after,
               templates(random, documents));
-      AdmissionResult admission = SpecValidator.judge(one);
-      assertThat(SpecValidator.judge(one)).as("-Dadmission.seed=%d", SEED).isEqualTo(admission);
-      assertThat(admission.warnings()).extracting(Finding::text).doesNotContain("");
-      assertThat(SpecDefaulter.complete(one))
+      AdmissionResult admission = SpecValidator.validate(one);
+      assertThat(SpecValidator.validate(one)).as("-Dadmission.seed=%d", SEED).isEqualTo(admission);
+      assertThat(admission.warnings()).extracting(ValidationFinding::text).doesNotContain("");
+      assertThat(SpecDefaulter.applyDefaults(one))
           .as("-Dadmission.seed=%d", SEED)
-          .isEqualTo(SpecDefaulter.complete(one));
+          .isEqualTo(SpecDefaulter.applyDefaults(one));
     }
   }
 

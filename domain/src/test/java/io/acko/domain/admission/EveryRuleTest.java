@@ -2,10 +2,6 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.admission.rules.RuleCatalog;
-import io.acko.domain.admission.rules.ValidationRule;
-import io.acko.domain.failure.Finding;
-import io.acko.domain.failure.Severity;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,18 +11,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import io.acko.domain.admission.rules.RuleCatalog;
+import io.acko.domain.admission.rules.ValidationRule;
+import io.acko.domain.failure.Severity;
+import io.acko.domain.failure.ValidationFinding;
 
 /**
  * Every rule accepts its valid example and reports its invalid one with the declared path and
  * message.
  */
 class EveryRuleTest {
-  private static List<Example> examples() {
-    return Examples.all();
+  private static List<RuleExample> examples() {
+    return RuleExamples.all();
   }
 
-  private static List<Finding> findings(Example example) {
-    return switch (SpecValidator.judge(example.request())) {
+  private static List<ValidationFinding> findings(RuleExample example) {
+    return switch (SpecValidator.validate(example.request())) {
       case AdmissionResult.Allowed(var warnings) -> warnings;
       case AdmissionResult.Denied(var errors, var warnings) ->
           Stream.concat(errors.stream(), warnings.stream()).toList();
@@ -46,15 +46,15 @@ class EveryRuleTest {
   @Tag("B061")
   @Tag("F066")
   @Tag("F067")
-  void reportsOnlyTheInvalidExample(Example example) {
-    List<Finding> ofRule =
+  void reportsOnlyTheInvalidExample(RuleExample example) {
+    List<ValidationFinding> ofRule =
         findings(example).stream().filter(one -> one.rule().equals(example.rule())).toList();
-    assertThat(ofRule.isEmpty()).as("%s", findings(example)).isEqualTo(example.fine());
+    assertThat(ofRule.isEmpty()).as("%s", findings(example)).isEqualTo(example.valid());
   }
 
   @ParameterizedTest
   @MethodSource("examples")
-  void findingsMatchDeclaredPathMessageAndSeverity(Example example) {
+  void findingsMatchDeclaredPathMessageAndSeverity(RuleExample example) {
     ValidationRule rule = rule(example.rule());
     findings(example).stream()
         .filter(one -> one.rule().equals(rule.id()))
@@ -71,22 +71,22 @@ class EveryRuleTest {
 
   @ParameterizedTest
   @MethodSource("examples")
-  void deniesRequestExactlyWhenThereIsAnError(Example example) {
-    boolean refused = findings(example).stream().anyMatch(one -> one.severity().refuses());
-    assertThat(SpecValidator.judge(example.request()) instanceof AdmissionResult.Denied)
+  void deniesRequestExactlyWhenThereIsAnError(RuleExample example) {
+    boolean refused = findings(example).stream().anyMatch(one -> one.severity().isError());
+    assertThat(SpecValidator.validate(example.request()) instanceof AdmissionResult.Denied)
         .isEqualTo(refused);
-    if (!example.fine() && rule(example.rule()).severity() != Severity.WARN) {
+    if (!example.valid() && rule(example.rule()).severity() != Severity.WARNING) {
       assertThat(refused).isTrue();
     }
   }
 
   @Test
   void everyRuleHasValidAndInvalidExample() {
-    for (boolean fine : Example.kinds()) {
+    for (boolean fine : RuleExample.kinds()) {
       assertThat(
               examples().stream()
-                  .filter(example -> example.fine() == fine)
-                  .map(Example::rule)
+                  .filter(example -> example.valid() == fine)
+                  .map(RuleExample::rule)
                   .distinct()
                   .sorted())
           .as(fine ? "rules with a valid example" : "rules with an invalid example")
@@ -141,8 +141,8 @@ class EveryRuleTest {
         "pod-management-changed | {before: {templateRef: {name: t}}, spec: {podSpec: {podManagementPolicy: OrderedReady}, templateRef: {name: t}}, template: unknown}",
       })
   void acceptsValidEdgeCases(String rule, String text) {
-    assertThat(findings(Example.of(rule.strip(), true, text)))
-        .extracting(Finding::rule)
+    assertThat(findings(RuleExample.of(rule.strip(), true, text)))
+        .extracting(ValidationFinding::rule)
         .doesNotContain(rule.strip());
   }
 

@@ -2,20 +2,20 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.failure.Finding;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import io.acko.domain.failure.ValidationFinding;
 
 /** One mistake causes one error, with a fix that fits what the user wrote. */
 class FindingHintsTest {
   private static AdmissionResult validate(String spec) {
-    return SpecValidator.judge(Example.of("", true, spec).request());
+    return SpecValidator.validate(RuleExample.of("", true, spec).request());
   }
 
-  private static List<Finding> errors(String spec) {
+  private static List<ValidationFinding> errors(String spec) {
     return validate(spec) instanceof AdmissionResult.Denied denied ? denied.findings() : List.of();
   }
 
@@ -42,7 +42,7 @@ class FindingHintsTest {
         "{rackConfig: {racks: [{id: 1}], maxIgnorablePods: \"0\"}}"
       })
   void suggestsRemovingQuotesFromNumber(String spec) {
-    assertThat(errors(spec)).extracting(Finding::fix).containsExactly("remove the quotes");
+    assertThat(errors(spec)).extracting(ValidationFinding::fix).containsExactly("remove the quotes");
   }
 
   @Tag("B197")
@@ -56,7 +56,7 @@ class FindingHintsTest {
   void suggestsRemovingParameterOfAnotherType(String spec) {
     assertThat(errors(spec))
         .singleElement()
-        .extracting(Finding::fix)
+        .extracting(ValidationFinding::fix)
         .asString()
         .startsWith("remove it: it does not apply to type");
   }
@@ -77,7 +77,7 @@ class FindingHintsTest {
   void oneMistakeCausesOneFinding(String settings, String fix) {
     String spec = namespace(settings);
 
-    assertThat(errors(spec)).extracting(Finding::fix).containsExactly(fix);
+    assertThat(errors(spec)).extracting(ValidationFinding::fix).containsExactly(fix);
     assertThat(validate(spec).warnings()).isEmpty();
   }
 }

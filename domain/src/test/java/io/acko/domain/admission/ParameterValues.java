@@ -31,7 +31,7 @@ final class ParameterValues {
     for (int i = random.nextInt(most + 1); i > 0; i--) {
       ConfigParameter one = known.get(random.nextInt(known.size()));
       boolean included = !one.isEnterpriseOnly() || random.nextInt(20) == 0;
-      Optional<JsonValue> value = included ? value(one.form()) : Optional.empty();
+      Optional<JsonValue> value = included ? value(one.type()) : Optional.empty();
       section = value.isPresent() ? section.with(one.name(), value.get()) : section;
     }
     return section;
@@ -41,7 +41,7 @@ final class ParameterValues {
     return switch (form) {
       case ValueType.Bool _ -> Optional.of(JsonValue.of(random.nextBoolean()));
       case ValueType.Int(NumberRange bounds, boolean power) ->
-          Optional.of(JsonValue.of((power ? bounds.least() : within(bounds)).toString()));
+          Optional.of(JsonValue.of((power ? bounds.min() : within(bounds)).toString()));
       case ValueType.Seconds(NumberRange bounds) ->
           Optional.of(JsonValue.of(within(bounds).toString()));
       case EnumValueType(List<String> words) ->
@@ -51,12 +51,12 @@ final class ParameterValues {
   }
 
   private BigInteger within(NumberRange bounds) {
-    BigInteger least = bounds.least().max(BigInteger.ZERO);
+    BigInteger least = bounds.min().max(BigInteger.ZERO);
     return switch (random.nextInt(8)) {
-      case 0 -> bounds.most();
-      case 1 -> bounds.most().add(BigInteger.ONE);
+      case 0 -> bounds.max();
+      case 1 -> bounds.max().add(BigInteger.ONE);
       case 2, 3 -> least;
-      default -> least.add(BigInteger.valueOf(random.nextInt(3))).min(bounds.most());
+      default -> least.add(BigInteger.valueOf(random.nextInt(3))).min(bounds.max());
     };
   }
 }

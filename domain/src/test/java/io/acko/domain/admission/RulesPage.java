@@ -47,9 +47,9 @@ final class RulesPage {
             .collect(Collectors.joining(", "));
     String severity =
         switch (rule.severity()) {
-          case REFUSE -> "error";
-          case REFUSE_NEW -> "error unless running";
-          case WARN -> "warning";
+          case ERROR -> "error";
+          case ERROR_UNLESS_RUNNING -> "error unless running";
+          case WARNING -> "warning";
         };
     return "| `%s` | %s | `%s` | %s | %s | %s |"
         .formatted(

@@ -37,7 +37,7 @@ class SpecDefaulterTest {
   }
 
   private static List<String> defaultedPaths(AdmissionRequest request) {
-    return JsonDiff.between(request.after(), SpecDefaulter.complete(request));
+    return JsonDiff.between(request.after(), SpecDefaulter.applyDefaults(request));
   }
 
   private static AdmissionRequest update(String before, String after) {
@@ -67,7 +67,7 @@ class SpecDefaulterTest {
       })
   @Tag("F129")
   void setsDefaults(ResourceKind kind, String given, String completed) {
-    assertThat(SpecDefaulter.complete(create(kind, given))).isEqualTo(object(completed));
+    assertThat(SpecDefaulter.applyDefaults(create(kind, given))).isEqualTo(object(completed));
   }
 
   @Test
@@ -94,10 +94,10 @@ class SpecDefaulterTest {
         {aerospikeConfig: {service: {cluster-name: demo, proto-fd-max: 15000},
           network: {service: {port: 3000}, fabric: {port: 3001}, heartbeat: {port: 3002, mode: mesh}}}}
         """;
-    assertThat(SpecDefaulter.complete(update(written, "{size: 2}")))
+    assertThat(SpecDefaulter.applyDefaults(update(written, "{size: 2}")))
         .isEqualTo(object("{size: 2}").overlaidBy(object(written)));
     assertThat(
-            SpecDefaulter.complete(update(written.replace("15000", "20000"), "{size: 2}"))
+            SpecDefaulter.applyDefaults(update(written.replace("15000", "20000"), "{size: 2}"))
                 .toString())
         .doesNotContain("proto-fd-max");
     assertThat(defaultedPaths(update("{}", "{size: 2}"))).isEmpty();
@@ -121,13 +121,13 @@ class SpecDefaulterTest {
   @Test
   void defaultingIsIdempotent() {
     RandomDocuments documents = new RandomDocuments(new Random(SEED));
-    List<Example> examples = Examples.all();
+    List<RuleExample> examples = RuleExamples.all();
     for (int i = 0; i < 4000; i++) {
       AdmissionRequest request = examples.get(i % examples.size()).request();
       JsonObject after = documents.mutated(request.after()).asMap();
       AdmissionRequest one = request.withAfter(after);
-      JsonObject completed = SpecDefaulter.complete(one);
-      assertThat(SpecDefaulter.complete(one.withAfter(completed)))
+      JsonObject completed = SpecDefaulter.applyDefaults(one);
+      assertThat(SpecDefaulter.applyDefaults(one.withAfter(completed)))
           .as("-Ddefault.seed=%d, document %d", SEED, i)
           .isEqualTo(completed);
 
@@ -164,7 +164,7 @@ class SpecDefaulterTest {
       AdmissionRequest request =
           update(before, "{templateRef: {name: t}, podSpec: {hostNetwork: true}}")
               .withTemplates(Map.of("t", known));
-      JsonObject completed = SpecDefaulter.complete(request).map("spec");
+      JsonObject completed = SpecDefaulter.applyDefaults(request).map("spec");
       JsonObject effective = EffectiveSpec.of(completed, template, NAMES);
       assertThat(effective.overlaidBy(template)).isEqualTo(effective);
     }

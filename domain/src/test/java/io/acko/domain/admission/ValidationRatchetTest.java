@@ -2,29 +2,29 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Doc;
-import io.acko.domain.admission.rules.ResourceKind;
-import io.acko.domain.failure.Finding;
-import io.acko.domain.json.JsonArray;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import io.acko.domain.Doc;
+import io.acko.domain.admission.rules.ResourceKind;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 
 /** Existing errors become warnings; errors that an update introduces are denied. */
 class ValidationRatchetTest {
-  private static List<Example> refused() {
-    return Examples.all().stream()
+  private static List<RuleExample> refused() {
+    return RuleExamples.all().stream()
         .filter(example -> example.request().before().isEmpty())
-        .filter(example -> SpecValidator.judge(example.request()) instanceof AdmissionResult.Denied)
+        .filter(example -> SpecValidator.validate(example.request()) instanceof AdmissionResult.Denied)
         .toList();
   }
 
-  private static AdmissionResult update(Example example, JsonObject before, JsonObject after) {
-    return SpecValidator.judge(
+  private static AdmissionResult update(RuleExample example, JsonObject before, JsonObject after) {
+    return SpecValidator.validate(
         new AdmissionRequest(
             AdmissionOperation.UPDATE,
             example.request().kind(),
@@ -34,7 +34,7 @@ class ValidationRatchetTest {
   }
 
   private static AdmissionResult update(JsonObject before, JsonObject after) {
-    return SpecValidator.judge(
+    return SpecValidator.validate(
         AdmissionRequest.of(
             AdmissionOperation.UPDATE, ResourceKind.CLUSTER, Optional.of(before), after));
   }
@@ -42,13 +42,13 @@ class ValidationRatchetTest {
   private static JsonObject cluster(String change) {
     return JsonObject.build()
         .put("metadata", Doc.of("{name: demo, namespace: data}"))
-        .put("spec", Example.SPEC.overlaidBy(Doc.of(change)))
+        .put("spec", RuleExample.SPEC.overlaidBy(Doc.of(change)))
         .build();
   }
 
   @ParameterizedTest
   @MethodSource("refused")
-  void allowsFinalizerRemovalOnInvalidResource(Example example) {
+  void allowsFinalizerRemovalOnInvalidResource(RuleExample example) {
     JsonObject stored = example.request().after();
     JsonObject held =
         stored.with(
@@ -59,13 +59,13 @@ class ValidationRatchetTest {
     AdmissionResult admission = update(example, held, stored);
     assertThat(admission).isInstanceOf(AdmissionResult.Allowed.class);
     assertThat(admission.warnings())
-        .extracting(Finding::rule)
+        .extracting(ValidationFinding::rule)
         .as("the error is still reported as a warning")
         .contains(firstError(example));
   }
 
-  private static String firstError(Example example) {
-    return ((AdmissionResult.Denied) SpecValidator.judge(example.request()))
+  private static String firstError(RuleExample example) {
+    return ((AdmissionResult.Denied) SpecValidator.validate(example.request()))
         .findings()
         .getFirst()
         .rule();
@@ -73,7 +73,7 @@ class ValidationRatchetTest {
 
   @ParameterizedTest
   @MethodSource("refused")
-  void allowsUnrelatedUpdateOfInvalidResource(Example example) {
+  void allowsUnrelatedUpdateOfInvalidResource(RuleExample example) {
     JsonObject stored = example.request().after();
     JsonObject changed = stored.with("spec", stored.map("spec").with("paused", JsonValue.of(true)));
     assertThat(update(example, stored, changed)).isInstanceOf(AdmissionResult.Allowed.class);
@@ -81,10 +81,10 @@ class ValidationRatchetTest {
 
   @ParameterizedTest
   @MethodSource("refused")
-  void allowsDeletionOfInvalidResource(Example example) {
+  void allowsDeletionOfInvalidResource(RuleExample example) {
     JsonObject stored = example.request().after();
     assertThat(
-            SpecValidator.judge(
+            SpecValidator.validate(
                 AdmissionRequest.of(
                     AdmissionOperation.DELETE,
                     example.request().kind(),
@@ -101,12 +101,12 @@ class ValidationRatchetTest {
 
   @ParameterizedTest
   @MethodSource("refused")
-  void deniesUpdateThatIntroducesAnError(Example example) {
+  void deniesUpdateThatIntroducesAnError(RuleExample example) {
     JsonObject fine =
         example.request().kind() == ResourceKind.CLUSTER
             ? JsonObject.build()
                 .put("metadata", example.request().after().map("metadata"))
-                .put("spec", Example.SPEC)
+                .put("spec", RuleExample.SPEC)
                 .build()
             : Doc.of("{metadata: {name: t}, spec: {}}");
     AdmissionResult admission = update(example, fine, example.request().after());
@@ -153,13 +153,13 @@ class ValidationRatchetTest {
 
   @ParameterizedTest
   @MethodSource("refused")
-  void validatesNewResourceWithDeletionTimestamp(Example example) {
+  void validatesNewResourceWithDeletionTimestamp(RuleExample example) {
     JsonObject made = example.request().after();
     JsonObject copied =
         made.with(
             "metadata",
             made.map("metadata").with("deletionTimestamp", JsonValue.of("2026-06-01T12:00:00Z")));
-    assertThat(SpecValidator.judge(example.request().withAfter(copied)))
+    assertThat(SpecValidator.validate(example.request().withAfter(copied)))
         .isInstanceOf(AdmissionResult.Denied.class);
   }
 }

@@ -24,7 +24,7 @@ class BreakerPropertiesTest {
   private Random random = new Random();
   private Instant now = T0;
   private CircuitBreaker breaker = CircuitBreaker.NEW;
-  private InputFingerprint input = new InputFingerprint("0");
+  private ReconcileInputHash input = new ReconcileInputHash("0");
 
   @RepeatedTest(200)
   void keepsItsInvariantsForRandomSequences(RepetitionInfo repetition) {
@@ -33,10 +33,10 @@ class BreakerPropertiesTest {
     for (int i = 0; i < STEPS; i++) {
       now = now.plusSeconds(random.nextInt(3000));
       boolean changed = random.nextInt(20) == 0;
-      input = changed ? new InputFingerprint(String.valueOf(i)) : input;
+      input = changed ? new ReconcileInputHash(String.valueOf(i)) : input;
       boolean forced = random.nextInt(25) == 0;
-      ReconcilePermit permit = breaker.permit(input, force(forced), now, config);
-      if (permit instanceof ReconcilePermit.Deny deny) {
+      CircuitBreakerDecision permit = breaker.permit(input, force(forced), now, config);
+      if (permit instanceof CircuitBreakerDecision.Deny deny) {
         assertThat(forced || changed)
             .describedAs("denied despite a forced retry or changed input")
             .isFalse();
@@ -48,7 +48,7 @@ class BreakerPropertiesTest {
     }
   }
 
-  private void attempt(ReconcilePermit permit, CircuitBreakerConfig config) {
+  private void attempt(CircuitBreakerDecision permit, CircuitBreakerConfig config) {
     CircuitBreaker trying = permit.breaker();
     int draw = random.nextInt(4);
     if (draw == 0) {
@@ -64,10 +64,10 @@ class BreakerPropertiesTest {
     Failure failure = failure();
     CircuitBreaker after = trying.failed(failure, now, config).next();
     assertThat(after.state().failures()).isGreaterThan(0);
-    if (failure.kind() == FailureKind.PERMANENT || permit instanceof ReconcilePermit.Trial) {
-      assertThat(after.state()).isInstanceOf(Open.class);
+    if (failure.kind() == FailureKind.PERMANENT || permit instanceof CircuitBreakerDecision.Trial) {
+      assertThat(after.state()).isInstanceOf(OpenState.class);
     }
-    if (after.state() instanceof Open open) {
+    if (after.state() instanceof OpenState open) {
       assertThat(open.nextTrial())
           .isAfter(now)
           .isBeforeOrEqualTo(now.plus(config.maxOpenDuration()));
@@ -96,8 +96,8 @@ class BreakerPropertiesTest {
     // The clock may even have been wrong when the state was written.
     now = random.nextBoolean() ? now.minus(Duration.ofDays(400)) : now;
     Instant deadline = now.plus(config.maxOpenDuration());
-    ReconcilePermit permit = breaker.permit(input, Optional.empty(), deadline, config);
-    assertThat(permit).isNotInstanceOf(ReconcilePermit.Deny.class);
+    CircuitBreakerDecision permit = breaker.permit(input, Optional.empty(), deadline, config);
+    assertThat(permit).isNotInstanceOf(CircuitBreakerDecision.Deny.class);
     assertThat(permit.breaker().succeeded().next().isClean()).isTrue();
   }
 
@@ -112,9 +112,9 @@ class BreakerPropertiesTest {
               Duration.ofHours(4));
       CircuitBreaker after =
           CircuitBreaker.NEW
-              .failed(new Failure.Rejected(FailureReason.REFUSED_BY_API_SERVER, "422"), T0, config)
+              .failed(new Failure.Rejected(FailureReason.REJECTED_BY_API_SERVER, "422"), T0, config)
               .next();
-      assertThat(after.state()).isInstanceOf(Open.class);
+      assertThat(after.state()).isInstanceOf(OpenState.class);
       assertThat(after.state().failures()).isGreaterThanOrEqualTo(threshold);
     }
   }
@@ -123,16 +123,16 @@ class BreakerPropertiesTest {
   void countersDoNotOverflow() {
     CircuitBreaker full =
         new CircuitBreaker(
-            Closed.after(Integer.MAX_VALUE, Optional.empty(), Set.of(), ""),
-            InputFingerprint.NONE,
+            ClosedState.after(Integer.MAX_VALUE, Optional.empty(), Set.of(), ""),
+            ReconcileInputHash.NONE,
             Integer.MAX_VALUE);
     Failure failure = new Failure.Unexpected("e");
     CircuitBreaker open = full.failed(failure, T0, CircuitBreakerConfig.DEFAULT).next();
     CircuitBreaker again = open.failed(failure, T0, CircuitBreakerConfig.DEFAULT).next();
     for (CircuitBreaker breaker : List.of(open, again)) {
-      assertThat(breaker.state()).isInstanceOf(Open.class);
+      assertThat(breaker.state()).isInstanceOf(OpenState.class);
       assertThat(breaker.state().failures()).isPositive();
-      assertThat(breaker.openings()).isPositive();
+      assertThat(breaker.openCount()).isPositive();
     }
   }
 
@@ -141,7 +141,7 @@ class BreakerPropertiesTest {
     Failure throttled = new Failure.Throttled("429", Optional.of(Duration.ofSeconds(90)));
     CircuitBreaker after =
         CircuitBreaker.NEW.failed(throttled, T0, CircuitBreakerConfig.DEFAULT).next();
-    assertThat(((Closed) after.state()).nextAttempt()).contains(T0.plusSeconds(90));
+    assertThat(((ClosedState) after.state()).nextAttempt()).contains(T0.plusSeconds(90));
   }
 
   @Test
@@ -150,9 +150,9 @@ class BreakerPropertiesTest {
     CircuitBreaker after =
         CircuitBreaker.NEW.failed(throttled, T0, CircuitBreakerConfig.DEFAULT).next();
     assertThat(after.state().permit(after, T0.plusSeconds(1), CircuitBreakerConfig.DEFAULT))
-        .isInstanceOf(ReconcilePermit.Deny.class);
+        .isInstanceOf(CircuitBreakerDecision.Deny.class);
     assertThat(after.state().permit(after, T0.plusSeconds(600), CircuitBreakerConfig.DEFAULT))
-        .isInstanceOf(ReconcilePermit.Proceed.class);
+        .isInstanceOf(CircuitBreakerDecision.Proceed.class);
   }
 
   @Test
@@ -177,14 +177,14 @@ class BreakerPropertiesTest {
     CircuitBreaker current =
         CircuitBreaker.NEW
             .failed(
-                new Failure.Rejected(FailureReason.REFUSED_BY_API_SERVER, "x"),
+                new Failure.Rejected(FailureReason.REJECTED_BY_API_SERVER, "x"),
                 T0,
                 CircuitBreakerConfig.DEFAULT)
             .next();
     Instant at = T0;
     long[] minutes = {30, 60, 120, 240, 240};
     for (long wait : minutes) {
-      Open open = (Open) current.state();
+      OpenState open = (OpenState) current.state();
       assertThat(Duration.between(at, open.nextTrial()).toMinutes()).isEqualTo(wait);
       at = open.nextTrial();
       current =
@@ -193,7 +193,7 @@ class BreakerPropertiesTest {
               .breaker();
       current = current.failed(failure, at, CircuitBreakerConfig.DEFAULT).next();
     }
-    assertThat(((Open) current.state()).since()).isEqualTo(T0);
+    assertThat(((OpenState) current.state()).since()).isEqualTo(T0);
   }
 
   private CircuitBreakerConfig config() {

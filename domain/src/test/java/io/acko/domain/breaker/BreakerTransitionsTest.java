@@ -8,10 +8,6 @@ import io.acko.domain.breaker.CircuitBreakerEvent.HalfOpened;
 import io.acko.domain.breaker.CircuitBreakerEvent.Opened;
 import io.acko.domain.breaker.CircuitBreakerEvent.Recovered;
 import io.acko.domain.breaker.CircuitBreakerEvent.Reset;
-import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.FailureReason;
-import io.acko.domain.failure.Finding;
-import io.acko.domain.failure.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,18 +19,22 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.Severity;
+import io.acko.domain.failure.ValidationFinding;
 
 /** The transition table of the circuit breaker. */
 class BreakerTransitionsTest {
   private static final Instant T0 = Instant.parse("2026-06-01T12:00:00Z");
   private static final CircuitBreakerConfig CONFIG = CircuitBreakerConfig.DEFAULT;
-  private static final InputFingerprint SAME = new InputFingerprint("same");
-  private static final InputFingerprint OTHER = new InputFingerprint("other");
+  private static final ReconcileInputHash SAME = new ReconcileInputHash("same");
+  private static final ReconcileInputHash OTHER = new ReconcileInputHash("other");
   private static final ForceRetryAnnotation FORCE =
       new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true");
   private static final Failure PERMANENT =
       new Failure.InvalidSpec(
-          List.of(new Finding("size", Severity.REFUSE, "spec.size", "9", "is 9", "use 8")));
+          List.of(new ValidationFinding("size", Severity.ERROR, "spec.size", "9", "is 9", "use 8")));
   private static final Failure TRANSIENT =
       new Failure.Rejected(FailureReason.API_SERVER_ERROR, "500");
 
@@ -148,9 +148,9 @@ class BreakerTransitionsTest {
       return "Denied " + since(request.deniedUntil().get());
     }
     return switch (breaker.state()) {
-      case Closed closed -> "Closed " + closed.failures();
-      case Open open -> "Open " + open.cause().text() + " " + since(open.nextTrial());
-      case HalfOpen _ -> "HalfOpen";
+      case ClosedState closed -> "Closed " + closed.failures();
+      case OpenState open -> "Open " + open.cause().text() + " " + since(open.nextTrial());
+      case HalfOpenState _ -> "HalfOpen";
     };
   }
 
@@ -166,9 +166,9 @@ class BreakerTransitionsTest {
 
   private static CircuitBreaker closed(int failures) {
     return failures == 0
-        ? new CircuitBreaker(Closed.CLEAN, SAME, 0)
+        ? new CircuitBreaker(ClosedState.CLEAN, SAME, 0)
         : new CircuitBreaker(
-            Closed.after(
+            ClosedState.after(
                 failures,
                 Optional.of(T0.plusSeconds(4)),
                 Set.of(FailureReason.API_SERVER_ERROR),
@@ -198,18 +198,18 @@ class BreakerTransitionsTest {
     return breaker -> breaker.failed(failure, T0, CONFIG);
   }
 
-  private static Input request(InputFingerprint input, boolean force, int minutes) {
+  private static Input request(ReconcileInputHash input, boolean force, int minutes) {
     return new PermitRequest(input, force, T0.plus(Duration.ofMinutes(minutes)));
   }
 
   /** Requests a permit and records a denial. */
   private static final class PermitRequest implements Input {
-    private final InputFingerprint input;
+    private final ReconcileInputHash input;
     private final boolean force;
     private final Instant at;
     private Optional<Instant> deniedUntil = Optional.empty();
 
-    PermitRequest(InputFingerprint input, boolean force, Instant at) {
+    PermitRequest(ReconcileInputHash input, boolean force, Instant at) {
       this.input = input;
       this.force = force;
       this.at = at;
@@ -217,10 +217,10 @@ class BreakerTransitionsTest {
 
     @Override
     public CircuitBreakerTransition apply(CircuitBreaker breaker) {
-      ReconcilePermit permit =
+      CircuitBreakerDecision permit =
           breaker.permit(input, force ? Optional.of(FORCE) : Optional.empty(), at, CONFIG);
       deniedUntil =
-          permit instanceof ReconcilePermit.Deny deny
+          permit instanceof CircuitBreakerDecision.Deny deny
               ? Optional.of(deny.until())
               : Optional.empty();
       return permit.transition();

@@ -27,11 +27,11 @@ class DisruptionGuardPropertiesTest {
 
   /** A safe request and every degradation that must block it. */
   private record Case(
-      String name, TestCluster world, DisruptionRequest request, List<Worsening> worsenings) {
-    SafetyResult examine(List<Worsening> changes) {
+      String name, TestCluster world, DisruptionRequest request, List<Degradation> worsenings) {
+    SafetyResult examine(List<Degradation> changes) {
       TestCluster made = world.copy();
       changes.forEach(change -> change.change().accept(made));
-      return DisruptionGuard.examine(made.view(), made.ledger(), request, made.now());
+      return DisruptionGuard.check(made.observed(), made.operatorState(), request, made.now());
     }
 
     @Override
@@ -54,16 +54,16 @@ class DisruptionGuardPropertiesTest {
   }
 
   private static Case hibernation(int size) {
-    TestCluster world = TestCluster.calm(Clusters.kept(size));
+    TestCluster world = TestCluster.stable(Clusters.persistent(size));
     return new Case(
         "hibernation of " + size,
         world,
         DisruptionRequest.hibernate(world.podNames()),
-        Worsening.ofHibernation(world));
+        Degradation.ofHibernation(world));
   }
 
   private static Case restart(int size) {
-    TestCluster world = TestCluster.calm(size);
+    TestCluster world = TestCluster.stable(size);
     if (size == 1) {
       world.annotate(DataLossOverride.ANNOTATION, "test");
     }
@@ -71,24 +71,24 @@ class DisruptionGuardPropertiesTest {
         "restart of one of " + size,
         world,
         DisruptionRequest.restart(List.of(LAST + (size - 1)), RestartReason.CONFIG_CHANGED),
-        Worsening.ofRestart(world));
+        Degradation.ofRestart(world));
   }
 
   private static Case repair(int size) {
     String subject = LAST + (size - 1);
-    TestCluster world = TestCluster.calm(size);
+    TestCluster world = TestCluster.stable(size);
     world.pod(subject).server(ServerContainerState.RUNNING);
-    world.joined("5EEE").wanting(TestCluster.changed(world.spec()));
+    world.joined("5EEE").withSpec(TestCluster.changed(world.spec()));
     return new Case(
         "repair of one of " + size,
         world,
         DisruptionRequest.repair(subject, RestartReason.CONFIG_CHANGED),
-        Worsening.ofRepair(world, subject));
+        Degradation.ofRepair(world, subject));
   }
 
   private static Case removal(int size) {
     String subject = LAST + (size - 1);
-    TestCluster world = TestCluster.calm(size);
+    TestCluster world = TestCluster.stable(size);
     if (size == 2) { // The remaining node could not hold two replicas.
       oneCopy(world).annotate(DataLossOverride.ANNOTATION, "test");
     }
@@ -96,12 +96,12 @@ class DisruptionGuardPropertiesTest {
         "removal of one of " + size,
         world,
         DisruptionRequest.scaleDown("demo-0", size, subject),
-        Worsening.ofRemoval(world, subject));
+        Degradation.ofRemoval(world, subject));
   }
 
   private static TestCluster oneCopy(TestCluster world) {
     for (String pod : world.podNames()) {
-      world.pod(pod).answers().set("namespace/test/replication-factor", "1");
+      world.pod(pod).responses().set("namespace/test/replication-factor", "1");
     }
     return world;
   }
@@ -117,7 +117,7 @@ class DisruptionGuardPropertiesTest {
   @Tag("B090")
   void anyBadOrUnknownValueBlocks(Case one) {
     assertThat(one.worsenings()).hasSizeGreaterThan(30);
-    for (Worsening change : relevant(one)) {
+    for (Degradation change : relevant(one)) {
       assertThat(one.examine(List.of(change)))
           .as("%s, but %s", one, change.name())
           .isInstanceOf(SafetyResult.Unsafe.class);
@@ -127,10 +127,10 @@ class DisruptionGuardPropertiesTest {
   @ParameterizedTest
   @MethodSource("cases")
   void noSecondBadValueUnblocks(Case one) {
-    List<Worsening> all = relevant(one);
+    List<Degradation> all = relevant(one);
     for (int i = 0; i < all.size(); i++) {
       for (int j = i + 1; j < all.size(); j++) {
-        List<Worsening> two = List.of(all.get(i), all.get(j));
+        List<Degradation> two = List.of(all.get(i), all.get(j));
         assertThat(one.examine(two))
             .as("%s, but %s and %s", one, two.getFirst().name(), two.getLast().name())
             .isInstanceOf(SafetyResult.Unsafe.class);
@@ -142,13 +142,13 @@ class DisruptionGuardPropertiesTest {
   @MethodSource("cases")
   void furtherDegradationNeverUnblocks(Case one) {
     Random chance = new Random(20_260_601);
-    List<Worsening> all = relevant(one);
+    List<Degradation> all = relevant(one);
     for (int run = 0; run < 300; run++) {
-      List<Worsening> changes = new ArrayList<>();
+      List<Degradation> changes = new ArrayList<>();
       for (int step = 0; step < 6; step++) {
         changes.add(all.get(chance.nextInt(all.size())));
         assertThat(one.examine(changes))
-            .as("%s after %s", one, changes.stream().map(Worsening::name).toList())
+            .as("%s after %s", one, changes.stream().map(Degradation::name).toList())
             .isInstanceOf(SafetyResult.Unsafe.class);
       }
     }
@@ -169,7 +169,7 @@ class DisruptionGuardPropertiesTest {
                         change -> {
                           if (one.examine(List.of(change))
                               instanceof SafetyResult.Unsafe(List<DisruptionBlocker> objections)) {
-                            objections.forEach(objection -> silent.remove(objection.rule()));
+                            objections.forEach(objection -> silent.remove(objection.check()));
                           }
                         }));
     assertThat(silent)
@@ -187,7 +187,7 @@ class DisruptionGuardPropertiesTest {
   }
 
   /** Filters out the degradations that do not apply to a repair. */
-  private static List<Worsening> relevant(Case one) {
+  private static List<Degradation> relevant(Case one) {
     return one.worsenings().stream()
         .filter(
             change ->

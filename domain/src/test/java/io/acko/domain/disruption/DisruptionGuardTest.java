@@ -36,17 +36,17 @@ class DisruptionGuardTest {
   }
 
   private static SafetyResult examine(TestCluster cluster, DisruptionRequest request) {
-    return DisruptionGuard.examine(cluster.view(), cluster.ledger(), request, cluster.now());
+    return DisruptionGuard.check(cluster.observed(), cluster.operatorState(), request, cluster.now());
   }
 
   /** Both would be orphans, and each would only report a size mismatch. */
   @Test
   void namesBothPodsWithDuplicateNodeId() {
-    TestCluster cluster = TestCluster.calm(3);
-    cluster.pod("demo-0-0").answers().set("node", "A1");
-    cluster.pod("demo-0-1").answers().set("node", "A1");
-    SafetyResult state = DisruptionGuard.rest(cluster.view(), cluster.ledger(), cluster.now());
-    assertThat(((SafetyResult.Unsafe) state).objections().getFirst())
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.pod("demo-0-0").responses().set("node", "A1");
+    cluster.pod("demo-0-1").responses().set("node", "A1");
+    SafetyResult state = DisruptionGuard.checkStable(cluster.observed(), cluster.operatorState(), cluster.now());
+    assertThat(((SafetyResult.Unsafe) state).blockers().getFirst())
         .isEqualTo(
             new DisruptionBlocker(
                 SafetyCheck.NODE_IDS_UNIQUE, "demo-0-0 and demo-0-1 have the same node-id A1"));
@@ -55,38 +55,38 @@ class DisruptionGuardTest {
   private static List<SafetyCheck> against(TestCluster cluster, DisruptionRequest request) {
     return examine(cluster, request)
             instanceof SafetyResult.Unsafe(List<DisruptionBlocker> objections)
-        ? objections.stream().map(DisruptionBlocker::rule).distinct().toList()
+        ? objections.stream().map(DisruptionBlocker::check).distinct().toList()
         : List.of();
   }
 
   private static String text(TestCluster cluster, DisruptionRequest request) {
     return examine(cluster, request)
             instanceof SafetyResult.Unsafe(List<DisruptionBlocker> objections)
-        ? objections.stream().map(DisruptionBlocker::text).toList().toString()
+        ? objections.stream().map(DisruptionBlocker::message).toList().toString()
         : "";
   }
 
   /** Different replication factors cause the stall, and no info command ends it. */
   @Test
   void explainsHowToResumeStalledMigrations() {
-    TestCluster cluster = TestCluster.calm(3);
-    cluster.pod("demo-0-0").answers().set("statistics/migrate_allowed", "false");
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.pod("demo-0-0").responses().set("statistics/migrate_allowed", "false");
     assertThat(text(cluster, LAST_RESTARTS)).doesNotContain("kubectl delete pod");
 
     cluster
         .podNames()
-        .forEach(pod -> cluster.pod(pod).answers().set("statistics/migrate_allowed", "false"));
+        .forEach(pod -> cluster.pod(pod).responses().set("statistics/migrate_allowed", "false"));
     assertThat(text(cluster, LAST_RESTARTS))
         .contains("different replication factors", "kubectl delete pod");
   }
 
   @Test
   void rejectsOldClusterKeyAfterNodeLeft() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     LostNode left = new LostNode(new Uid("uid-demo-0-1"), TestCluster.KEY, Clusters.NOON);
-    cluster.ledger(
-        cluster.ledger().withDisruption(state -> state.withLostNodes(Map.of("demo-0-1", left))));
-    cluster.born("demo-0-1", 0, TestCluster.KEY);
+    cluster.operatorState(
+        cluster.operatorState().withDisruption(state -> state.withLostNodes(Map.of("demo-0-1", left))));
+    cluster.addPod("demo-0-1", 0, TestCluster.KEY);
     assertThat(against(cluster, LAST_RESTARTS)).contains(SafetyCheck.KEY_CHANGED);
     assertThat(text(cluster, LAST_RESTARTS)).contains("key has not changed since demo-0-1 left");
 
@@ -97,7 +97,7 @@ class DisruptionGuardTest {
   /** The pod had joined before the key was read; only the pod cache was stale. */
   @Test
   void replacementOfUnreadyPodNeedsNoNewKey() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     PendingDisruption repair =
         new PendingDisruption(
             new DisruptionType.Repair(RestartReason.POD_SPEC_CHANGED),
@@ -105,7 +105,7 @@ class DisruptionGuardTest {
             false,
             TestCluster.KEY,
             Clusters.NOON);
-    cluster.ledger(cluster.ledger().withDisruption(state -> state.withCurrent(repair)));
+    cluster.operatorState(cluster.operatorState().withDisruption(state -> state.withCurrent(repair)));
     assertThat(against(cluster, LAST_RESTARTS)).doesNotContain(SafetyCheck.KEY_CHANGED);
 
     cluster.pod("demo-0-1").down("starting");
@@ -114,17 +114,17 @@ class DisruptionGuardTest {
 
   @Test
   void ignoresZeroCountersBeforeRebalance() {
-    TestCluster cluster = TestCluster.calm(3);
-    cluster.pod("demo-0-0").answers().set("statistics/migrate_allowed", "false");
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.pod("demo-0-0").responses().set("statistics/migrate_allowed", "false");
     assertThat(against(cluster, LAST_RESTARTS)).containsExactly(SafetyCheck.REBALANCED);
   }
 
   @Test
   void blocksSplitCluster() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     cluster
         .pod("demo-0-0")
-        .answers()
+        .responses()
         .set("statistics/cluster_key", "AAAA")
         .set("cluster-stable", "AAAA");
     assertThat(against(cluster, LAST_RESTARTS)).contains(SafetyCheck.SAME_CLUSTER_KEY);
@@ -141,15 +141,15 @@ class DisruptionGuardTest {
                 + engine
                 + "}]}}");
     TestCluster cluster =
-        TestCluster.calm(ClusterSpec.read(Clusters.specDocument(3).overlaidBy(both)));
-    cluster.podNames().forEach(pod -> cluster.pod(pod).answers().namespace("cache", 3));
+        TestCluster.stable(ClusterSpec.read(Clusters.specDocument(3).overlaidBy(both)));
+    cluster.podNames().forEach(pod -> cluster.pod(pod).responses().namespace("cache", 3));
     cluster
         .podNames()
         .forEach(
             pod ->
                 cluster
                     .pod(pod)
-                    .answers()
+                    .responses()
                     .set("namespaces", "test;cache")
                     .set("namespace/cache/replication-factor", "1")
                     .set("namespace/cache/effective_replication_factor", "1"));
@@ -169,7 +169,7 @@ class DisruptionGuardTest {
   void overrideDoesNotCoverLaterNamespace() {
     DataLossOverride override =
         DataLossOverride.of(
-            TestCluster.calm(3).annotate(DataLossOverride.ANNOTATION, "cache, ").view().resource());
+            TestCluster.stable(3).annotate(DataLossOverride.ANNOTATION, "cache, ").observed().resource());
     assertThat(override.covers("cache")).isTrue();
     assertThat(override.covers("cache2")).isFalse();
     assertThat(override.covers("")).isFalse();
@@ -178,7 +178,7 @@ class DisruptionGuardTest {
 
   @Test
   void batchOfTwoRequiresThreeReplicas() {
-    TestCluster cluster = TestCluster.calm(TestCluster.withCopies(Clusters.spec(4), 3));
+    TestCluster cluster = TestCluster.stable(TestCluster.withReplicationFactor(Clusters.spec(4), 3));
     DisruptionRequest both = restart("demo-0-2", "demo-0-3");
     assertThat(against(cluster, both)).contains(SafetyCheck.REPLICA_AVAILABLE);
     cluster
@@ -187,7 +187,7 @@ class DisruptionGuardTest {
             pod ->
                 cluster
                     .pod(pod)
-                    .answers()
+                    .responses()
                     .set("namespace/test/replication-factor", "3")
                     .set("namespace/test/effective_replication_factor", "3"));
     assertThat(examine(cluster, both)).isInstanceOf(SafetyResult.Safe.class);
@@ -204,23 +204,23 @@ class DisruptionGuardTest {
     ClusterSpec spec =
         ClusterSpec.read(Clusters.specDocument(3).with("maintenanceWindows", JsonArray.of(window)));
     // Noon is on a Monday; the window of Sunday is open until two at night.
-    TestCluster cluster = TestCluster.calm(spec);
+    TestCluster cluster = TestCluster.stable(spec);
     assertThat(against(cluster, LAST_RESTARTS)).containsExactly(SafetyCheck.IN_MAINTENANCE_WINDOW);
     assertThat(examine(cluster, LAST_RESTARTS).toString())
         .contains("the next maintenance window opens at 2026-06-06T22:00:00Z");
     cluster.later(Duration.ofHours(-11));
     assertThat(examine(cluster, LAST_RESTARTS)).isInstanceOf(SafetyResult.Safe.class);
 
-    TestCluster broken = TestCluster.calm(spec);
+    TestCluster broken = TestCluster.stable(spec);
     broken.pod("demo-0-2").down("CrashLoopBackOff");
-    broken.joined("5EEE").wanting(TestCluster.changed(spec));
+    broken.joined("5EEE").withSpec(TestCluster.changed(spec));
     assertThat(examine(broken, repair("demo-0-2"))).isInstanceOf(SafetyResult.Safe.class);
   }
 
   @Test
   void neverReplacesUpToDatePodForBeingUnready() {
     for (ServerContainerState state : ServerContainerState.values()) {
-      TestCluster cluster = TestCluster.calm(3);
+      TestCluster cluster = TestCluster.stable(3);
       cluster.pod("demo-0-2").server(state);
       cluster.joined("5EEE");
       assertThat(against(cluster, repair("demo-0-2")))
@@ -231,64 +231,64 @@ class DisruptionGuardTest {
 
   @Test
   void replacesUnreadyPodWhenOthersAreStable() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
-    cluster.joined("5EEE").wanting(TestCluster.changed(cluster.spec()));
+    cluster.joined("5EEE").withSpec(TestCluster.changed(cluster.spec()));
     assertThat(examine(cluster, repair("demo-0-2"))).isEqualTo(new SafetyResult.Safe("5EEE"));
   }
 
   @Test
   void blocksRepairWhenLossesReachReplicationFactor() {
-    TestCluster cluster = TestCluster.calm(4);
+    TestCluster cluster = TestCluster.stable(4);
     cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
-    cluster.joined("5EEE").wanting(TestCluster.changed(cluster.spec()));
+    cluster.joined("5EEE").withSpec(TestCluster.changed(cluster.spec()));
     LostNode left = new LostNode(new Uid("old"), TestCluster.KEY, Clusters.NOON);
-    cluster.ledger(
-        cluster.ledger().withDisruption(state -> state.withLostNodes(Map.of("demo-0-2", left))));
+    cluster.operatorState(
+        cluster.operatorState().withDisruption(state -> state.withLostNodes(Map.of("demo-0-2", left))));
     assertThat(examine(cluster, repair("demo-0-2"))).isInstanceOf(SafetyResult.Safe.class);
-    cluster.ledger(
-        cluster.ledger().withDisruption(state -> state.withLostNodes(Map.of("demo-0-1", left))));
+    cluster.operatorState(
+        cluster.operatorState().withDisruption(state -> state.withLostNodes(Map.of("demo-0-1", left))));
     assertThat(against(cluster, repair("demo-0-2")))
         .containsExactly(SafetyCheck.LOSSES_BELOW_REPLICATION_FACTOR);
   }
 
   @Test
   void replacesUnreadyPodThatIsStillMember() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
-    cluster.wanting(TestCluster.changed(cluster.spec()));
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
     for (String pod : List.of("demo-0-0", "demo-0-1")) {
-      cluster.pod(pod).answers().set("cluster-stable", "ERROR:7:cluster not specified size");
+      cluster.pod(pod).responses().set("cluster-stable", "ERROR:7:cluster not specified size");
     }
     assertThat(examine(cluster, repair("demo-0-2"))).isInstanceOf(SafetyResult.Safe.class);
 
-    cluster.pod("demo-0-0").answers().set("cluster-stable", "ERROR:7:unstable cluster");
+    cluster.pod("demo-0-0").responses().set("cluster-stable", "ERROR:7:unstable cluster");
     assertThat(against(cluster, repair("demo-0-2"))).containsExactly(SafetyCheck.STABLE);
   }
 
   @Test
   void blocksRepairOfRunningServerWithoutStableHistory() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
     cluster.joined("5EEE");
     cluster
-        .ledger(OperatorState.EMPTY)
+        .operatorState(OperatorState.EMPTY)
         .status(applied(cluster))
-        .wanting(TestCluster.changed(cluster.spec()));
+        .withSpec(TestCluster.changed(cluster.spec()));
     assertThat(against(cluster, repair("demo-0-2")))
         .containsExactly(SafetyCheck.LOSS_HISTORY_KNOWN);
   }
 
   @Test
   void clusterWithRecordsIsNotNewAfterStatusLoss() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
     cluster.joined("5EEE");
-    cluster.ledger(OperatorState.EMPTY).wanting(TestCluster.changed(cluster.spec()));
+    cluster.operatorState(OperatorState.EMPTY).withSpec(TestCluster.changed(cluster.spec()));
     assertThat(against(cluster, repair("demo-0-2")))
         .containsExactly(SafetyCheck.LOSS_HISTORY_KNOWN);
     for (String pod : List.of("demo-0-0", "demo-0-1")) {
-      cluster.pod(pod).answers().set("namespace/test/master_objects", "0");
+      cluster.pod(pod).responses().set("namespace/test/master_objects", "0");
     }
     assertThat(against(cluster, repair("demo-0-2")))
         .containsExactly(SafetyCheck.LOSS_HISTORY_KNOWN);
@@ -303,9 +303,9 @@ class DisruptionGuardTest {
 
   @Test
   void replacesDeadPodRegardlessOfClusterHealth() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     cluster.podNames().forEach(pod -> cluster.pod(pod).down("CrashLoopBackOff"));
-    cluster.wanting(TestCluster.changed(cluster.spec()));
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
     for (String pod : cluster.podNames()) {
       assertThat(examine(cluster, repair(pod))).isEqualTo(new SafetyResult.Safe(""));
     }
@@ -318,7 +318,7 @@ class DisruptionGuardTest {
   void emptyDirDataBlocksReplacement() {
     TestCluster cluster = downWithAnEmptyDirectoryAt("/opt/aerospike/data");
     assertThat(against(cluster, repair("demo-0-1"))).contains(SafetyCheck.OTHER_PODS_READY);
-    cluster.ledger(OperatorState.EMPTY);
+    cluster.operatorState(OperatorState.EMPTY);
     assertThat(examine(cluster, repair("demo-0-1"))).isInstanceOf(SafetyResult.Safe.class);
   }
 
@@ -352,9 +352,9 @@ class DisruptionGuardTest {
             Clusters.specDocument(3)
                 .with("aerospikeConfig", config.with("namespaces", JsonArray.of(namespace)))
                 .with("storage", JsonObject.build().put("volumes", JsonArray.of(volume)).build()));
-    TestCluster cluster = TestCluster.calm(spec);
+    TestCluster cluster = TestCluster.stable(spec);
     cluster.podNames().forEach(pod -> cluster.pod(pod).down("CrashLoopBackOff"));
-    return cluster.wanting(TestCluster.changed(spec));
+    return cluster.withSpec(TestCluster.changed(spec));
   }
 
   @ParameterizedTest
@@ -377,14 +377,14 @@ class DisruptionGuardTest {
   private static TestCluster neverWhole(ServerContainerState state) {
     TestCluster cluster = TestCluster.fresh(TestCluster.spec(3));
     cluster.podNames().forEach(pod -> cluster.pod(pod).server(state));
-    return cluster.wanting(TestCluster.changed(cluster.spec()));
+    return cluster.withSpec(TestCluster.changed(cluster.spec()));
   }
 
   @Test
   void ignoresAtMostMaxIgnorablePods() {
     for (int ignorable = 0; ignorable <= 3; ignorable++) {
       for (int waiting = 0; waiting <= 3; waiting++) {
-        TestCluster cluster = TestCluster.calm(ignoring(4, JsonValue.of(ignorable)));
+        TestCluster cluster = TestCluster.stable(ignoring(4, JsonValue.of(ignorable)));
         for (int i = 0; i < waiting; i++) {
           cluster.pod("demo-1-" + i).server(ServerContainerState.ABSENT);
         }
@@ -404,21 +404,21 @@ class DisruptionGuardTest {
     JsonObject service = config.map("service").with("min-cluster-size", JsonValue.of(3));
     JsonObject desired =
         Clusters.specDocument(3).with("aerospikeConfig", config.with("service", service));
-    TestCluster cluster = TestCluster.calm(ClusterSpec.read(desired));
+    TestCluster cluster = TestCluster.stable(ClusterSpec.read(desired));
     assertThat(against(cluster, DisruptionRequest.scaleDown("demo-0", 3, "demo-0-2")))
         .containsExactly(SafetyCheck.ENOUGH_NODES);
   }
 
   @Test
   void scaleDownKeepsEnoughNodesForReplicas() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     cluster
         .podNames()
         .forEach(
             pod ->
                 cluster
                     .pod(pod)
-                    .answers()
+                    .responses()
                     .set("namespace/test/replication-factor", "3")
                     .set("namespace/test/effective_replication_factor", "3"));
     assertThat(against(cluster, DisruptionRequest.scaleDown("demo-0", 3, "demo-0-2")))
@@ -427,47 +427,47 @@ class DisruptionGuardTest {
 
   @Test
   void repairsOnlyOrphansAmongUpToDatePods() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     assertThat(against(cluster, repair("demo-0-2"))).contains(SafetyCheck.TARGET_OUTDATED);
     cluster
         .pod("demo-0-2")
-        .answers()
+        .responses()
         .set("statistics/cluster_size", "0")
         .set("statistics/cluster_key", "0")
         .set("statistics/migrate_allowed", "false");
     assertThat(against(cluster, repair("demo-0-2"))).isEmpty();
-    cluster.pod("demo-0-2").answers().set("statistics/cluster_is_member", "false");
+    cluster.pod("demo-0-2").responses().set("statistics/cluster_is_member", "false");
     assertThat(against(cluster, repair("demo-0-2"))).contains(SafetyCheck.TARGET_OUTDATED);
   }
 
   @Test
   void repairsIsolatedNodeOnlyIfEmpty() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     cluster
         .pod("demo-0-2")
-        .answers()
+        .responses()
         .set("statistics/cluster_size", "1")
         .set("statistics/cluster_key", "A10E")
         .set("statistics/migrate_allowed", "false")
         .set("namespace/test/master_objects", "0");
     assertThat(against(cluster, repair("demo-0-2"))).isEmpty();
-    cluster.pod("demo-0-2").answers().set("namespace/test/master_objects", "1");
+    cluster.pod("demo-0-2").responses().set("namespace/test/master_objects", "1");
     assertThat(against(cluster, repair("demo-0-2"))).isNotEmpty();
   }
 
   @Test
   void doesNotRepairHealthyPod() {
-    TestCluster cluster = TestCluster.calm(3).wanting(TestCluster.changed(Clusters.spec(3)));
+    TestCluster cluster = TestCluster.stable(3).withSpec(TestCluster.changed(Clusters.spec(3)));
     assertThat(against(cluster, repair("demo-0-2"))).containsExactly(SafetyCheck.TARGET_UNHEALTHY);
     // The pod is in a separate cluster, but no node loss is recorded.
     cluster.joined(TestCluster.KEY);
-    cluster.pod("demo-0-2").answers().set("statistics/cluster_key", "A10E");
+    cluster.pod("demo-0-2").responses().set("statistics/cluster_key", "A10E");
     assertThat(against(cluster, repair("demo-0-2"))).contains(SafetyCheck.TARGET_UNHEALTHY);
   }
 
   @Test
   void blocksRestartWithDifferentReplicationFactor() {
-    TestCluster cluster = TestCluster.calm(3).wanting(TestCluster.withCopies(Clusters.spec(3), 3));
+    TestCluster cluster = TestCluster.stable(3).withSpec(TestCluster.withReplicationFactor(Clusters.spec(3), 3));
     assertThat(against(cluster, LAST_RESTARTS))
         .containsExactly(SafetyCheck.REPLICATION_FACTOR_UNCHANGED);
     cluster.pod("demo-0-2").down("CrashLoopBackOff");
@@ -477,9 +477,9 @@ class DisruptionGuardTest {
 
   @Test
   void restartsOnlyClusterMembers() {
-    assertThat(against(TestCluster.calm(3), restart("demo-0-7")))
+    assertThat(against(TestCluster.stable(3), restart("demo-0-7")))
         .contains(SafetyCheck.TARGET_READY);
-    TestCluster cluster = TestCluster.calm(ignoring(4, JsonValue.of(1)));
+    TestCluster cluster = TestCluster.stable(ignoring(4, JsonValue.of(1)));
     cluster.pod("demo-1-3").server(ServerContainerState.ABSENT);
     cluster.joined("5EEE");
     assertThat(against(cluster, restart("demo-1-3"))).contains(SafetyCheck.OTHER_PODS_READY);
@@ -487,11 +487,11 @@ class DisruptionGuardTest {
 
   @Test
   void roundsIgnorablePercentageDown() {
-    TestCluster cluster = TestCluster.calm(ignoring(4, JsonValue.of("25%")));
+    TestCluster cluster = TestCluster.stable(ignoring(4, JsonValue.of("25%")));
     cluster.pod("demo-1-0").server(ServerContainerState.ABSENT);
     cluster.joined("5EEE");
     assertThat(examine(cluster, restart("demo-1-3"))).isInstanceOf(SafetyResult.Safe.class);
-    TestCluster less = TestCluster.calm(ignoring(4, JsonValue.of("24%")));
+    TestCluster less = TestCluster.stable(ignoring(4, JsonValue.of("24%")));
     less.pod("demo-1-0").server(ServerContainerState.ABSENT);
     less.joined("5EEE");
     assertThat(against(less, restart("demo-1-3"))).contains(SafetyCheck.OTHER_PODS_READY);
@@ -504,7 +504,7 @@ class DisruptionGuardTest {
 
   @Test
   void crashingPodIsNotIgnorable() {
-    TestCluster cluster = TestCluster.calm(ignoring(3, JsonValue.of(1)));
+    TestCluster cluster = TestCluster.stable(ignoring(3, JsonValue.of(1)));
     cluster.pod("demo-1-0").down("CrashLoopBackOff: back-off 40s");
     cluster.joined("5EEE");
     assertThat(text(cluster, LAST_RESTARTS))

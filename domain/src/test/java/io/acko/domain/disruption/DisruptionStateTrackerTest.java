@@ -15,14 +15,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DisruptionStateTrackerTest {
 
   private static OperatorState follow(TestCluster cluster) {
-    return DisruptionStateTracker.follow(cluster.view(), cluster.now());
+    return DisruptionStateTracker.update(cluster.observed(), cluster.now());
   }
 
   @Test
   void idleClusterChangesNothing() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     for (int hour = 0; hour < 48; hour++) {
-      assertThat(follow(cluster.later(Duration.ofHours(1)))).isEqualTo(cluster.ledger());
+      assertThat(follow(cluster.later(Duration.ofHours(1)))).isEqualTo(cluster.operatorState());
     }
   }
 
@@ -47,17 +47,17 @@ class DisruptionStateTrackerTest {
   @ParameterizedTest
   @EnumSource(names = {"ABSENT", "ENDED", "RUNNING", "UNKNOWN"})
   void unreadyNodeStaysLostUntilStableUnderNewKey(ServerContainerState state) {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     cluster.pod("demo-0-1").server(state);
-    cluster.ledger(follow(cluster));
-    assertThat(cluster.ledger().disruption().lostNodes()).containsOnlyKeys("demo-0-1");
+    cluster.operatorState(follow(cluster));
+    assertThat(cluster.operatorState().disruption().lostNodes()).containsOnlyKeys("demo-0-1");
 
-    cluster.born("demo-0-1", 0, TestCluster.KEY);
+    cluster.addPod("demo-0-1", 0, TestCluster.KEY);
     assertThat(follow(cluster).disruption().lostNodes())
         .as("stale response")
         .containsOnlyKeys("demo-0-1");
     cluster.joined("5EEE");
-    cluster.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "7");
+    cluster.pod("demo-0-0").responses().set("statistics/migrate_partitions_remaining", "7");
     assertThat(follow(cluster).disruption().lostNodes())
         .as("still migrating")
         .containsOnlyKeys("demo-0-1");
@@ -69,21 +69,21 @@ class DisruptionStateTrackerTest {
 
   @Test
   void recordsConsecutiveLossesDespiteZeroCounters() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     cluster.without("demo-0-1").joined("A1");
-    cluster.ledger(follow(cluster));
-    cluster.born("demo-0-1", 0, "A2");
+    cluster.operatorState(follow(cluster));
+    cluster.addPod("demo-0-1", 0, "A2");
     cluster.without("demo-0-2").joined("A2");
-    cluster.ledger(follow(cluster));
-    assertThat(cluster.ledger().disruption().lostNodes()).containsOnlyKeys("demo-0-1", "demo-0-2");
+    cluster.operatorState(follow(cluster));
+    assertThat(cluster.operatorState().disruption().lostNodes()).containsOnlyKeys("demo-0-1", "demo-0-2");
   }
 
   @Test
   void probeFailureAloneIsNoLastingLoss() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     cluster.pod("demo-0-1").server(ServerContainerState.RUNNING);
-    cluster.ledger(follow(cluster));
-    assertThat(cluster.ledger().disruption().lostNodes()).containsOnlyKeys("demo-0-1");
+    cluster.operatorState(follow(cluster));
+    assertThat(cluster.operatorState().disruption().lostNodes()).containsOnlyKeys("demo-0-1");
     cluster.pod("demo-0-1").server(ServerContainerState.READY);
     assertThat(follow(cluster).disruption().lostNodes())
         .as("same process and cluster key")
@@ -92,60 +92,60 @@ class DisruptionStateTrackerTest {
 
   @Test
   void detectsUnobservedContainerRestart() {
-    TestCluster cluster = TestCluster.calm(3);
-    cluster.pod("demo-0-1").answers().set("statistics/uptime", "5");
-    cluster.pod("demo-0-1").answers().set("statistics/migrate_partitions_remaining", "9");
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.pod("demo-0-1").responses().set("statistics/uptime", "5");
+    cluster.pod("demo-0-1").responses().set("statistics/migrate_partitions_remaining", "9");
     assertThat(follow(cluster).disruption().lostNodes()).containsOnlyKeys("demo-0-1");
   }
 
   @Test
   void detectsUnobservedPodReplacement() {
-    TestCluster cluster = TestCluster.calm(3);
-    cluster.born("demo-0-1", 0, TestCluster.KEY);
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.addPod("demo-0-1", 0, TestCluster.KEY);
     assertThat(follow(cluster).disruption().lostNodes()).containsOnlyKeys("demo-0-1");
   }
 
   @Test
   void unreachableNodeIsLostWhenClusterKeyChanges() {
-    TestCluster cluster = TestCluster.calm(3);
-    cluster.pod("demo-0-1").silent();
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.pod("demo-0-1").unreachable();
     assertThat(follow(cluster).disruption().lostNodes()).as("may be a network problem").isEmpty();
     cluster.joined("5EEE");
-    cluster.pod("demo-0-1").silent();
+    cluster.pod("demo-0-1").unreachable();
     assertThat(follow(cluster).disruption().lostNodes()).containsOnlyKeys("demo-0-1");
   }
 
   @Test
   void recordsLossOnlyOnce() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     cluster.pod("demo-0-1").down("OOMKilled");
-    cluster.ledger(follow(cluster));
+    cluster.operatorState(follow(cluster));
     for (int i = 0; i < 10; i++) {
-      assertThat(follow(cluster.later(Duration.ofMinutes(1)))).isEqualTo(cluster.ledger());
+      assertThat(follow(cluster.later(Duration.ofMinutes(1)))).isEqualTo(cluster.operatorState());
     }
   }
 
   /** Otherwise the stable time would be a day ahead and block drains until then. */
   @Test
   void resetsStableTimeAfterClockIsSetBack() {
-    TestCluster cluster = TestCluster.calm(3).later(Duration.ofDays(-1));
+    TestCluster cluster = TestCluster.stable(3).later(Duration.ofDays(-1));
     assertThat(follow(cluster).disruption().lastStable().orElseThrow().since())
         .isEqualTo(cluster.now());
   }
 
   @Test
   void dropsUnrenewedPendingDisruption() {
-    TestCluster cluster = TestCluster.calm(3);
-    cluster.wanting(TestCluster.changed(cluster.spec())).pass();
-    assertThat(cluster.ledger().disruption().current()).isPresent();
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.withSpec(TestCluster.changed(cluster.spec())).reconcile();
+    assertThat(cluster.operatorState().disruption().current()).isPresent();
     assertThat(
-            DisruptionStateTracker.withoutIdleWord(cluster.ledger(), cluster.view())
+            DisruptionStateTracker.withoutUnstartedDisruption(cluster.operatorState(), cluster.observed())
                 .disruption()
                 .current())
         .isEqualTo(Optional.empty());
     cluster.pod("demo-0-2").terminating();
     assertThat(
-            DisruptionStateTracker.withoutIdleWord(cluster.ledger(), cluster.view())
+            DisruptionStateTracker.withoutUnstartedDisruption(cluster.operatorState(), cluster.observed())
                 .disruption()
                 .current())
         .isPresent();

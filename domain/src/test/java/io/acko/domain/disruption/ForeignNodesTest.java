@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 class ForeignNodesTest {
 
   private static TestCluster changed() {
-    TestCluster cluster = TestCluster.calm(3);
-    return cluster.wanting(TestCluster.changed(cluster.spec()));
+    TestCluster cluster = TestCluster.stable(3);
+    return cluster.withSpec(TestCluster.changed(cluster.spec()));
   }
 
   /** Makes all nodes report a stable cluster with one extra member. */
@@ -23,7 +23,7 @@ class ForeignNodesTest {
     for (String pod : cluster.podNames()) {
       cluster
           .pod(pod)
-          .answers()
+          .responses()
           .set("statistics/cluster_size", "4")
           .set("statistics/cluster_key", "5EEE")
           .set("namespace/test/ns_cluster_size", "4")
@@ -39,7 +39,7 @@ class ForeignNodesTest {
       boolean orphan = pod.equals("demo-0-0");
       cluster
           .pod(pod)
-          .answers()
+          .responses()
           .set("statistics/cluster_size", orphan ? "0" : "2")
           .set("statistics/cluster_key", orphan ? "0" : "5EEE")
           .set("statistics/cluster_is_member", String.valueOf(!orphan))
@@ -52,14 +52,14 @@ class ForeignNodesTest {
 
   private static void takesNobody(TestCluster cluster) {
     for (int i = 0; i < 40; i++) {
-      assertThat(cluster.pass().plan().steps()).noneMatch(Step::disrupts);
+      assertThat(cluster.reconcile().plan().steps()).noneMatch(Step::disrupts);
       cluster.later(Duration.ofSeconds(30));
     }
   }
 
   private static String held(TestCluster cluster) {
-    Condition held = cluster.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow();
-    return held.truth() + " " + held.reason() + " " + held.message();
+    Condition held = cluster.status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow();
+    return held.status() + " " + held.reason() + " " + held.message();
   }
 
   @Test
@@ -85,11 +85,11 @@ class ForeignNodesTest {
   /** Without a pending disruption, users look only at the phase. */
   @Test
   void reportsForeignNodesInIdleCluster() {
-    TestCluster joined = joinedByAnother(TestCluster.calm(3));
-    joined.pass();
+    TestCluster joined = joinedByAnother(TestCluster.stable(3));
+    joined.reconcile();
     assertThat(joined.status().phaseReason()).contains("a foreign Aerospike node");
-    TestCluster twin = withATwinOfTheFirst(TestCluster.calm(3));
-    twin.pass();
+    TestCluster twin = withATwinOfTheFirst(TestCluster.stable(3));
+    twin.reconcile();
     assertThat(twin.status().phaseReason())
         .contains("two Aerospike nodes with the same node-id", "(A1)");
     assertThat(twin.status().phase()).isNotEqualTo(Optional.of(ClusterPhase.COMPLETED));
@@ -97,17 +97,17 @@ class ForeignNodesTest {
 
   @Test
   void unknownDuplicateIdsBlockDisruptions() {
-    TestCluster cluster = TestCluster.calm(3);
-    cluster.pod("demo-0-1").answers().forget("statistics/cluster_duplicate_nodes");
-    assertThat(DisruptionGuard.rest(cluster.view(), cluster.ledger(), cluster.now()))
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.pod("demo-0-1").responses().omit("statistics/cluster_duplicate_nodes");
+    assertThat(DisruptionGuard.checkStable(cluster.observed(), cluster.operatorState(), cluster.now()))
         .isInstanceOf(SafetyResult.Unsafe.class);
   }
 
   /** The other nodes still count it for some seconds. */
   @Test
   void recentlyRemovedMemberIsNotForeign() {
-    TestCluster cluster = TestCluster.calm(4);
-    cluster.without("demo-0-3").pass();
-    assertThat(ForeignNodes.told(cluster.view(), cluster.ledger(), cluster.now())).isEmpty();
+    TestCluster cluster = TestCluster.stable(4);
+    cluster.without("demo-0-3").reconcile();
+    assertThat(ForeignNodes.detect(cluster.observed(), cluster.operatorState(), cluster.now())).isEmpty();
   }
 }

@@ -21,7 +21,7 @@ class StalledMigrationsTest {
     for (String pod : cluster.podNames()) {
       cluster
           .pod(pod)
-          .answers()
+          .responses()
           .set("statistics/migrate_allowed", "false")
           .set("cluster-stable", "ERROR:7:unstable cluster");
     }
@@ -32,7 +32,7 @@ class StalledMigrationsTest {
   private static List<String> taken(TestCluster cluster, Duration within) {
     List<String> taken = new ArrayList<>();
     for (long second = 0; second < within.toSeconds() && taken.isEmpty(); second += 10) {
-      cluster.pass().plan().steps().stream()
+      cluster.reconcile().plan().steps().stream()
           .filter(Step::disrupts)
           .filter(step -> step.target().kind() == ObjectKind.POD)
           .forEach(step -> taken.add(step.target().name()));
@@ -43,13 +43,13 @@ class StalledMigrationsTest {
 
   @Test
   void restartsOnePodToResumeMigrations() {
-    assertThat(taken(frozen(TestCluster.calm(3)), LONG)).containsExactly("demo-0-0");
+    assertThat(taken(frozen(TestCluster.stable(3)), LONG)).containsExactly("demo-0-0");
   }
 
   /** Every cluster looks stalled briefly after a change. */
   @Test
   void waitsForStallThreshold() {
-    TestCluster cluster = frozen(TestCluster.calm(3));
+    TestCluster cluster = frozen(TestCluster.stable(3));
     assertThat(taken(cluster, Duration.ofSeconds(110))).isEmpty();
     cluster.joined(TestCluster.KEY);
     assertThat(taken(cluster, LONG)).isEmpty();
@@ -72,20 +72,20 @@ class StalledMigrationsTest {
             fact("no map yet", "partition-generation", "-1", false),
             fact("one copy", "namespace/test/effective_replication_factor", "1", true),
             fact("unequal factors", "namespace/test/replication-factor", "3", false),
-            Map.entry("silence", cluster -> cluster.pod("demo-0-1").silent()),
+            Map.entry("silence", cluster -> cluster.pod("demo-0-1").unreachable()),
             fact("a new process", "statistics/uptime", "5", false),
             Map.entry("a new pod", cluster -> frozen(again(cluster))),
-            Map.entry("nobody saw them at rest", cluster -> cluster.ledger(OperatorState.EMPTY)));
+            Map.entry("nobody saw them at rest", cluster -> cluster.operatorState(OperatorState.EMPTY)));
     doubts.forEach(
         (name, doubt) -> {
-          TestCluster cluster = frozen(TestCluster.calm(3));
+          TestCluster cluster = frozen(TestCluster.stable(3));
           doubt.accept(cluster);
           assertThat(taken(cluster, LONG)).as(name).isEmpty();
         });
   }
 
   private static TestCluster again(TestCluster cluster) {
-    cluster.born("demo-0-1", 0, TestCluster.KEY);
+    cluster.addPod("demo-0-1", 0, TestCluster.KEY);
     return cluster;
   }
 
@@ -95,13 +95,13 @@ class StalledMigrationsTest {
         name,
         cluster ->
             (all ? cluster.podNames() : List.of("demo-0-1"))
-                .forEach(pod -> cluster.pod(pod).answers().set(fact, value)));
+                .forEach(pod -> cluster.pod(pod).responses().set(fact, value)));
   }
 
   @Test
   void stallDoesNotBlockPendingRestart() {
-    TestCluster cluster = TestCluster.calm(3);
-    cluster.wanting(TestCluster.changed(cluster.spec()));
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
     assertThat(taken(frozen(cluster), LONG)).hasSize(1);
   }
 }

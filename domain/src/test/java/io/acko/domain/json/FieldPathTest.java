@@ -29,7 +29,7 @@ class FieldPathTest {
   @CsvSource({"spec.racks[2].id,2", "spec.racks.id,2", "x,0", "spec.racks[0].id.more,4"})
   void countsExistingSteps(String path, int steps) {
     assertThat(FieldPath.parse(path).in(DOCUMENT)).isEmpty();
-    assertThat(FieldPath.parse(path).reach(DOCUMENT)).isEqualTo(steps);
+    assertThat(FieldPath.parse(path).existingSteps(DOCUMENT)).isEqualTo(steps);
   }
 
   @Test

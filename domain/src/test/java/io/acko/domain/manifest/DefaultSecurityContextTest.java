@@ -93,7 +93,7 @@ class DefaultSecurityContextTest {
             .document()
             .with("podSpec", Doc.of("{securityContext: {runAsUser: 7}}"))
             .with("monitoring", Doc.of("{enabled: true}"));
-    JsonObject pod = template(TestCluster.calm(ClusterSpec.read(desired)));
+    JsonObject pod = template(TestCluster.stable(ClusterSpec.read(desired)));
     List<JsonObject> found =
         pod.list(list).maps().stream()
             .filter(one -> one.text("name").orElse("").equals(name))
@@ -104,7 +104,7 @@ class DefaultSecurityContextTest {
   }
 
   private static JsonObject template(TestCluster cluster) {
-    return cluster.view().objects().values().stream()
+    return cluster.observed().objects().values().stream()
         .map(object -> object.body().map("spec").map("template").map("spec"))
         .filter(pod -> !pod.isEmpty())
         .findFirst()

@@ -138,7 +138,7 @@ class NodeInfoQueryTest {
     server.put("namespace/other", "type=unknown");
     SortedMap<String, ObservedNamespace> told = observe().namespaces().known().orElseThrow();
     assertThat(told).containsOnlyKeys("test", "other");
-    assertThat(told.get("other").stopWrites().unknown())
+    assertThat(told.get("other").stopWrites().unknownReason())
         .contains("namespace/other returned ERROR:20:type=unknown");
     assertThat(told.get("test").stopWrites().is(false)).isTrue();
   }

@@ -44,7 +44,7 @@ class TemplateResolverTest {
     TemplateResolver choice = new TemplateResolver(Doc.of("{size: 1}"), Optional.of(COPY), true);
 
     assertThat(choice.with(live(NEW), NOW)).isEqualTo(TemplateResolution.NONE);
-    assertThat(TemplateResolution.NONE.kept(Optional.of(COPY))).isEmpty();
+    assertThat(TemplateResolution.NONE.snapshotToStore(Optional.of(COPY))).isEmpty();
   }
 
   @Test
@@ -102,7 +102,7 @@ class TemplateResolverTest {
         .isEqualTo(new TemplateResolution.Applied(taken(NEW)));
     assertThat(use(Optional.of(other), false, ABSENT))
         .isInstanceOf(TemplateResolution.Unavailable.class);
-    assertThat(use(Optional.of(other), false, ABSENT).kept(Optional.of(other))).contains(other);
+    assertThat(use(Optional.of(other), false, ABSENT).snapshotToStore(Optional.of(other))).contains(other);
   }
 
   @Test

@@ -30,21 +30,21 @@ class ManifestTest {
                     .map("spec")
                     .with("revisionHistoryLimit", JsonValue.of(10))
                     .with("empty", JsonValue.of("")));
-    assertThat(manifest(content).isHeldBy(object(stored))).isTrue();
+    assertThat(manifest(content).matches(object(stored))).isTrue();
   }
 
   @Test
   void doesNotMatchAChangedValue() {
     assertThat(
             manifest(spec("memory", "2Gi"))
-                .isHeldBy(object(manifest(spec("memory", "1Gi")).body())))
+                .matches(object(manifest(spec("memory", "1Gi")).body())))
         .isFalse();
   }
 
   @Test
   void detectsAFieldRemovedFromTheManifest() {
     JsonObject more = spec("memory", "1Gi").with("extra", JsonValue.of(1));
-    assertThat(manifest(spec("memory", "1Gi")).isHeldBy(object(manifest(more).body()))).isFalse();
+    assertThat(manifest(spec("memory", "1Gi")).matches(object(manifest(more).body()))).isFalse();
   }
 
   @Test
@@ -54,18 +54,18 @@ class ManifestTest {
         list(
             JsonObject.build().put("name", "injected").build(),
             JsonObject.build().put("name", "a").build());
-    assertThat(ManifestMatcher.holds(withExtraItem, named)).isTrue();
+    assertThat(ManifestMatcher.matches(withExtraItem, named)).isTrue();
     assertThat(
-            ManifestMatcher.holds(
+            ManifestMatcher.matches(
                 list(JsonValue.of("x"), JsonValue.of("y")), list(JsonValue.of("x"))))
         .isFalse();
-    assertThat(ManifestMatcher.holds(list(JsonValue.of("x")), list(JsonValue.of("x")))).isTrue();
+    assertThat(ManifestMatcher.matches(list(JsonValue.of("x")), list(JsonValue.of("x")))).isTrue();
   }
 
   @Test
   void matchesWhenEmptyObjectsAreOmitted() {
     JsonObject desired = JsonObject.build().put("annotations", JsonObject.EMPTY).build();
-    assertThat(ManifestMatcher.holds(JsonObject.EMPTY, desired)).isTrue();
+    assertThat(ManifestMatcher.matches(JsonObject.EMPTY, desired)).isTrue();
   }
 
   @Test
@@ -77,12 +77,12 @@ class ManifestTest {
             .put("tty", false)
             .put("seLinuxOptions", JsonObject.build().put("level", "").build())
             .build();
-    assertThat(ManifestMatcher.holds(JsonObject.EMPTY, unset)).isTrue();
-    assertThat(ManifestMatcher.holds(JsonObject.build().put("value", "x").build(), unset))
+    assertThat(ManifestMatcher.matches(JsonObject.EMPTY, unset)).isTrue();
+    assertThat(ManifestMatcher.matches(JsonObject.build().put("value", "x").build(), unset))
         .isFalse();
-    assertThat(ManifestMatcher.holds(JsonObject.build().put("tty", true).build(), unset)).isFalse();
+    assertThat(ManifestMatcher.matches(JsonObject.build().put("tty", true).build(), unset)).isFalse();
     assertThat(
-            ManifestMatcher.holds(JsonObject.EMPTY, JsonObject.build().put("value", "x").build()))
+            ManifestMatcher.matches(JsonObject.EMPTY, JsonObject.build().put("value", "x").build()))
         .isFalse();
   }
 
@@ -90,7 +90,7 @@ class ManifestTest {
   void ignoresEmptyItemNames() {
     JsonObject desired = JsonObject.build().put("name", "").put("containerPort", 80).build();
     JsonObject stored = JsonObject.build().put("containerPort", 80).build();
-    assertThat(ManifestMatcher.holds(list(stored), list(desired))).isTrue();
+    assertThat(ManifestMatcher.matches(list(stored), list(desired))).isTrue();
   }
 
   @Test
@@ -99,8 +99,8 @@ class ManifestTest {
         JsonObject.build().put("imagePullPolicy", "").put("timeoutSeconds", 0).build();
     JsonObject filled =
         JsonObject.build().put("imagePullPolicy", "Always").put("timeoutSeconds", 1).build();
-    assertThat(ManifestMatcher.holds(filled, unset)).isTrue();
-    assertThat(ManifestMatcher.holds(unset.with("timeoutSeconds", JsonValue.of(2)), filled))
+    assertThat(ManifestMatcher.matches(filled, unset)).isTrue();
+    assertThat(ManifestMatcher.matches(unset.with("timeoutSeconds", JsonValue.of(2)), filled))
         .isFalse();
   }
 

@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 /** Reconciles that conflict, work on a stale cache or leave writes for later. */
 class OutcomeEvaluatorTest {
   private static final StepOutcome CONFLICT = new StepOutcome.Conflict("409");
-  private final TestCluster cluster = TestCluster.calm(3);
+  private final TestCluster cluster = TestCluster.stable(3);
 
   @Test
   void isNotCompletedAfterAWriteConflict() {
-    cluster.withoutObject(cluster.view().resource().names().configMap(0)).pass(CONFLICT);
+    cluster.withoutObject(cluster.observed().resource().names().configMap(0)).reconcile(CONFLICT);
 
     assertThat(cluster.status().phase().orElseThrow()).isNotEqualTo(ClusterPhase.COMPLETED);
   }
@@ -30,11 +30,11 @@ class OutcomeEvaluatorTest {
   @Test
   void isNotCompletedWhileAPdbUpdateDelaysOtherWrites() {
     TestCluster recording = cluster.copy();
-    recording.wanting(TestCluster.changed(cluster.spec())).pass();
-    cluster.later(Duration.ofSeconds(1)).ledger(recording.ledger());
-    cluster.withoutObject(cluster.view().resource().names().configMap(0));
+    recording.withSpec(TestCluster.changed(cluster.spec())).reconcile();
+    cluster.later(Duration.ofSeconds(1)).operatorState(recording.operatorState());
+    cluster.withoutObject(cluster.observed().resource().names().configMap(0));
 
-    assertThat(cluster.pass().plan().steps())
+    assertThat(cluster.reconcile().plan().steps())
         .extracting(step -> step.target().kind())
         .containsExactly(ObjectKind.POD_DISRUPTION_BUDGET);
     assertThat(cluster.status().phase().orElseThrow()).isNotEqualTo(ClusterPhase.COMPLETED);
@@ -42,12 +42,12 @@ class OutcomeEvaluatorTest {
 
   @Test
   void backsOffAfterRepeatedConflicts() {
-    cluster.withoutObject(cluster.view().resource().names().configMap(0));
+    cluster.withoutObject(cluster.observed().resource().names().configMap(0));
     List<Long> waits = new ArrayList<>();
     for (int i = 0; i < 7; i++) {
-      cluster.pass(CONFLICT);
+      cluster.reconcile(CONFLICT);
       Duration wait =
-          Duration.between(cluster.now(), cluster.settled().requeue().at().orElseThrow());
+          Duration.between(cluster.now(), cluster.lastResult().requeue().at().orElseThrow());
       waits.add(wait.toMillis());
       cluster.later(wait);
     }
@@ -57,31 +57,31 @@ class OutcomeEvaluatorTest {
 
   @Test
   void aSuccessfulTrialEmitsTheResetEvent() {
-    cluster.withoutObject(cluster.view().resource().names().configMap(0));
-    cluster.pass(
-        new StepOutcome.Failed(new Failure.Rejected(FailureReason.REFUSED_BY_API_SERVER, "no")));
-    cluster.later(Duration.ofHours(1)).pass();
+    cluster.withoutObject(cluster.observed().resource().names().configMap(0));
+    cluster.reconcile(
+        new StepOutcome.Failed(new Failure.Rejected(FailureReason.REJECTED_BY_API_SERVER, "no")));
+    cluster.later(Duration.ofHours(1)).reconcile();
 
-    assertThat(cluster.settled().notices())
+    assertThat(cluster.lastResult().events())
         .extracting(ClusterEvent::reason)
         .contains("CircuitBreakerReset");
   }
 
   @Test
   void overdueEventKeepsItsDedupKeyAcrossStatusWrites() {
-    cluster.wanting(TestCluster.changed(cluster.spec())).pod("demo-0-0").silent();
-    cluster.pass();
+    cluster.withSpec(TestCluster.changed(cluster.spec())).pod("demo-0-0").unreachable();
+    cluster.reconcile();
     TestCluster stale = cluster.copy();
-    cluster.status(cluster.status().reconciledAt(Optional.of(cluster.now().plusSeconds(30))));
+    cluster.status(cluster.status().withLastReconcileTime(Optional.of(cluster.now().plusSeconds(30))));
 
     assertThat(overdue(stale, 31)).hasSize(1).isEqualTo(overdue(cluster, 32));
   }
 
   private static List<String> overdue(TestCluster seen, int minutesLater) {
-    seen.later(Duration.ofMinutes(minutesLater)).pass();
-    return seen.settled().notices().stream()
+    seen.later(Duration.ofMinutes(minutesLater)).reconcile();
+    return seen.lastResult().events().stream()
         .filter(event -> event.reason().equals("DisruptionOverdue"))
-        .map(ClusterEvent::once)
+        .map(ClusterEvent::dedupKey)
         .toList();
   }
 }

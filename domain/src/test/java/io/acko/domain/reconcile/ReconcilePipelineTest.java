@@ -54,8 +54,8 @@ class ReconcilePipelineTest {
 
     ReconcileMode mode =
         new Reconciler("test", CircuitBreakerConfig.DEFAULT)
-            .decide(Clusters.bare(Clusters.resource(read)), Clusters.NOON)
-            .course();
+            .plan(Clusters.bare(Clusters.resource(read)), Clusters.NOON)
+            .mode();
 
     assertThat(mode instanceof ReconcileMode.Paused).isEqualTo(paused);
   }

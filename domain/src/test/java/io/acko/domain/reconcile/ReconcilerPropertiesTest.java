@@ -93,13 +93,13 @@ class ReconcilerPropertiesTest {
             TestCluster.spec(3)
                 .document()
                 .with("enableDynamicConfigUpdate", JsonValue.of(change == Change.DYNAMIC_CONFIG)));
-    TestCluster cluster = TestCluster.calm(before);
+    TestCluster cluster = TestCluster.stable(before);
     cluster
         .status(Statuses.applied(cluster.status(), before.document()))
-        .wanting(TestCluster.changed(before));
+        .withSpec(TestCluster.changed(before));
     for (Pod pod : pods) {
       if (pod.current()) {
-        cluster.born(pod.name(), 0, TestCluster.KEY);
+        cluster.addPod(pod.name(), 0, TestCluster.KEY);
       }
       cluster.pod(pod.name()).has(SET_FD_MAX, pod.current() ? NEW : OLD);
       if (pod.health() == Health.UNREADY) {
@@ -111,9 +111,9 @@ class ReconcilerPropertiesTest {
     }
     pods.stream()
         .filter(pod -> pod.health() == Health.UNREACHABLE)
-        .forEach(pod -> cluster.pod(pod.name()).silent().forgets(SET_FD_MAX));
+        .forEach(pod -> cluster.pod(pod.name()).unreachable().forgets(SET_FD_MAX));
     return change == Change.SCALE_DOWN
-        ? cluster.wantingOnly(
+        ? cluster.withUnappliedSpec(
             ClusterSpec.read(cluster.spec().document().with("size", JsonValue.of(2))))
         : cluster;
   }
@@ -142,7 +142,7 @@ class ReconcilerPropertiesTest {
             cluster.podNames().stream()
                 .filter(pod -> cluster.pod(pod).setting(SET_FD_MAX).equals(NEW))
                 .toList();
-        cluster.pass().plan().steps().forEach(step -> simulate(step, readBack));
+        cluster.reconcile().plan().steps().forEach(step -> simulate(step, readBack));
         assertThat(disrupted).as("disrupted pods of %s", pods).hasSizeLessThan(2);
         if (cluster.status().phase().equals(Optional.of(ClusterPhase.COMPLETED))) {
           seen.add(Event.COMPLETED);
@@ -165,12 +165,12 @@ class ReconcilerPropertiesTest {
             pods.subList(one.replicas(), one.from())
                 .forEach(pod -> disrupt(pod.name(), Event.SCALED_DOWN));
         case Step.SendInfoCommands one ->
-            one.nodes().forEach(node -> one.orders().forEach(command -> send(node.pod(), command)));
+            one.nodes().forEach(node -> one.commands().forEach(command -> send(node.pod(), command)));
         case Step.RecordConfigHash one -> {
           assertThat(readBack)
               .as("pods that reported the new value, of %s", pods)
               .contains(one.pod());
-          cluster.pod(one.pod()).marked(one.configHash(), one.process());
+          cluster.pod(one.pod()).marked(one.configHash(), one.containerRunId());
           marked.add(one.pod());
           seen.add(Event.HASH_RECORDED);
         }

@@ -2,12 +2,23 @@ package io.acko.domain.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.status.Condition.Status;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.Backoff;
 import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.breaker.Closed;
+import io.acko.domain.breaker.ClosedState;
 import io.acko.domain.breaker.ForceRetryAnnotation;
-import io.acko.domain.breaker.Open;
+import io.acko.domain.breaker.OpenState;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;
@@ -27,18 +38,7 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ReconcilerTest {
   private static final Instant NOON = Clusters.NOON;
@@ -47,7 +47,7 @@ class ReconcilerTest {
   @Test
   void createsAllResourcesInOneReconcile() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
-    ReconcileDecision decision = reconciler.decide(bare, NOON);
+    ReconcileDecision decision = reconciler.plan(bare, NOON);
     assertThat(decision.plan().steps().stream().map(step -> step.target().toString()).toList())
         .containsExactly(
             "PodDisruptionBudget/demo-pdb",
@@ -60,23 +60,23 @@ class ReconcilerTest {
   void writesNothingWhenInSync() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
     ObservedCluster created =
-        Clusters.withPods(Clusters.after(bare, reconciler.decide(bare, NOON).plan().steps()), 3, 3);
+        Clusters.withPods(Clusters.after(bare, reconciler.plan(bare, NOON).plan().steps()), 3, 3);
     ReconcileResult first = reconcile(created, List.of(), NOON);
     ClusterStatus status = first.status().orElseThrow();
     assertThat(status.phase()).contains(ClusterPhase.COMPLETED);
 
     ObservedCluster again = withStatus(created, status, 1, Map.of());
-    ReconcileDecision decision = reconciler.decide(again, NOON.plusSeconds(60));
-    ReconcileResult second = reconciler.settle(decision, List.of(), NOON.plusSeconds(60));
+    ReconcileDecision decision = reconciler.plan(again, NOON.plusSeconds(60));
+    ReconcileResult second = reconciler.complete(decision, List.of(), NOON.plusSeconds(60));
     assertThat(decision.plan().steps()).isEmpty();
     assertThat(second.status()).contains(status);
-    assertThat(second.notices()).isEmpty();
+    assertThat(second.events()).isEmpty();
   }
 
   @Test
   void isCompletedOnlyWithReadyPodsAndAStableCluster() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
-    ObservedCluster created = Clusters.after(bare, reconciler.decide(bare, NOON).plan().steps());
+    ObservedCluster created = Clusters.after(bare, reconciler.plan(bare, NOON).plan().steps());
     assertThat(phase(Clusters.withPods(created, 3, 2))).isEqualTo(ClusterPhase.IN_PROGRESS);
     assertThat(phase(Clusters.withPods(created, 3, 3))).isEqualTo(ClusterPhase.COMPLETED);
     ObservedCluster unreachable =
@@ -96,7 +96,7 @@ class ReconcilerTest {
   @Test
   void isNotCompletedUntilTheStatefulSetGenerationIsObserved() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
-    ObservedCluster created = Clusters.after(bare, reconciler.decide(bare, NOON).plan().steps());
+    ObservedCluster created = Clusters.after(bare, reconciler.plan(bare, NOON).plan().steps());
     ObservedCluster running = Clusters.withPods(created, 3, 3);
     assertThat(phase(withGenerations(running, 2, 1))).isEqualTo(ClusterPhase.IN_PROGRESS);
     assertThat(phase(withGenerations(running, 2, 2))).isEqualTo(ClusterPhase.COMPLETED);
@@ -122,11 +122,11 @@ class ReconcilerTest {
   @Test
   void enterpriseSettingOpensTheBreakerWithoutWrites() {
     ObservedCluster bad = Clusters.bare(Clusters.resource(withXdr()));
-    ReconcileDecision decision = reconciler.decide(bad, NOON);
+    ReconcileDecision decision = reconciler.plan(bad, NOON);
     assertThat(decision.plan().steps()).isEmpty();
-    ReconcileResult result = reconciler.settle(decision, List.of(), NOON);
+    ReconcileResult result = reconciler.complete(decision, List.of(), NOON);
     ClusterStatus status = result.status().orElseThrow();
-    assertThat(status.breaker().state()).isInstanceOf(Open.class);
+    assertThat(status.breaker().state()).isInstanceOf(OpenState.class);
     assertThat(status.phase()).contains(ClusterPhase.BACKOFF_ACTIVE);
     assertThat(status.failedReconcileCount()).isEqualTo(10);
     var condition = status.condition(ConditionType.CIRCUIT_BREAKER_OPEN).orElseThrow();
@@ -135,9 +135,9 @@ class ReconcilerTest {
         .contains("spec.aerospikeConfig.xdr")
         .contains("2026-06-01T12:30:00Z")
         .contains("kubectl annotate asc demo -n data acko.io/force-reconcile=true");
-    assertThat(status.condition(ConditionType.STALLED).orElseThrow().truth())
+    assertThat(status.condition(ConditionType.STALLED).orElseThrow().status())
         .isEqualTo(Status.TRUE);
-    assertThat(result.notices().stream().map(ClusterEvent::reason))
+    assertThat(result.events().stream().map(ClusterEvent::reason))
         .containsExactly("PermanentError");
     assertThat(result.requeue().at()).contains(NOON.plus(Duration.ofMinutes(30)));
   }
@@ -147,10 +147,10 @@ class ReconcilerTest {
     ObservedCluster bad = Clusters.bare(Clusters.resource(withXdr()));
     ClusterStatus open = reconcile(bad, List.of(), NOON).status().orElseThrow();
     ObservedCluster later = Clusters.withPods(withStatus(bad, open, 1, Map.of()), 3, 3);
-    assertThat(reconciler.inquiry(later, NOON.plusSeconds(60))).isEmpty();
+    assertThat(reconciler.nodesToQuery(later, NOON.plusSeconds(60))).isEmpty();
     ObservedCluster stillBare = withStatus(bad, open, 1, Map.of());
     ReconcileResult result = reconcile(stillBare, List.of(), NOON.plusSeconds(60));
-    assertThat(result.notices()).isEmpty();
+    assertThat(result.events()).isEmpty();
     assertThat(result.status()).contains(open);
   }
 
@@ -169,11 +169,11 @@ class ReconcilerTest {
     ObservedCluster bad = Clusters.bare(Clusters.resource(withXdr()));
     ClusterStatus open = reconcile(bad, List.of(), NOON).status().orElseThrow();
     ObservedCluster fixed = Clusters.bare(Clusters.resource(Clusters.spec(3), 2, open));
-    ReconcileDecision decision = reconciler.decide(fixed, NOON.plusSeconds(5));
+    ReconcileDecision decision = reconciler.plan(fixed, NOON.plusSeconds(5));
     assertThat(decision.plan().steps()).hasSize(4);
-    ReconcileResult result = reconciler.settle(decision, done(decision), NOON.plusSeconds(5));
+    ReconcileResult result = reconciler.complete(decision, done(decision), NOON.plusSeconds(5));
     assertThat(result.status().orElseThrow().breaker().isClean()).isTrue();
-    assertThat(result.notices().stream().map(ClusterEvent::reason))
+    assertThat(result.events().stream().map(ClusterEvent::reason))
         .contains("CircuitBreakerReset", "StatefulSetCreated");
   }
 
@@ -183,10 +183,10 @@ class ReconcilerTest {
     ClusterStatus open = reconcile(bad, List.of(), NOON).status().orElseThrow();
     ObservedCluster same = withStatus(bad, open, 1, Map.of());
     Instant soon = NOON.plusSeconds(5);
-    assertThat(reconciler.decide(same, soon).course())
+    assertThat(reconciler.plan(same, soon).mode())
         .isInstanceOf(ReconcileMode.BreakerBlocked.class);
     Reconciler newer = new Reconciler("newer", CircuitBreakerConfig.DEFAULT);
-    assertThat(newer.decide(same, soon).course()).isInstanceOf(ReconcileMode.Invalid.class);
+    assertThat(newer.plan(same, soon).mode()).isInstanceOf(ReconcileMode.Invalid.class);
   }
 
   @Test
@@ -196,7 +196,7 @@ class ReconcilerTest {
     Map<String, String> force = Map.of(ForceRetryAnnotation.ANNOTATION, "true");
     ObservedCluster observed =
         Clusters.bare(Clusters.resource(paused, 1, ClusterStatus.NONE, force));
-    assertThat(reconcile(observed, List.of(), NOON).epilogue()).isEmpty();
+    assertThat(reconcile(observed, List.of(), NOON).postStatusSteps()).isEmpty();
   }
 
   @ParameterizedTest
@@ -208,8 +208,8 @@ class ReconcilerTest {
     ClusterStatus open = reconcile(bad, List.of(), NOON).status().orElseThrow();
     ObservedCluster forced = withStatus(bad, open, 1, Map.of(annotation, "true"));
     ReconcileResult result = reconcile(forced, List.of(), NOON.plusSeconds(5));
-    assertThat(result.status().orElseThrow().breaker().openings()).isEqualTo(2);
-    assertThat(result.epilogue()).hasSize(1).allMatch(Step.PatchMetadata.class::isInstance);
+    assertThat(result.status().orElseThrow().breaker().openCount()).isEqualTo(2);
+    assertThat(result.postStatusSteps()).hasSize(1).allMatch(Step.PatchMetadata.class::isInstance);
   }
 
   @Test
@@ -219,16 +219,16 @@ class ReconcilerTest {
     int moved = 0;
     for (int n = 1; n <= 10; n++) {
       ObservedCluster observed = Clusters.bare(Clusters.resource(Clusters.spec(3), 1, status));
-      ReconcileDecision decision = reconciler.decide(observed, now);
+      ReconcileDecision decision = reconciler.plan(observed, now);
       List<StepOutcome> outcomes =
           List.of(
               new StepOutcome.Failed(new Failure.Rejected(FailureReason.API_SERVER_ERROR, "boom")));
-      ReconcileResult result = reconciler.settle(decision, outcomes, now);
+      ReconcileResult result = reconciler.complete(decision, outcomes, now);
       status = result.status().orElseThrow();
       assertThat(status.failedReconcileCount()).isEqualTo(n);
       assertThat(status.trueCondition(ConditionType.RECONCILE_HEALTHY)).isPresent();
       if (n < 10) {
-        Closed closed = (Closed) status.breaker().state();
+        ClosedState closed = (ClosedState) status.breaker().state();
         Instant next = closed.nextAttempt().orElseThrow();
         Duration nominal = CircuitBreakerConfig.DEFAULT.backoff().nominal(n);
         assertThat(Duration.between(now, next).toMillis())
@@ -237,13 +237,13 @@ class ReconcilerTest {
                 (long) (nominal.toMillis() * (1 + Backoff.JITTER)) + 1);
         moved += Duration.between(now, next).equals(nominal) ? 0 : 1;
         assertThat(result.requeue().at()).contains(next);
-        assertThat(reconciler.decide(withStatus(observed, status, 1, Map.of()), now).course())
+        assertThat(reconciler.plan(withStatus(observed, status, 1, Map.of()), now).mode())
             .isInstanceOf(ReconcileMode.BreakerBlocked.class);
         now = next;
       }
     }
     assertThat(moved).describedAs("delays changed by jitter").isGreaterThan(5);
-    assertThat(status.breaker().state()).isInstanceOf(Open.class);
+    assertThat(status.breaker().state()).isInstanceOf(OpenState.class);
     assertThat(status.condition(ConditionType.CIRCUIT_BREAKER_OPEN).orElseThrow().reason())
         .isEqualTo("ConsecutiveFailures");
     assertThat(status.phase()).contains(ClusterPhase.BACKOFF_ACTIVE);
@@ -255,7 +255,7 @@ class ReconcilerTest {
     ReconcileResult conflict = reconcile(bare, List.of(new StepOutcome.Conflict("conflict")), NOON);
     assertThat(conflict.status().orElseThrow().failedReconcileCount()).isZero();
     assertThat(conflict.requeue().at()).isPresent();
-    ObservedCluster created = Clusters.after(bare, reconciler.decide(bare, NOON).plan().steps());
+    ObservedCluster created = Clusters.after(bare, reconciler.plan(bare, NOON).plan().steps());
     ObservedCluster scaledDown = withSpec(created, Clusters.spec(2));
     ReconcileResult blocked = reconcile(Clusters.withPods(scaledDown, 3, 3), List.of(), NOON);
     assertThat(blocked.status().orElseThrow().failedReconcileCount()).isZero();
@@ -267,7 +267,7 @@ class ReconcilerTest {
   @Test
   void conflictsAndWaitsLeaveTheBreakerUnchanged() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
-    ObservedCluster created = Clusters.after(bare, reconciler.decide(bare, NOON).plan().steps());
+    ObservedCluster created = Clusters.after(bare, reconciler.plan(bare, NOON).plan().steps());
     ObservedCluster blocked = Clusters.withPods(withSpec(created, Clusters.spec(2)), 3, 3);
     List<StepOutcome> conflict = List.of(new StepOutcome.Conflict("conflict"));
     for (int threshold : new int[] {10, 1}) { // backing off, then half-open
@@ -285,13 +285,13 @@ class ReconcilerTest {
         ObservedCluster again =
             withStatus(observed, failed, observed.resource().generation(), Map.of());
         Instant due = NOON.plus(Duration.ofMinutes(31));
-        ReconcileDecision decision = configured.decide(again, due);
-        assertThat(decision.course()).isInstanceOf(ReconcileMode.Active.class);
+        ReconcileDecision decision = configured.plan(again, due);
+        assertThat(decision.mode()).isInstanceOf(ReconcileMode.Active.class);
         ReconcileResult result =
-            configured.settle(decision, observed.equals(bare) ? conflict : List.of(), due);
+            configured.complete(decision, observed.equals(bare) ? conflict : List.of(), due);
         assertThat(result.status().orElseThrow().breaker()).isEqualTo(decision.breaker());
         assertThat(result.status().orElseThrow().failedReconcileCount()).isEqualTo(1);
-        assertThat(result.notices().stream().map(ClusterEvent::reason))
+        assertThat(result.events().stream().map(ClusterEvent::reason))
             .doesNotContain("ReconcileRecovered", "CircuitBreakerReset");
       }
     }
@@ -302,7 +302,7 @@ class ReconcilerTest {
         List.of(
             new StepOutcome.Failed(new Failure.Rejected(FailureReason.API_SERVER_ERROR, "boom")));
     return configured
-        .settle(configured.decide(observed, NOON), outcomes, NOON)
+        .complete(configured.plan(observed, NOON), outcomes, NOON)
         .status()
         .orElseThrow();
   }
@@ -310,7 +310,7 @@ class ReconcilerTest {
   @Test
   void trialThatEndsInAWaitClosesTheBreaker() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
-    ObservedCluster created = Clusters.after(bare, reconciler.decide(bare, NOON).plan().steps());
+    ObservedCluster created = Clusters.after(bare, reconciler.plan(bare, NOON).plan().steps());
     ObservedCluster scaledDown = Clusters.withPods(withSpec(created, Clusters.spec(2)), 3, 3);
     CircuitBreakerConfig once =
         new CircuitBreakerConfig(
@@ -322,14 +322,14 @@ class ReconcilerTest {
     StepOutcome down =
         new StepOutcome.Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "slow"));
     ClusterStatus open =
-        strict.settle(strict.decide(scaledDown, NOON), List.of(down), NOON).status().orElseThrow();
-    assertThat(open.breaker().state()).isInstanceOf(Open.class);
+        strict.complete(strict.plan(scaledDown, NOON), List.of(down), NOON).status().orElseThrow();
+    assertThat(open.breaker().state()).isInstanceOf(OpenState.class);
 
     Instant trial = NOON.plus(once.openDuration());
     ClusterStatus after =
         strict
-            .settle(
-                strict.decide(withStatus(scaledDown, open, 1, Map.of()), trial), List.of(), trial)
+            .complete(
+                strict.plan(withStatus(scaledDown, open, 1, Map.of()), trial), List.of(), trial)
             .status()
             .orElseThrow();
     assertThat(after.breaker().isClean()).isTrue();
@@ -339,7 +339,7 @@ class ReconcilerTest {
   @Test
   void repeatedDriftCorrectionEmitsOneEvent() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
-    List<Step> steps = reconciler.decide(bare, NOON).plan().steps();
+    List<Step> steps = reconciler.plan(bare, NOON).plan().steps();
     ObservedCluster created = Clusters.after(bare, steps);
     Step repair =
         steps.stream()
@@ -358,9 +358,9 @@ class ReconcilerTest {
     ClusterSpec paused =
         ClusterSpec.read(Clusters.specDocument(3).with("paused", JsonValue.of(true)));
     ObservedCluster observed = Clusters.bare(Clusters.resource(paused));
-    ReconcileDecision decision = reconciler.decide(observed, NOON);
+    ReconcileDecision decision = reconciler.plan(observed, NOON);
     assertThat(decision.plan().steps()).isEmpty();
-    ClusterStatus status = reconciler.settle(decision, List.of(), NOON).status().orElseThrow();
+    ClusterStatus status = reconciler.complete(decision, List.of(), NOON).status().orElseThrow();
     assertThat(status.phase()).contains(ClusterPhase.PAUSED);
     assertThat(status.condition(ConditionType.RECONCILIATION_PAUSED).orElseThrow().reason())
         .isEqualTo("ReconciliationPaused");
@@ -383,9 +383,9 @@ class ReconcilerTest {
   @Test
   void applyNeverLowersTheReplicaCount() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(5)));
-    ObservedCluster five = Clusters.after(bare, reconciler.decide(bare, NOON).plan().steps());
+    ObservedCluster five = Clusters.after(bare, reconciler.plan(bare, NOON).plan().steps());
     for (int size = 1; size < 5; size++) {
-      ReconcileDecision decision = reconciler.decide(withSpec(five, Clusters.spec(size)), NOON);
+      ReconcileDecision decision = reconciler.plan(withSpec(five, Clusters.spec(size)), NOON);
       for (Step step : decision.plan().steps()) {
         if (step instanceof Step.Apply apply && apply.target().kind() == ObjectKind.STATEFUL_SET) {
           assertThat(apply.manifest().body().at("spec", "replicas").flatMap(JsonValue::asInteger))
@@ -398,7 +398,7 @@ class ReconcilerTest {
   @Test
   void doesNotUpdateObjectsOfAnotherOwner() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
-    ObservedCluster created = Clusters.after(bare, reconciler.decide(bare, NOON).plan().steps());
+    ObservedCluster created = Clusters.after(bare, reconciler.plan(bare, NOON).plan().steps());
     ClusterResource other =
         new ClusterResource(
             Clusters.KEY,
@@ -414,7 +414,7 @@ class ReconcilerTest {
         ObservedCluster.of(
                 other, created.objects(), created.pods(), created.kubernetes().seenUpTo())
             .withNodes(created.aerospike().nodes());
-    for (Step step : reconciler.decide(recreated, NOON).plan().steps()) {
+    for (Step step : reconciler.plan(recreated, NOON).plan().steps()) {
       assertThat(((Step.Apply) step).expected())
           .describedAs("the UID of a foreign object is not used")
           .isEmpty();
@@ -432,7 +432,7 @@ class ReconcilerTest {
 
   private ReconcileResult reconcile(
       ObservedCluster observed, List<StepOutcome> outcomes, Instant at) {
-    return reconciler.settle(reconciler.decide(observed, at), outcomes, at);
+    return reconciler.complete(reconciler.plan(observed, at), outcomes, at);
   }
 
   private static List<StepOutcome> done(ReconcileDecision decision) {

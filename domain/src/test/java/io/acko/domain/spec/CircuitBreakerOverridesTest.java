@@ -14,7 +14,7 @@ class CircuitBreakerOverridesTest {
     JsonObject given =
         JsonObject.build().put("failureThreshold", 3).put("openDuration", "1h30m").build();
     CircuitBreakerConfig policy =
-        CircuitBreakerOverrides.read(given).over(CircuitBreakerConfig.DEFAULT);
+        CircuitBreakerOverrides.read(given).applyTo(CircuitBreakerConfig.DEFAULT);
     assertThat(policy.threshold()).isEqualTo(3);
     assertThat(policy.openDuration()).isEqualTo(Duration.ofMinutes(90));
     assertThat(policy.backoff()).isEqualTo(CircuitBreakerConfig.DEFAULT.backoff());
@@ -30,7 +30,7 @@ class CircuitBreakerOverridesTest {
             .put("initialBackoff", "0s")
             .put("maxOpenDuration", "")
             .build();
-    assertThat(CircuitBreakerOverrides.read(given).over(CircuitBreakerConfig.DEFAULT))
+    assertThat(CircuitBreakerOverrides.read(given).applyTo(CircuitBreakerConfig.DEFAULT))
         .isEqualTo(CircuitBreakerConfig.DEFAULT);
   }
 
@@ -38,7 +38,7 @@ class CircuitBreakerOverridesTest {
   void keepsMaxBackoffAtLeastInitialBackoff() {
     JsonObject given = JsonObject.build().put("initialBackoff", "10m").build();
     assertThat(
-            CircuitBreakerOverrides.read(given).over(CircuitBreakerConfig.DEFAULT).backoff().cap())
+            CircuitBreakerOverrides.read(given).applyTo(CircuitBreakerConfig.DEFAULT).backoff().cap())
         .isEqualTo(Duration.ofMinutes(10));
   }
 }

@@ -4,22 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import io.acko.adapters.crd.mapping.ClusterMapping;
-import io.acko.adapters.crd.yaml.ParsedResource;
-import io.acko.adapters.crd.yaml.UnreadableTextException;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.domain.Surroundings;
-import io.acko.domain.aerospike.conffile.ConfParseResult;
-import io.acko.domain.aerospike.conffile.ConfParser;
-import io.acko.domain.aerospike.config.ConfigValidator;
-import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.failure.Finding;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.EffectiveSpec;
-import io.acko.domain.spec.Rack;
-import io.acko.domain.state.topology.PodSpecHash;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
@@ -34,6 +18,22 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import io.acko.adapters.crd.mapping.ClusterMapping;
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.domain.ExternalTestFiles;
+import io.acko.domain.aerospike.conffile.ConfParseResult;
+import io.acko.domain.aerospike.conffile.ConfParser;
+import io.acko.domain.aerospike.config.ConfigValidator;
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.EffectiveSpec;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.PodSpecHash;
 
 /**
  * Compares the aerospike.conf of every sample with a golden file.
@@ -44,7 +44,7 @@ class RenderedSamplesTest {
   private static final Path GOLDEN = Path.of("src/test/resources/rendered");
   private static final Path FROZEN = Path.of("src/test/resources/frozen-hashes.txt");
   private static final Path OWN_SAMPLES = Path.of("../../bootstrap/samples");
-  private static final Optional<Path> ACKO_SAMPLES = Surroundings.find("samples");
+  private static final Optional<Path> ACKO_SAMPLES = ExternalTestFiles.find("samples");
   private static final KubernetesSerialization YAML = new KubernetesSerialization();
 
   @TestFactory
@@ -64,7 +64,7 @@ class RenderedSamplesTest {
    * Never regenerate these hashes: a different hash restarts every pod after an operator upgrade.
    */
   @Test
-  void sampleHashesAreUnchanged() throws IOException, UnreadableTextException {
+  void sampleHashesAreUnchanged() throws IOException, InvalidYamlException {
     List<String> hashes = new ArrayList<>();
     for (Path sample : samples(OWN_SAMPLES)) {
       for (ClusterResource cluster : clusters(sample)) {
@@ -92,12 +92,12 @@ class RenderedSamplesTest {
         () -> {
           for (ClusterResource cluster : clusters(sample)) {
             ClusterSpec spec = effectiveSpec(cluster, sample.toAbsolutePath().getParent());
-            assertThat(Finding.errors(ConfigValidator.findings(spec, cluster.names()))).isEmpty();
+            assertThat(ValidationFinding.errors(ConfigValidator.findings(spec, cluster.names()))).isEmpty();
             for (Rack rack : spec.racks()) {
               String text = ServerConfig.of(spec, rack).render(cluster.names(), spec, List.of(), 0);
               assertThat(ConfParser.parse(text))
                   .isInstanceOfSatisfying(
-                      ConfParseResult.Read.class,
+                      ConfParseResult.Parsed.class,
                       read -> assertThat(read.conf().text()).isEqualTo(text));
               compare(GOLDEN.resolve(cluster.key().name() + "-" + rack.id() + ".conf"), text);
             }
@@ -107,7 +107,7 @@ class RenderedSamplesTest {
 
   /** Returns the spec merged with its template, which is looked up in the folder. */
   private static ClusterSpec effectiveSpec(ClusterResource cluster, Path folder)
-      throws IOException, UnreadableTextException {
+      throws IOException, InvalidYamlException {
     JsonObject spec = cluster.spec().document();
     Optional<String> template = spec.text("templateRef", "name");
     if (template.isEmpty()) {

@@ -4,6 +4,7 @@ import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
 import com.google.inject.name.Named;
+import java.time.Duration;
 import io.acko.adapters.kubernetes.client.ConcurrencyLimiter;
 import io.acko.adapters.kubernetes.client.KubernetesClients;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
@@ -11,7 +12,7 @@ import io.acko.adapters.kubernetes.client.KubernetesSession;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
 import io.acko.adapters.kubernetes.client.RequestMetrics;
 import io.acko.adapters.kubernetes.client.RestClient;
-import io.acko.adapters.kubernetes.client.SingleRequest;
+import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.adapters.kubernetes.informer.ClusterWatch;
 import io.acko.adapters.kubernetes.informer.CompositeWatch;
 import io.acko.adapters.kubernetes.informer.ConversionCache;
@@ -50,7 +51,6 @@ import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.kubernetes.WebhookCertificateStore;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
-import java.time.Duration;
 
 /**
  * Binds the Kubernetes ports. Requires {@link KubernetesSettings} and a {@link TimeSource}.
@@ -156,7 +156,7 @@ public final class KubernetesModule extends AbstractModule {
   @Provides
   @Singleton
   static InformerClusterObserver observer(
-      InformerClusterWatch watch, ConversionCache conversions, SingleRequest reader) {
+      InformerClusterWatch watch, ConversionCache conversions, UncachedReader reader) {
     return new InformerClusterObserver(watch, conversions, new NodeAddressReader(reader));
   }
 
@@ -182,33 +182,33 @@ public final class KubernetesModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static SingleRequest singleRequest(RestClient api, KubernetesFailureMapper mapper) {
-    return new SingleRequest(api, mapper);
+  static UncachedReader singleRequest(RestClient api, KubernetesFailureMapper mapper) {
+    return new UncachedReader(api, mapper);
   }
 
   @Provides
   @Singleton
   @Named(UNCACHED)
-  static ClusterObserver uncachedObserver(SingleRequest reader) {
+  static ClusterObserver uncachedObserver(UncachedReader reader) {
     return new ListingClusterObserver(reader);
   }
 
   @Provides
   @Singleton
   @Named(UNCACHED)
-  static TemplateRepository uncachedTemplates(SingleRequest reader) {
+  static TemplateRepository uncachedTemplates(UncachedReader reader) {
     return new ListingTemplateRepository(reader);
   }
 
   @Provides
   @Singleton
-  static ClusterReader clusterReader(SingleRequest reader) {
+  static ClusterReader clusterReader(UncachedReader reader) {
     return new KubernetesClusterReader(reader);
   }
 
   @Provides
   @Singleton
-  static UnwatchedResourceReader unwatchedReader(RestClient api, SingleRequest reader) {
+  static UnwatchedResourceReader unwatchedReader(RestClient api, UncachedReader reader) {
     return new KubernetesUnwatchedResourceReader(api, reader);
   }
 

@@ -42,7 +42,7 @@ class KubernetesModuleTest {
   void bindsAllPortsWithDefaultSettings() {
     Injector injector = injector();
     try (KubernetesSession _ = injector.getInstance(KubernetesSession.class);
-        ApiContractWorld world = new ApiContractWorld(controlPlane)) {
+        ApiContractEnvironment world = new ApiContractEnvironment(controlPlane)) {
       List.of(
               ClusterObserver.class,
               ResourceWriter.class,
@@ -50,7 +50,7 @@ class KubernetesModuleTest {
               EventRecorder.class,
               ClusterWatch.class)
           .forEach(port -> assertThat(injector.getInstance(port)).isNotNull());
-      assertThat(injector.getInstance(LeaderStatus.class).holds()).isFalse();
+      assertThat(injector.getInstance(LeaderStatus.class).isLeader()).isFalse();
       assertThat(injector.getInstance(LeaderStatus.class))
           .isSameAs(injector.getInstance(LeaderElection.class));
 
@@ -96,9 +96,9 @@ class KubernetesModuleTest {
             bind(TimeSource.class).toInstance(Instant::now);
             bind(KubernetesSettings.class)
                 .toInstance(
-                    KubernetesSettings.usual(
+                    KubernetesSettings.defaults(
                         Optional.of(controlPlane.kubeconfig()),
-                        LeaseSettings.usual("default", "operator-1"),
+                        LeaseSettings.defaults("default", "operator-1"),
                         "1.2.3"));
           }
         });

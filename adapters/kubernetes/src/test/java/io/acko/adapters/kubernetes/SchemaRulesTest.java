@@ -27,7 +27,7 @@ class SchemaRulesTest {
 
   private final ControlPlane controlPlane;
   private KubernetesClient client;
-  private ApiContractWorld world;
+  private ApiContractEnvironment world;
 
   SchemaRulesTest(ControlPlane controlPlane) {
     this.controlPlane = controlPlane;
@@ -36,7 +36,7 @@ class SchemaRulesTest {
   @BeforeEach
   void begin() {
     client = controlPlane.newClient();
-    world = new ApiContractWorld(controlPlane);
+    world = new ApiContractEnvironment(controlPlane);
   }
 
   @AfterEach

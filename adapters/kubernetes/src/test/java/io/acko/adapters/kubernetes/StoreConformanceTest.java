@@ -2,17 +2,6 @@ package io.acko.adapters.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.kubernetes.client.RestClient;
-import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.World;
-import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
-import io.acko.adapters.simulation.kubernetes.StoreWriter;
-import io.acko.adapters.testkit.apiclient.SimulatedHttp;
-import io.acko.adapters.testkit.apiclient.Strand;
-import io.acko.adapters.testkit.apiserver.Desk;
-import io.acko.adapters.testkit.apiserver.WatchStreams;
-import io.acko.adapters.testkit.controlplane.ControlPlane;
-import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +12,17 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import io.acko.adapters.kubernetes.client.RestClient;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.testkit.apiclient.QueuedExecutor;
+import io.acko.adapters.testkit.apiclient.SimulatedHttp;
+import io.acko.adapters.testkit.apiserver.ApiRequestHandler;
+import io.acko.adapters.testkit.apiserver.WatchStreams;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
 
 /** The simulated store responds like a real API server to random request sequences. */
 @WithControlPlane
@@ -30,10 +30,10 @@ class StoreConformanceTest {
   private static final int CALLS = Integer.getInteger("conformance.calls", 150);
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  @AutoClose private final ApiContractWorld world;
+  @AutoClose private final ApiContractEnvironment world;
 
   StoreConformanceTest(ControlPlane controlPlane) {
-    world = new ApiContractWorld(controlPlane);
+    world = new ApiContractEnvironment(controlPlane);
     world.createNode();
   }
 
@@ -44,16 +44,16 @@ class StoreConformanceTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void responsesMatchRealApiServer(long seed) {
-    Site real = new Site(world.api(), world.namespace());
-    Site simulated = simulated(world.namespace());
+    ApiServerUnderTest real = new ApiServerUnderTest(world.api(), world.namespace());
+    ApiServerUnderTest simulated = simulated(world.namespace());
     SplittableRandom chance = new SplittableRandom(seed);
-    List<Call> asked = new ArrayList<>();
+    List<ApiCall> asked = new ArrayList<>();
     List<String> differences = new ArrayList<>();
     for (int drawn = 0; drawn < CALLS; drawn++) {
-      Call call = Call.draw(chance);
+      ApiCall call = ApiCall.draw(chance);
       if (asked.stream().noneMatch(other -> other.isSpoiled() && other.isBeside(call))) {
-        Site.Result wanted = real.ask(call);
-        Site.Result found = simulated.ask(call);
+        ApiServerUnderTest.Result wanted = real.ask(call);
+        ApiServerUnderTest.Result found = simulated.ask(call);
         boolean same = wanted.equals(found);
         asked.add(same ? call : call.spoiled());
         if (!same) {
@@ -65,10 +65,10 @@ class StoreConformanceTest {
   }
 
   /** Describes the requests to the last object and both results. */
-  private static String told(List<Call> asked, Site.Result wanted, Site.Result found) {
+  private static String told(List<ApiCall> asked, ApiServerUnderTest.Result wanted, ApiServerUnderTest.Result found) {
     return asked.stream()
             .filter(call -> call.isBeside(asked.getLast()))
-            .map(Call::toString)
+            .map(ApiCall::toString)
             .collect(Collectors.joining("\n"))
         + "\nreal:      "
         + wanted
@@ -76,16 +76,16 @@ class StoreConformanceTest {
         + found;
   }
 
-  private static Site simulated(String namespace) {
-    World world = new World(new Seed(7));
+  private static ApiServerUnderTest simulated(String namespace) {
+    SimulationEngine world = new SimulationEngine(new Seed(7));
     SimulatedKubernetes kubernetes = SimulatedKubernetes.withoutControllers(world);
     KubernetesClient client =
         new SimulatedHttp(
-                new Desk(kubernetes.store(), StoreWriter.USER, Desk.Gate.OPEN),
+                new ApiRequestHandler(kubernetes.store(), StoreWriter.USER, ApiRequestHandler.WriteInterceptor.OPEN),
                 new WatchStreams(world, kubernetes.store()),
-                new Strand())
+                new QueuedExecutor())
             .client();
     RestClient api = new RestClient(client, PATIENCE);
-    return new Site(api, namespace);
+    return new ApiServerUnderTest(api, namespace);
   }
 }

@@ -4,12 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.adapters.kubernetes.client.KubernetesClients;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
 import io.acko.adapters.kubernetes.client.RequestMetrics;
 import io.acko.adapters.kubernetes.client.RestClient;
-import io.acko.adapters.kubernetes.client.SingleRequest;
+import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.adapters.kubernetes.informer.ConversionCache;
 import io.acko.adapters.kubernetes.informer.InformerClusterObserver;
 import io.acko.adapters.kubernetes.informer.InformerClusterWatch;
@@ -21,7 +33,7 @@ import io.acko.adapters.kubernetes.write.KubernetesResourceWriter;
 import io.acko.adapters.kubernetes.write.KubernetesStatusWriter;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ContractWorld;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.failure.Failure;
@@ -36,18 +48,6 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSelector;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 @WithControlPlane
 class UnreachableServerTest {
@@ -57,7 +57,7 @@ class UnreachableServerTest {
   private final ControlPlane controlPlane;
   private final KubernetesFailureMapper mapper = new KubernetesFailureMapper();
   private final BlockingQueue<ClusterKey> dirty = new LinkedBlockingQueue<>();
-  private ApiContractWorld world;
+  private ApiContractEnvironment world;
   private KubernetesClient client;
   private RestClient api;
   private InformerClusterWatch watch;
@@ -69,7 +69,7 @@ class UnreachableServerTest {
 
   @BeforeEach
   void begin() {
-    world = new ApiContractWorld(controlPlane);
+    world = new ApiContractEnvironment(controlPlane);
     client =
         KubernetesClients.create(
             Optional.of(controlPlane.kubeconfig()), "test", TIMEOUT, new RequestMetrics());
@@ -81,7 +81,7 @@ class UnreachableServerTest {
         new InformerClusterObserver(
             watch,
             conversions,
-            new NodeAddressReader(new SingleRequest(api, new KubernetesFailureMapper())));
+            new NodeAddressReader(new UncachedReader(api, new KubernetesFailureMapper())));
   }
 
   @AfterEach
@@ -116,7 +116,7 @@ class UnreachableServerTest {
     assertThat(
             failure(
                 new KubernetesStatusWriter(api, mapper, "acko")
-                    .publish(owner, owner.version(), owner.status())))
+                    .update(owner, owner.version(), owner.status())))
         .isInstanceOf(Failure.NoResponse.class);
     assertThat(
             failure(
@@ -159,12 +159,12 @@ class UnreachableServerTest {
     controlPlane.stopApiServer();
 
     new KubernetesEventRecorder(api, mapper, Instant::now, "operator-1")
-        .tell(
+        .record(
             cluster,
             new ClusterEvent(ClusterEvent.Severity.NORMAL, "Tested", "unheard", "unheard-1"));
 
     controlPlane.restore();
-    assertThat(world.told(cluster.key())).isEmpty();
+    assertThat(world.events(cluster.key())).isEmpty();
   }
 
   @Test
@@ -204,11 +204,11 @@ class UnreachableServerTest {
         .until(
             () ->
                 observer.observe(kept.key()) instanceof ReadResult.Found(var view)
-                    && view.resource().annotations().containsKey(ContractWorld.TOUCHED));
+                    && view.resource().annotations().containsKey(ContractEnvironment.TOUCHED));
     await()
         .atMost(MAX_WAIT)
         .until(() -> observer.observe(removed.key()) instanceof ReadResult.NotFound);
-    await().atMost(MAX_WAIT).until(watch::following);
+    await().atMost(MAX_WAIT).until(watch::isWatching);
   }
 
   private StepOutcome write(ClusterResource owner) {

@@ -1,7 +1,12 @@
 package io.acko.adapters.kubernetes;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Nested;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
-import io.acko.adapters.kubernetes.client.SingleRequest;
+import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.adapters.kubernetes.read.KubernetesClusterReader;
 import io.acko.adapters.kubernetes.read.KubernetesUnwatchedResourceReader;
 import io.acko.adapters.kubernetes.write.KubernetesClusterAnnotator;
@@ -10,16 +15,16 @@ import io.acko.adapters.kubernetes.write.KubernetesEventRecorder;
 import io.acko.adapters.kubernetes.write.KubernetesResourceWriter;
 import io.acko.adapters.kubernetes.write.KubernetesStatusWriter;
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
+import io.acko.adapters.testkit.apiclient.QueuedExecutor;
 import io.acko.adapters.testkit.apiclient.SimulatedHttp;
-import io.acko.adapters.testkit.apiclient.Strand;
-import io.acko.adapters.testkit.apiserver.Desk;
+import io.acko.adapters.testkit.apiserver.ApiRequestHandler;
 import io.acko.adapters.testkit.apiserver.WatchStreams;
-import io.acko.application.port.ContractWorld;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.ClusterAnnotator;
 import io.acko.application.port.kubernetes.ClusterAnnotatorContract;
 import io.acko.application.port.kubernetes.ClusterEditor;
@@ -35,32 +40,27 @@ import io.acko.application.port.kubernetes.StatusWriterContract;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.kubernetes.UnwatchedResourceReaderContract;
 import io.acko.domain.json.JsonObject;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Nested;
 
 /** Runs the port contracts on the real adapter against the simulated API server. */
 class WireContractsTest {
   private static final KubernetesFailureMapper MAPPER = new KubernetesFailureMapper();
 
   /** Returns a simulated API server whose clock advances with each request. */
-  private static ApiContractWorld simulated() {
-    World world = new World(new Seed(11));
+  private static ApiContractEnvironment simulated() {
+    SimulationEngine world = new SimulationEngine(new Seed(11));
     SimulatedKubernetes kubernetes = SimulatedKubernetes.withoutNodes(world);
     kubernetes.store().admit((_, key, next) -> oddKeyOfData(key, next));
     SimulatedHttp way =
         new SimulatedHttp(
-            new Desk(kubernetes.store(), StoreWriter.USER, Desk.Gate.OPEN),
+            new ApiRequestHandler(kubernetes.store(), StoreWriter.USER, ApiRequestHandler.WriteInterceptor.OPEN),
             new WatchStreams(world, kubernetes.store()),
-            new Strand());
-    way.weather(
+            new QueuedExecutor());
+    way.setFaults(
         _ -> {
           world.run(Duration.ofMillis(50));
           return Optional.empty();
         });
-    return new ApiContractWorld(way.client());
+    return new ApiContractEnvironment(way.client());
   }
 
   private static Optional<WriteResponse.Rejected> oddKeyOfData(ObjectKey key, JsonObject next) {
@@ -73,22 +73,22 @@ class WireContractsTest {
         .findFirst();
   }
 
-  private static EventRecorder noticeBoard(ApiContractWorld world) {
+  private static EventRecorder noticeBoard(ApiContractEnvironment world) {
     return new KubernetesEventRecorder(world.api(), MAPPER, Instant::now, "operator-1");
   }
 
   @Nested
   class Reader extends ClusterReaderContract {
-    @AutoClose private final ApiContractWorld world = simulated();
+    @AutoClose private final ApiContractEnvironment world = simulated();
 
     @Override
-    protected ContractWorld world() {
+    protected ContractEnvironment world() {
       return world;
     }
 
     @Override
     protected ClusterReader records() {
-      return new KubernetesClusterReader(new SingleRequest(world.api(), MAPPER));
+      return new KubernetesClusterReader(new UncachedReader(world.api(), MAPPER));
     }
 
     @Override
@@ -99,10 +99,10 @@ class WireContractsTest {
 
   @Nested
   class Writer extends ResourceWriterContract {
-    @AutoClose private final ApiContractWorld world = simulated();
+    @AutoClose private final ApiContractEnvironment world = simulated();
 
     @Override
-    protected ContractWorld world() {
+    protected ContractEnvironment world() {
       return world;
     }
 
@@ -114,10 +114,10 @@ class WireContractsTest {
 
   @Nested
   class Status extends StatusWriterContract {
-    @AutoClose private final ApiContractWorld world = simulated();
+    @AutoClose private final ApiContractEnvironment world = simulated();
 
     @Override
-    protected ContractWorld world() {
+    protected ContractEnvironment world() {
       return world;
     }
 
@@ -129,10 +129,10 @@ class WireContractsTest {
 
   @Nested
   class Editor extends ClusterEditorContract {
-    @AutoClose private final ApiContractWorld world = simulated();
+    @AutoClose private final ApiContractEnvironment world = simulated();
 
     @Override
-    protected ContractWorld world() {
+    protected ContractEnvironment world() {
       return world;
     }
 
@@ -144,10 +144,10 @@ class WireContractsTest {
 
   @Nested
   class Annotator extends ClusterAnnotatorContract {
-    @AutoClose private final ApiContractWorld world = simulated();
+    @AutoClose private final ApiContractEnvironment world = simulated();
 
     @Override
-    protected ContractWorld world() {
+    protected ContractEnvironment world() {
       return world;
     }
 
@@ -159,10 +159,10 @@ class WireContractsTest {
 
   @Nested
   class Events extends EventRecorderContract {
-    @AutoClose private final ApiContractWorld world = simulated();
+    @AutoClose private final ApiContractEnvironment world = simulated();
 
     @Override
-    protected ContractWorld world() {
+    protected ContractEnvironment world() {
       return world;
     }
 
@@ -174,17 +174,17 @@ class WireContractsTest {
 
   @Nested
   class Unwatched extends UnwatchedResourceReaderContract {
-    @AutoClose private final ApiContractWorld world = simulated();
+    @AutoClose private final ApiContractEnvironment world = simulated();
 
     @Override
-    protected ContractWorld world() {
+    protected ContractEnvironment world() {
       return world;
     }
 
     @Override
     protected UnwatchedResourceReader surveyor() {
       return new KubernetesUnwatchedResourceReader(
-          world.api(), new SingleRequest(world.api(), MAPPER));
+          world.api(), new UncachedReader(world.api(), MAPPER));
     }
   }
 }

@@ -1,9 +1,13 @@
 package io.acko.adapters.kubernetes;
 
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.Consumer;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
 import io.acko.adapters.kubernetes.client.RestClient;
-import io.acko.adapters.kubernetes.client.SingleRequest;
+import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.adapters.kubernetes.informer.CompositeWatch;
 import io.acko.adapters.kubernetes.informer.ConversionCache;
 import io.acko.adapters.kubernetes.informer.InformerClusterObserver;
@@ -27,10 +31,6 @@ import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSelector;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.time.Duration;
-import java.util.Set;
-import java.util.function.Consumer;
 
 /** The real adapter with an in-process transport. */
 final class WirePorts implements KubernetesPorts {
@@ -56,7 +56,7 @@ final class WirePorts implements KubernetesPorts {
     templates = new InformerTemplateRepository(client);
     observer =
         new InformerClusterObserver(
-            clusters, conversions, new NodeAddressReader(new SingleRequest(api, mapper)));
+            clusters, conversions, new NodeAddressReader(new UncachedReader(api, mapper)));
     watch = new CompositeWatch(clusters, templates);
     watch.start(onChange::accept);
   }
@@ -67,13 +67,13 @@ final class WirePorts implements KubernetesPorts {
   }
 
   @Override
-  public LiveVersionReader latest() {
+  public LiveVersionReader versionReader() {
     return new KubernetesLiveVersionReader(api, mapper);
   }
 
   @Override
-  public UnwatchedResourceReader surveyor() {
-    return new KubernetesUnwatchedResourceReader(api, new SingleRequest(api, mapper));
+  public UnwatchedResourceReader unwatchedReader() {
+    return new KubernetesUnwatchedResourceReader(api, new UncachedReader(api, mapper));
   }
 
   @Override
@@ -92,7 +92,7 @@ final class WirePorts implements KubernetesPorts {
   }
 
   @Override
-  public EventRecorder notices() {
+  public EventRecorder eventRecorder() {
     return new KubernetesEventRecorder(api, mapper, time, "operator-1");
   }
 

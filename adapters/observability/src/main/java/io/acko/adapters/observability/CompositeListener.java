@@ -19,13 +19,13 @@ final class CompositeListener implements ReconcileListener {
   }
 
   @Override
-  public void passed(ReconcileReport report) {
-    each(listener -> listener.passed(report));
+  public void onReconciled(ReconcileReport report) {
+    each(listener -> listener.onReconciled(report));
   }
 
   @Override
-  public void forgotten(ClusterKey key) {
-    each(listener -> listener.forgotten(key));
+  public void onRemoved(ClusterKey key) {
+    each(listener -> listener.onRemoved(key));
   }
 
   private void each(Consumer<ReconcileListener> notification) {

@@ -57,7 +57,7 @@ public final class ObservabilityModule extends AbstractModule {
     List<ReconcileListener> listeners = new ArrayList<>();
     listeners.add(new LoggingListener());
     listeners.add(new MetricsListener(registry));
-    if (TracingConfig.isIn(System.getenv())) {
+    if (TracingConfig.isEnabled(System.getenv())) {
       TracingListener.configured(version, Map.of()).ifPresent(listeners::add);
     }
     return new CompositeListener(listeners);

@@ -30,27 +30,27 @@ public final class SimulationModule extends AbstractModule {
   public SimulationModule(OperatorProcess process) {
     this(
         new OperatorPorts(
-            process, process.probe(), process.control(), process.leadership(), process.time()));
+            process, process.infoReader(), process.commander(), process.leadership(), process.time()));
   }
 
   @Override
   protected void configure() {
     KubernetesPorts kubernetes = ports.kubernetes();
     bind(ClusterObserver.class).toInstance(kubernetes.observer());
-    bind(LiveVersionReader.class).toInstance(kubernetes.latest());
-    bind(UnwatchedResourceReader.class).toInstance(kubernetes.surveyor());
+    bind(LiveVersionReader.class).toInstance(kubernetes.versionReader());
+    bind(UnwatchedResourceReader.class).toInstance(kubernetes.unwatchedReader());
     bind(TemplateRepository.class).toInstance(kubernetes.templates());
     bind(ResourceWriter.class).toInstance(kubernetes.writer());
     bind(StatusWriter.class).toInstance(kubernetes.statusWriter());
-    bind(EventRecorder.class).toInstance(kubernetes.notices());
-    bind(AerospikeInfoReader.class).toInstance(ports.probe());
-    bind(AerospikeCommander.class).toInstance(ports.control());
+    bind(EventRecorder.class).toInstance(kubernetes.eventRecorder());
+    bind(AerospikeInfoReader.class).toInstance(ports.infoReader());
+    bind(AerospikeCommander.class).toInstance(ports.commander());
     bind(LeaderStatus.class).toInstance(ports.leadership());
     bind(TimeSource.class).toInstance(ports.time());
     // Only the in-memory API server has the ports that the CLI uses.
     if (kubernetes instanceof OperatorProcess process) {
       bind(ClusterAnnotator.class).toInstance(process.annotator());
-      bind(ClusterReader.class).toInstance(process.records());
+      bind(ClusterReader.class).toInstance(process.clusterReader());
       bind(ClusterEditor.class).toInstance(process.editor());
     }
   }

@@ -54,14 +54,14 @@ public final class WebhookModule extends AbstractModule {
   CertificateSource source(WebhookCertificateStore store, LeaderStatus leadership) {
     return switch (settings.certificates()) {
       case WebhookSettings.Off _ ->
-          (_, _) -> CertificateLoadResult.nothing("the webhook is disabled");
+          (_, _) -> CertificateLoadResult.failed("the webhook is disabled");
       case WebhookSettings.SelfManaged _ ->
           new SelfManagedCertificates(
               store,
               leadership,
               new CertificateRotation(
-                  new CertificateIssuer(CertificateTimes.USUAL.lifetime()),
-                  CertificateTimes.USUAL,
+                  new CertificateIssuer(CertificateTimes.DEFAULT.lifetime()),
+                  CertificateTimes.DEFAULT,
                   settings.names()));
       case WebhookSettings.External(var directory) ->
           new MountedCertificates(directory, store, leadership);
@@ -80,11 +80,11 @@ public final class WebhookModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static WebhookKeys keys(CertificateReloader reloader) {
-    return new WebhookKeys() {
+  static CertificateProvisioner keys(CertificateReloader reloader) {
+    return new CertificateProvisioner() {
       @Override
-      public Optional<String> look() {
-        return reloader.look();
+      public Optional<String> provision() {
+        return reloader.reload();
       }
     };
   }

@@ -7,5 +7,5 @@ import io.acko.domain.plan.ClusterEvent;
 public interface EventRecorder {
 
   /** Records an event, unless one with the same deduplication key exists. Never throws. */
-  void tell(ClusterResource about, ClusterEvent event);
+  void record(ClusterResource about, ClusterEvent event);
 }

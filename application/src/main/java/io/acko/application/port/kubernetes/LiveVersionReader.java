@@ -14,14 +14,14 @@ public interface LiveVersionReader {
    * @param seen the cached versions; a StatefulSet listed here is found even if its labels have
    *     changed
    */
-  Latest of(ClusterKey key, ObservedResourceVersions seen);
+  Result read(ClusterKey key, ObservedResourceVersions seen);
 
   /** The result of the read. */
-  sealed interface Latest {}
+  sealed interface Result {}
 
   /** The versions were read. */
-  record Stored(ObservedResourceVersions versions) implements Latest {}
+  record Read(ObservedResourceVersions versions) implements Result {}
 
   /** The request failed. */
-  record Unread(Failure why) implements Latest {}
+  record Failed(Failure why) implements Result {}
 }

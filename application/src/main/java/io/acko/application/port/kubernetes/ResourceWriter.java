@@ -16,12 +16,12 @@ public interface ResourceWriter {
    * @return {@link StepOutcome.Conflict} if a precondition fails, {@link StepOutcome.Deferred} if a
    *     PDB blocks an eviction, and {@link StepOutcome.Failed} for any other error
    */
-  StepOutcome write(ClusterResource owner, Step.OnObject step);
+  StepOutcome write(ClusterResource owner, Step.ApiWrite step);
 
   /**
    * Checks an apply with a server-side dry run.
    *
    * @return the rejection, or empty if the apply would be accepted or the result is unknown
    */
-  Optional<Failure> rehearse(ClusterResource owner, Step.Apply step);
+  Optional<Failure> dryRun(ClusterResource owner, Step.Apply step);
 }

@@ -14,5 +14,5 @@ public interface StatusWriter {
    * @param version the resource version after this reconcile's own writes
    * @return {@link StepOutcome.Unchanged} if the stored status was already equal
    */
-  StepOutcome publish(ClusterResource resource, ResourceVersion version, ClusterStatus status);
+  StepOutcome update(ClusterResource resource, ResourceVersion version, ClusterStatus status);
 }

@@ -8,5 +8,5 @@ import io.acko.domain.spec.ClusterKey;
 public interface UnwatchedResourceReader {
 
   /** Reads the requested resources. Never throws: a failed read is reported as unknown. */
-  UnwatchedResources survey(ClusterKey cluster, UnwatchedResourceQuery query);
+  UnwatchedResources read(ClusterKey cluster, UnwatchedResourceQuery query);
 }

@@ -19,7 +19,7 @@ public interface WebhookCertificateStore {
   ReadResult<Keys> keys();
 
   /** Saves the keys, unless the stored ones have changed since they were read. */
-  StepOutcome keep(Keys keys);
+  StepOutcome save(Keys keys);
 
   /** Returns the installed webhook configurations, which may be none. */
   Reading<List<Registration>> registrations();
@@ -29,7 +29,7 @@ public interface WebhookCertificateStore {
    *
    * @param bundle concatenated PEM certificates
    */
-  StepOutcome trust(Registration registration, String bundle);
+  StepOutcome setCaBundle(Registration registration, String bundle);
 
   /**
    * The contents of the certificate Secret.

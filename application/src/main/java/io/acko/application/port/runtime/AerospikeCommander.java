@@ -24,7 +24,7 @@ public interface AerospikeCommander {
    *
    * @return one outcome per pod
    */
-  SortedMap<String, InfoCommandOutcome> order(
+  SortedMap<String, InfoCommandOutcome> execute(
       List<AerospikeEndpoint> nodes, AdminCommand command, Duration timeout);
 
   /**
@@ -33,6 +33,6 @@ public interface AerospikeCommander {
    * @return one reading per pod; unknown if the node returns an error, such as for a missing
    *     namespace
    */
-  SortedMap<String, Reading<InfoFields>> settings(
+  SortedMap<String, Reading<InfoFields>> getConfig(
       List<AerospikeEndpoint> nodes, ConfigContext context, Duration timeout);
 }

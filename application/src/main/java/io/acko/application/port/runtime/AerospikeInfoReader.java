@@ -18,6 +18,6 @@ public interface AerospikeInfoReader {
    * @param timeout the timeout for all nodes together
    * @return one reading per pod
    */
-  SortedMap<String, Reading<AerospikeNodeInfo>> ask(
+  SortedMap<String, Reading<AerospikeNodeInfo>> read(
       List<AerospikeEndpoint> nodes, Duration timeout);
 }

@@ -14,5 +14,5 @@ public interface CertificateMetrics {
    *
    * @param validities the validity of each certificate, by its role
    */
-  void used(SortedMap<String, Validity> validities);
+  void report(SortedMap<String, Validity> validities);
 }

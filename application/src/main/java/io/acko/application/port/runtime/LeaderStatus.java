@@ -7,5 +7,5 @@ public interface LeaderStatus {
    * Returns whether the Lease was renewed so recently, by a monotonic clock, that no other replica
    * can hold it. Call this before every write, because the process may have been suspended.
    */
-  boolean holds();
+  boolean isLeader();
 }

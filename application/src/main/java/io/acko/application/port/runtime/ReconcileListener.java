@@ -14,18 +14,18 @@ import java.util.Optional;
 public interface ReconcileListener {
 
   /** Called after each reconcile. Must not throw. */
-  void passed(ReconcileReport report);
+  void onReconciled(ReconcileReport report);
 
   /** Called when a cluster was deleted or has left the shard, to release its state. */
-  void forgotten(ClusterKey key);
+  void onRemoved(ClusterKey key);
 
   /**
    * What one reconcile did.
    *
    * @param decision empty if the reconcile ended before planning
    * @param steps the executed steps with their outcomes
-   * @param settlement empty if the reconcile ended before its outcomes were evaluated
-   * @param published the outcome of the status write, if there was one
+   * @param result empty if the reconcile ended before its outcomes were evaluated
+   * @param statusOutcome the outcome of the status write, if there was one
    * @param remark why the reconcile ended early, or an empty string
    * @param calls the port calls, in order
    */
@@ -33,8 +33,8 @@ public interface ReconcileListener {
       ClusterKey key,
       Optional<ReconcileDecision> decision,
       List<StepRun> steps,
-      Optional<ReconcileResult> settlement,
-      Optional<StepOutcome> published,
+      Optional<ReconcileResult> result,
+      Optional<StepOutcome> statusOutcome,
       String remark,
       Duration took,
       List<CallTime> calls) {
@@ -47,27 +47,27 @@ public interface ReconcileListener {
     public record StepRun(Step step, StepOutcome outcome) {}
 
     /** The start and end time of one port call. */
-    public record CallTime(Question question, Instant asked, Instant answered) {}
+    public record CallTime(CallType type, Instant start, Instant end) {}
 
     /** The type of a port call. */
-    public enum Question {
+    public enum CallType {
       /** Reads the informer caches. */
       OBSERVE,
       /** Reads the state of the Aerospike nodes. */
-      PROBE,
+      READ_NODES,
       /** Reads the runtime configuration of the Aerospike nodes. */
-      CONSULT,
+      READ_CONFIG,
 
       /** Runs the server-side dry run. */
-      REHEARSE,
+      DRY_RUN,
       /** Compares cached and live resource versions. */
-      RECHECK,
+      VERIFY_VERSIONS,
       /** Executes a step. These calls are in the same order as the report's steps. */
       STEP,
       /** Records an Event. */
-      TELL,
+      RECORD_EVENT,
       /** Updates the status. */
-      PUBLISH
+      UPDATE_STATUS
     }
   }
 }

@@ -2,7 +2,8 @@ package io.acko.application.port.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ContractWorld;
+import org.junit.jupiter.api.Test;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -11,12 +12,11 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.Uid;
-import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link ClusterEditor} implementation. */
 public abstract class ClusterEditorContract {
 
-  protected abstract ContractWorld world();
+  protected abstract ContractEnvironment world();
 
   protected abstract ClusterEditor editor();
 
@@ -47,7 +47,7 @@ public abstract class ClusterEditorContract {
   @Test
   void keepsRecreatedResource() {
     ClusterResource cluster = world().createCluster();
-    ClusterResource other = world().makeAnew(cluster.key());
+    ClusterResource other = world().recreate(cluster.key());
 
     StepOutcome outcome =
         editor()
@@ -76,6 +76,6 @@ public abstract class ClusterEditorContract {
   }
 
   private static JsonObject paused(ClusterResource cluster) {
-    return cluster.written().with("paused", JsonValue.of(true));
+    return cluster.rawSpec().with("paused", JsonValue.of(true));
   }
 }

@@ -2,7 +2,10 @@ package io.acko.application.port.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ContractWorld;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.Fixtures;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
@@ -13,15 +16,12 @@ import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ResourceVersion;
-import java.util.Map;
-import java.util.function.Predicate;
-import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link ClusterObserver} implementation. */
 public abstract class ClusterObserverContract {
   private static final int PATIENCE = 300;
 
-  protected abstract ContractWorld world();
+  protected abstract ContractEnvironment world();
 
   protected abstract ClusterObserver observer();
 
@@ -51,7 +51,7 @@ public abstract class ClusterObserverContract {
 
     world().touch(cluster.key());
 
-    sees(cluster, view -> view.resource().annotations().containsKey(ContractWorld.TOUCHED));
+    sees(cluster, view -> view.resource().annotations().containsKey(ContractEnvironment.TOUCHED));
   }
 
   @Test
@@ -70,14 +70,14 @@ public abstract class ClusterObserverContract {
     assertThat(seen.owner()).contains(cluster.uid());
     assertThat(seen.terminating()).isFalse();
     assertThat(seen.body().map("data").texts()).isEqualTo(Map.of("a", "b"));
-    assertThat(Fixtures.configMap(cluster, Map.of("a", "b")).isHeldBy(seen)).isTrue();
+    assertThat(Fixtures.configMap(cluster, Map.of("a", "b")).matches(seen)).isTrue();
   }
 
   @Test
   void ignoresObjectWithAnotherOwner() {
     ClusterResource cluster = world().createCluster();
     ClusterResource other = world().createCluster();
-    world().create(cluster.key(), Fixtures.strangersConfigMap(cluster));
+    world().create(cluster.key(), Fixtures.unownedConfigMap(cluster));
     ObservedObject others = world().create(other.key(), Fixtures.configMap(other, Map.of()));
 
     // Once the later object is visible, the cache has also received the earlier one.
@@ -109,8 +109,8 @@ public abstract class ClusterObserverContract {
   void observesPvcByLabel() {
     ClusterResource cluster = world().createCluster();
     ClusterResource other = world().createCluster();
-    ObservedObject claim = world().create(cluster.key(), Fixtures.claim(cluster));
-    ObservedObject others = world().create(other.key(), Fixtures.claim(other));
+    ObservedObject claim = world().create(cluster.key(), Fixtures.pvc(cluster));
+    ObservedObject others = world().create(other.key(), Fixtures.pvc(other));
 
     ObservedObject seen =
         sees(cluster, view -> view.object(claim.ref()).isPresent())
@@ -131,7 +131,7 @@ public abstract class ClusterObserverContract {
     ObservedCluster view = sees(cluster, seen -> seen.object(written.ref()).isPresent());
 
     assertThat(view.kubernetes().seenUpTo().keySet())
-        .containsExactlyInAnyOrderElementsOf(ObjectKind.followed());
+        .containsExactlyInAnyOrderElementsOf(ObjectKind.watched());
     ResourceVersion upTo = view.kubernetes().seenUpTo().get(ObjectKind.CONFIG_MAP);
     assertThat(upTo.isAtLeast(written.version())).isTrue();
   }

@@ -2,8 +2,14 @@ package io.acko.application.port.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ContractWorld;
 import io.acko.application.port.kubernetes.ClusterReader.Event;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
@@ -11,19 +17,13 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterStatus;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link ClusterReader} implementation. */
 public abstract class ClusterReaderContract {
   private static final ClusterStatus RECONCILED =
-      ClusterStatus.NONE.reconciledAt(Optional.of(Instant.parse("2026-01-02T03:04:05Z")));
+      ClusterStatus.NONE.withLastReconcileTime(Optional.of(Instant.parse("2026-01-02T03:04:05Z")));
 
-  protected abstract ContractWorld world();
+  protected abstract ContractEnvironment world();
 
   protected abstract ClusterReader records();
 
@@ -58,10 +58,10 @@ public abstract class ClusterReaderContract {
     ClusterResource one = world().createCluster();
     ClusterResource other = world().createCluster();
     board()
-        .tell(
+        .record(
             one, new ClusterEvent(ClusterEvent.Severity.WARNING, "Opened", "stopped", "opened-1"));
     board()
-        .tell(
+        .record(
             other, new ClusterEvent(ClusterEvent.Severity.NORMAL, "Created", "made", "created-1"));
 
     assertThat(known(records().events(one.key())))

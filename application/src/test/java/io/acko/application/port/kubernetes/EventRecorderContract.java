@@ -2,12 +2,12 @@ package io.acko.application.port.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ContractWorld;
-import io.acko.application.port.ContractWorld.Told;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.plan.ClusterEvent;
+import io.acko.application.port.ContractEnvironment.RecordedEvent;
 import io.acko.domain.plan.ClusterEvent.Severity;
 import org.junit.jupiter.api.Test;
+import io.acko.application.port.ContractEnvironment;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.ClusterEvent;
 
 /** The contract of every {@link EventRecorder} implementation. */
 public abstract class EventRecorderContract {
@@ -15,7 +15,7 @@ public abstract class EventRecorderContract {
       new ClusterEvent(
           Severity.WARNING, "PermanentError", "automatic retries have stopped", "opened-1");
 
-  protected abstract ContractWorld world();
+  protected abstract ContractEnvironment world();
 
   protected abstract EventRecorder board();
 
@@ -23,35 +23,35 @@ public abstract class EventRecorderContract {
   void recordsEvent() {
     ClusterResource cluster = world().createCluster();
 
-    board().tell(cluster, OPENED);
+    board().record(cluster, OPENED);
 
-    assertThat(world().told(cluster.key()))
+    assertThat(world().events(cluster.key()))
         .containsExactly(
-            new Told(Severity.WARNING, "PermanentError", "automatic retries have stopped"));
+            new RecordedEvent(Severity.WARNING, "PermanentError", "automatic retries have stopped"));
   }
 
   @Test
   void deduplicatesEventsWithSameKey() {
     ClusterResource cluster = world().createCluster();
 
-    board().tell(cluster, OPENED);
+    board().record(cluster, OPENED);
     board()
-        .tell(
+        .record(
             cluster, new ClusterEvent(Severity.WARNING, "PermanentError", "in words", "opened-1"));
 
-    assertThat(world().told(cluster.key())).hasSize(1);
+    assertThat(world().events(cluster.key())).hasSize(1);
   }
 
   @Test
   void recordsEventsWithDifferentKeys() {
     ClusterResource cluster = world().createCluster();
 
-    board().tell(cluster, OPENED);
+    board().record(cluster, OPENED);
     board()
-        .tell(cluster, new ClusterEvent(Severity.NORMAL, "Recovered", "it works", "recovered-1"));
+        .record(cluster, new ClusterEvent(Severity.NORMAL, "Recovered", "it works", "recovered-1"));
 
-    assertThat(world().told(cluster.key()))
-        .extracting(Told::reason)
+    assertThat(world().events(cluster.key()))
+        .extracting(RecordedEvent::reason)
         .containsExactlyInAnyOrder("PermanentError", "Recovered");
   }
 
@@ -60,20 +60,20 @@ public abstract class EventRecorderContract {
     ClusterResource one = world().createCluster();
     ClusterResource other = world().createCluster();
 
-    board().tell(one, OPENED);
-    board().tell(other, OPENED);
+    board().record(one, OPENED);
+    board().record(other, OPENED);
 
-    assertThat(world().told(one.key())).hasSize(1);
-    assertThat(world().told(other.key())).hasSize(1);
+    assertThat(world().events(one.key())).hasSize(1);
+    assertThat(world().events(other.key())).hasSize(1);
   }
 
   @Test
   void truncatesLongMessage() {
     ClusterResource cluster = world().createCluster();
 
-    board().tell(cluster, new ClusterEvent(Severity.NORMAL, "Long", "ä€".repeat(2_000), "long-1"));
+    board().record(cluster, new ClusterEvent(Severity.NORMAL, "Long", "ä€".repeat(2_000), "long-1"));
 
-    assertThat(world().told(cluster.key()))
+    assertThat(world().events(cluster.key()))
         .singleElement()
         .satisfies(told -> assertThat(told.message()).startsWith("ä€ä€"));
   }

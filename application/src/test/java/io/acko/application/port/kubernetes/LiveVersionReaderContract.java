@@ -2,22 +2,22 @@ package io.acko.application.port.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ContractWorld;
+import io.acko.application.port.kubernetes.LiveVersionReader.Read;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.Fixtures;
-import io.acko.application.port.kubernetes.LiveVersionReader.Stored;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedResourceVersions;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
-import java.util.Map;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link LiveVersionReader} implementation. */
 public abstract class LiveVersionReaderContract {
-  protected abstract ContractWorld world();
+  protected abstract ContractEnvironment world();
 
   protected abstract LiveVersionReader latest();
 
@@ -80,7 +80,7 @@ public abstract class LiveVersionReaderContract {
   @Test
   void includesPvcsDuringDeletion() {
     ClusterResource cluster = world().createCluster(Map.of(), Set.of(ObjectNames.FINALIZER));
-    ObservedObject claim = world().create(cluster.key(), Fixtures.claim(cluster));
+    ObservedObject claim = world().create(cluster.key(), Fixtures.pvc(cluster));
     assertThat(read(cluster).all()).doesNotContainKey(claim.ref());
 
     world().deleteCluster(cluster.key());
@@ -89,8 +89,8 @@ public abstract class LiveVersionReaderContract {
   }
 
   private ObservedResourceVersions read(ClusterResource cluster) {
-    assertThat(latest().of(cluster.key(), ObservedResourceVersions.NONE))
-        .isInstanceOf(Stored.class);
-    return ((Stored) latest().of(cluster.key(), ObservedResourceVersions.NONE)).versions();
+    assertThat(latest().read(cluster.key(), ObservedResourceVersions.NONE))
+        .isInstanceOf(Read.class);
+    return ((Read) latest().read(cluster.key(), ObservedResourceVersions.NONE)).versions();
   }
 }

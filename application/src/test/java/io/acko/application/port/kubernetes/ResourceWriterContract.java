@@ -2,7 +2,14 @@ package io.acko.application.port.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ContractWorld;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.Fixtures;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
@@ -20,13 +27,6 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link ResourceWriter} implementation. */
 public abstract class ResourceWriterContract {
@@ -35,7 +35,7 @@ public abstract class ResourceWriterContract {
   private static final Uid NOBODY = new Uid("00000000-0000-4000-8000-000000000000");
   private static final Map<String, String> DATA = Map.of("aerospike.conf", "namespace test {}");
 
-  protected abstract ContractWorld world();
+  protected abstract ContractEnvironment world();
 
   protected abstract ResourceWriter writer();
 
@@ -56,13 +56,13 @@ public abstract class ResourceWriterContract {
     ClusterResource owner = world().createCluster();
     Manifest manifest = Fixtures.configMap(owner, DATA);
 
-    assertThat(writer().rehearse(owner, new Step.Apply(manifest, Optional.empty()))).isEmpty();
+    assertThat(writer().dryRun(owner, new Step.Apply(manifest, Optional.empty()))).isEmpty();
     assertThat(world().object(owner.key(), Fixtures.settings(owner))).isEmpty();
 
     ResourceVersion version = done(create(owner, manifest));
     Manifest changed = Fixtures.configMap(owner, Map.of("aerospike.conf", "other"));
     Optional<Uid> there = Optional.of(object(owner).uid());
-    assertThat(writer().rehearse(owner, new Step.Apply(changed, there))).isEmpty();
+    assertThat(writer().dryRun(owner, new Step.Apply(changed, there))).isEmpty();
     assertThat(object(owner).version()).isEqualTo(version);
   }
 
@@ -71,9 +71,9 @@ public abstract class ResourceWriterContract {
     ClusterResource owner = world().createCluster();
     Manifest impossible = Fixtures.configMap(owner, Map.of("a key", "with a space"));
 
-    Optional<Failure> told = writer().rehearse(owner, new Step.Apply(impossible, Optional.empty()));
+    Optional<Failure> told = writer().dryRun(owner, new Step.Apply(impossible, Optional.empty()));
 
-    assertThat(told.map(Failure::reason)).contains(FailureReason.REFUSED_BY_API_SERVER);
+    assertThat(told.map(Failure::reason)).contains(FailureReason.REJECTED_BY_API_SERVER);
     assertThat(create(owner, impossible)).isEqualTo(new StepOutcome.Failed(told.orElseThrow()));
   }
 
@@ -83,8 +83,8 @@ public abstract class ResourceWriterContract {
     Manifest manifest = Fixtures.configMap(owner, DATA);
     done(create(owner, manifest));
 
-    assertThat(writer().rehearse(owner, new Step.Apply(manifest, Optional.empty()))).isEmpty();
-    assertThat(writer().rehearse(owner, new Step.Apply(manifest, Optional.of(NOBODY)))).isEmpty();
+    assertThat(writer().dryRun(owner, new Step.Apply(manifest, Optional.empty()))).isEmpty();
+    assertThat(writer().dryRun(owner, new Step.Apply(manifest, Optional.of(NOBODY)))).isEmpty();
   }
 
   /** For example, the StatefulSet of a deleted cluster that awaits garbage collection. */
@@ -97,7 +97,7 @@ public abstract class ResourceWriterContract {
         former.body().map("spec").with("podManagementPolicy", JsonValue.of("OrderedReady"));
     Manifest wanted = new Manifest(former.ref(), former.body().with("spec", spec));
 
-    assertThat(writer().rehearse(owner, new Step.Apply(wanted, Optional.empty()))).isEmpty();
+    assertThat(writer().dryRun(owner, new Step.Apply(wanted, Optional.empty()))).isEmpty();
     superseded(create(owner, wanted));
   }
 
@@ -125,7 +125,7 @@ public abstract class ResourceWriterContract {
 
     assertThat(object(owner).body().map("data").texts()).isEqualTo(Map.of("kept", "2"));
     assertThat(object(owner).body().map("metadata").map("annotations").texts())
-        .containsKey(ContractWorld.TOUCHED);
+        .containsKey(ContractEnvironment.TOUCHED);
   }
 
   @Test
@@ -177,7 +177,7 @@ public abstract class ResourceWriterContract {
   @Test
   void unownedObjectIsKeptAndReportedAsFailure() {
     ClusterResource owner = world().createCluster();
-    ObservedObject stranger = world().create(owner.key(), Fixtures.strangersConfigMap(owner));
+    ObservedObject stranger = world().create(owner.key(), Fixtures.unownedConfigMap(owner));
 
     StepOutcome outcome = create(owner, Fixtures.configMap(owner, DATA));
 
@@ -258,7 +258,7 @@ public abstract class ResourceWriterContract {
 
     assertThat(reload(owner).annotations())
         .doesNotContainKey(ANNOTATION)
-        .containsKey(ContractWorld.TOUCHED);
+        .containsKey(ContractEnvironment.TOUCHED);
   }
 
   @Test
@@ -322,9 +322,9 @@ public abstract class ResourceWriterContract {
     String pod = owner.names().pod(0, 0);
     WritePrecondition seen = pod(owner, pod);
 
-    done(writer().write(owner, new Step.RestartPod(pod, seen, "restart", Step.Method.EVICTED)));
+    done(writer().write(owner, new Step.RestartPod(pod, seen, "restart", Step.RemovalMethod.EVICT)));
 
-    assertThat(world().podStays(owner.key(), pod)).isFalse();
+    assertThat(world().isPodPresent(owner.key(), pod)).isFalse();
   }
 
   @Test
@@ -341,7 +341,7 @@ public abstract class ResourceWriterContract {
                     pod,
                     new WritePrecondition(NOBODY, seen.version()),
                     "restart",
-                    Step.Method.EVICTED)));
+                    Step.RemovalMethod.EVICT)));
     superseded(
         writer()
             .write(
@@ -350,9 +350,9 @@ public abstract class ResourceWriterContract {
                     pod,
                     new WritePrecondition(seen.uid(), new ResourceVersion("1")),
                     "restart",
-                    Step.Method.EVICTED)));
+                    Step.RemovalMethod.EVICT)));
 
-    assertThat(world().podStays(owner.key(), pod)).isTrue();
+    assertThat(world().isPodPresent(owner.key(), pod)).isTrue();
   }
 
   @Test
@@ -367,7 +367,7 @@ public abstract class ResourceWriterContract {
                     owner.names().pod(0, 0),
                     new WritePrecondition(NOBODY, new ResourceVersion("1")),
                     "restart",
-                    Step.Method.EVICTED)));
+                    Step.RemovalMethod.EVICT)));
   }
 
   /** The operator's PDB blocks evictions while the operator itself restarts a pod. */
@@ -378,9 +378,9 @@ public abstract class ResourceWriterContract {
     WritePrecondition seen = pod(owner, pod);
     world().forbidEvictions(owner.key());
 
-    done(writer().write(owner, new Step.RestartPod(pod, seen, "restart", Step.Method.DELETED)));
+    done(writer().write(owner, new Step.RestartPod(pod, seen, "restart", Step.RemovalMethod.DELETE)));
 
-    assertThat(world().podStays(owner.key(), pod)).isFalse();
+    assertThat(world().isPodPresent(owner.key(), pod)).isFalse();
   }
 
   @Test
@@ -393,7 +393,7 @@ public abstract class ResourceWriterContract {
     superseded(deleted(owner, pod, new WritePrecondition(NOBODY, seen.version())));
     superseded(deleted(owner, pod, new WritePrecondition(seen.uid(), new ResourceVersion("1"))));
 
-    assertThat(world().podStays(owner.key(), pod)).isTrue();
+    assertThat(world().isPodPresent(owner.key(), pod)).isTrue();
   }
 
   @Test
@@ -405,7 +405,7 @@ public abstract class ResourceWriterContract {
   }
 
   private StepOutcome deleted(ClusterResource owner, String pod, WritePrecondition seen) {
-    return writer().write(owner, new Step.RestartPod(pod, seen, "restart", Step.Method.DELETED));
+    return writer().write(owner, new Step.RestartPod(pod, seen, "restart", Step.RemovalMethod.DELETE));
   }
 
   @Test
@@ -416,10 +416,10 @@ public abstract class ResourceWriterContract {
     world().forbidEvictions(owner.key());
 
     assertThat(
-            writer().write(owner, new Step.RestartPod(pod, seen, "restart", Step.Method.EVICTED)))
+            writer().write(owner, new Step.RestartPod(pod, seen, "restart", Step.RemovalMethod.EVICT)))
         .isInstanceOf(StepOutcome.Deferred.class);
 
-    assertThat(world().podStays(owner.key(), pod)).isTrue();
+    assertThat(world().isPodPresent(owner.key(), pod)).isTrue();
   }
 
   @Test
@@ -435,7 +435,7 @@ public abstract class ResourceWriterContract {
                 owner,
                 new Step.Delete(new ObjectRef(ObjectKind.POD, pod), seen, "does not serve")));
 
-    assertThat(world().podStays(owner.key(), pod)).isFalse();
+    assertThat(world().isPodPresent(owner.key(), pod)).isFalse();
   }
 
   @Test
@@ -450,7 +450,7 @@ public abstract class ResourceWriterContract {
 
     assertThat(annotations(owner, pod))
         .containsEntry(ObjectNames.CONFIG_HASH, "hash")
-        .containsEntry(ObjectNames.CHANGED_IN, "containerd://1");
+        .containsEntry(ObjectNames.DYNAMIC_CONFIG_RUN_ID, "containerd://1");
   }
 
   @Test
@@ -461,7 +461,7 @@ public abstract class ResourceWriterContract {
     Uid uid = pod(owner, pod).uid();
     for (boolean holds : List.of(true, false, true)) {
       done(writer().write(owner, vouch(pod, holds, uid)));
-      assertThat(world().gateHolds(owner.key(), pod)).isEqualTo(holds);
+      assertThat(world().isReadinessGateTrue(owner.key(), pod)).isEqualTo(holds);
     }
   }
 
@@ -471,12 +471,12 @@ public abstract class ResourceWriterContract {
     ClusterResource owner = world().createCluster();
     String pod = owner.names().pod(0, 0);
     pod(owner, pod);
-    boolean before = world().gateHolds(owner.key(), pod);
+    boolean before = world().isReadinessGateTrue(owner.key(), pod);
 
     superseded(writer().write(owner, vouch(pod, !before, NOBODY)));
     superseded(writer().write(owner, vouch("demo-9-9", true, NOBODY)));
 
-    assertThat(world().gateHolds(owner.key(), pod)).isEqualTo(before);
+    assertThat(world().isReadinessGateTrue(owner.key(), pod)).isEqualTo(before);
   }
 
   private static Step.SetReadinessGate vouch(String pod, boolean holds, Uid uid) {
@@ -496,7 +496,7 @@ public abstract class ResourceWriterContract {
     superseded(writer().write(owner, new Step.RecordConfigHash(pod, "hash", "run", gone)));
     superseded(writer().write(owner, new Step.RecordConfigHash("demo-9-9", "hash", "run", gone)));
 
-    assertThat(annotations(owner, pod)).doesNotContainKey(ObjectNames.CHANGED_IN);
+    assertThat(annotations(owner, pod)).doesNotContainKey(ObjectNames.DYNAMIC_CONFIG_RUN_ID);
   }
 
   @Test
@@ -580,7 +580,7 @@ public abstract class ResourceWriterContract {
                     "tested")));
   }
 
-  private static Step.OnObject rescale(ObservedObject set, WritePrecondition seen) {
+  private static Step.ApiWrite rescale(ObservedObject set, WritePrecondition seen) {
     return new Step.Scale(set.ref(), 0, 1, seen, "tested");
   }
 

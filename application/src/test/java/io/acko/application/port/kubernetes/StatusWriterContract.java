@@ -2,7 +2,13 @@ package io.acko.application.port.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ContractWorld;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ResourceVersion;
@@ -10,19 +16,13 @@ import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
-import java.time.Instant;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link StatusWriter} implementation. */
 public abstract class StatusWriterContract {
   private static final ClusterStatus PROGRESSING = status(ClusterPhase.IN_PROGRESS, 0);
   private static final ClusterStatus COMPLETED = status(ClusterPhase.COMPLETED, 1);
 
-  protected abstract ContractWorld world();
+  protected abstract ContractEnvironment world();
 
   protected abstract StatusWriter writer();
 
@@ -30,7 +30,7 @@ public abstract class StatusWriterContract {
   void writesStatus() {
     ClusterResource cluster = world().createCluster();
 
-    ResourceVersion version = done(writer().publish(cluster, cluster.version(), COMPLETED));
+    ResourceVersion version = done(writer().update(cluster, cluster.version(), COMPLETED));
 
     ClusterResource now = reload(cluster);
     assertThat(now.version()).isEqualTo(version);
@@ -42,9 +42,9 @@ public abstract class StatusWriterContract {
   @Test
   void replacesWholeStatus() {
     ClusterResource cluster = world().createCluster();
-    ResourceVersion first = done(writer().publish(cluster, cluster.version(), COMPLETED));
+    ResourceVersion first = done(writer().update(cluster, cluster.version(), COMPLETED));
 
-    done(writer().publish(cluster, first, ClusterStatus.NONE));
+    done(writer().update(cluster, first, ClusterStatus.NONE));
 
     assertThat(reload(cluster).status()).isEqualTo(ClusterStatus.NONE);
   }
@@ -54,7 +54,7 @@ public abstract class StatusWriterContract {
     ClusterResource cluster = world().createCluster();
     world().writeStatus(cluster.key(), COMPLETED);
 
-    done(writer().publish(cluster, reload(cluster).version(), ClusterStatus.NONE));
+    done(writer().update(cluster, reload(cluster).version(), ClusterStatus.NONE));
 
     assertThat(reload(cluster).status()).isEqualTo(ClusterStatus.NONE);
   }
@@ -62,9 +62,9 @@ public abstract class StatusWriterContract {
   @Test
   void equalStatusChangesNothing() {
     ClusterResource cluster = world().createCluster();
-    ResourceVersion first = done(writer().publish(cluster, cluster.version(), COMPLETED));
+    ResourceVersion first = done(writer().update(cluster, cluster.version(), COMPLETED));
 
-    StepOutcome again = writer().publish(cluster, first, COMPLETED);
+    StepOutcome again = writer().update(cluster, first, COMPLETED);
 
     assertThat(again).isEqualTo(new StepOutcome.Unchanged());
     assertThat(reload(cluster).version()).isEqualTo(first);
@@ -76,9 +76,9 @@ public abstract class StatusWriterContract {
     ClusterResource cluster = world().createCluster();
     world().touch(cluster.key());
     ResourceVersion now = reload(cluster).version();
-    done(writer().publish(cluster, now, COMPLETED));
+    done(writer().update(cluster, now, COMPLETED));
 
-    assertThat(writer().publish(cluster, cluster.version(), PROGRESSING))
+    assertThat(writer().update(cluster, cluster.version(), PROGRESSING))
         .isInstanceOf(StepOutcome.Conflict.class);
 
     assertThat(reload(cluster).status()).isEqualTo(COMPLETED);
@@ -87,9 +87,9 @@ public abstract class StatusWriterContract {
   @Test
   void recreatedResourceIsConflict() {
     ClusterResource cluster = world().createCluster();
-    world().makeAnew(cluster.key());
+    world().recreate(cluster.key());
 
-    assertThat(writer().publish(cluster, cluster.version(), COMPLETED))
+    assertThat(writer().update(cluster, cluster.version(), COMPLETED))
         .isInstanceOf(StepOutcome.Conflict.class);
 
     assertThat(reload(cluster).status()).isEqualTo(ClusterStatus.NONE);
@@ -100,7 +100,7 @@ public abstract class StatusWriterContract {
     ClusterResource cluster = world().createCluster();
     world().deleteCluster(cluster.key());
 
-    assertThat(writer().publish(cluster, cluster.version(), COMPLETED))
+    assertThat(writer().update(cluster, cluster.version(), COMPLETED))
         .isInstanceOf(StepOutcome.Conflict.class);
 
     assertThat(world().cluster(cluster.key())).isEmpty();

@@ -2,7 +2,11 @@ package io.acko.application.port.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ContractWorld;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.Fixtures;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObjectLookup;
@@ -10,21 +14,17 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.spec.ObjectRef;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeSet;
-import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link UnwatchedResourceReader} implementation. */
 public abstract class UnwatchedResourceReaderContract {
 
-  protected abstract ContractWorld world();
+  protected abstract ContractEnvironment world();
 
   protected abstract UnwatchedResourceReader surveyor();
 
   private ObjectLookup lookup(ClusterResource cluster, ObjectRef ref) {
     return surveyor()
-        .survey(
+        .read(
             cluster.key(),
             new UnwatchedResourceQuery(new TreeSet<>(List.of(ref)), false, new TreeSet<>()))
         .of(ref);
@@ -43,7 +43,7 @@ public abstract class UnwatchedResourceReaderContract {
               assertThat(found.object().uid()).isEqualTo(written.uid());
               assertThat(found.object().version()).isEqualTo(written.version());
               assertThat(found.object().owner()).contains(cluster.uid());
-              assertThat(Fixtures.configMap(cluster, Map.of("a", "b")).isHeldBy(found.object()))
+              assertThat(Fixtures.configMap(cluster, Map.of("a", "b")).matches(found.object()))
                   .isTrue();
             });
   }
@@ -61,14 +61,14 @@ public abstract class UnwatchedResourceReaderContract {
     ClusterResource cluster = world().createCluster();
     UnwatchedResources unasked =
         surveyor()
-            .survey(
+            .read(
                 cluster.key(), new UnwatchedResourceQuery(new TreeSet<>(), false, new TreeSet<>()));
     UnwatchedResources asked =
         surveyor()
-            .survey(
+            .read(
                 cluster.key(), new UnwatchedResourceQuery(new TreeSet<>(), true, new TreeSet<>()));
 
-    assertThat(unasked.machines().known()).isEmpty();
-    assertThat(asked.machines().known()).isPresent();
+    assertThat(unasked.schedulableNodes().known()).isEmpty();
+    assertThat(asked.schedulableNodes().known()).isPresent();
   }
 }

@@ -81,7 +81,7 @@ public abstract class WebhookCertificateStoreContract {
 
   @Test
   void readsSavedKeys() {
-    StepOutcome outcome = registry().keep(keys(Optional.empty(), "tls.crt", ONE, "tls.key", "k"));
+    StepOutcome outcome = registry().save(keys(Optional.empty(), "tls.crt", ONE, "tls.key", "k"));
 
     assertThat(outcome).isInstanceOf(StepOutcome.Done.class);
     assertThat(kept().entries()).isEqualTo(Map.of("tls.crt", ONE, "tls.key", "k"));
@@ -90,10 +90,10 @@ public abstract class WebhookCertificateStoreContract {
 
   @Test
   void saveReplacesAllEntries() {
-    registry().keep(keys(Optional.empty(), "tls.crt", ONE, "tls.key", "k", "former", "f"));
+    registry().save(keys(Optional.empty(), "tls.crt", ONE, "tls.key", "k", "former", "f"));
     Optional<WritePrecondition> seen = kept().seen();
 
-    assertThat(registry().keep(keys(seen, "tls.crt", OTHER, "tls.key", "l")))
+    assertThat(registry().save(keys(seen, "tls.crt", OTHER, "tls.key", "l")))
         .isInstanceOf(StepOutcome.Done.class);
 
     assertThat(kept().entries()).isEqualTo(Map.of("tls.crt", OTHER, "tls.key", "l"));
@@ -102,13 +102,13 @@ public abstract class WebhookCertificateStoreContract {
 
   @Test
   void saveRequiresSameVersion() {
-    registry().keep(keys(Optional.empty(), "tls.crt", ONE, "tls.key", "k"));
+    registry().save(keys(Optional.empty(), "tls.crt", ONE, "tls.key", "k"));
     Optional<WritePrecondition> stale = kept().seen();
-    registry().keep(keys(stale, "tls.crt", OTHER, "tls.key", "l"));
+    registry().save(keys(stale, "tls.crt", OTHER, "tls.key", "l"));
 
-    assertThat(registry().keep(keys(stale, "tls.crt", ONE, "tls.key", "m")))
+    assertThat(registry().save(keys(stale, "tls.crt", ONE, "tls.key", "m")))
         .isInstanceOf(StepOutcome.Conflict.class);
-    assertThat(registry().keep(keys(Optional.empty(), "tls.crt", ONE, "tls.key", "n")))
+    assertThat(registry().save(keys(Optional.empty(), "tls.crt", ONE, "tls.key", "n")))
         .isInstanceOf(StepOutcome.Conflict.class);
 
     assertThat(kept().entries()).containsEntry("tls.key", "l");
@@ -134,7 +134,7 @@ public abstract class WebhookCertificateStoreContract {
     install();
     Registration first = registrations().getFirst();
 
-    assertThat(registry().trust(first, ONE + OTHER)).isInstanceOf(StepOutcome.Done.class);
+    assertThat(registry().setCaBundle(first, ONE + OTHER)).isInstanceOf(StepOutcome.Done.class);
 
     assertThat(registrations().getFirst().bundles()).containsExactly(ONE + OTHER, ONE + OTHER);
     assertThat(registrations().getLast().bundles()).containsExactly("", "");
@@ -144,9 +144,9 @@ public abstract class WebhookCertificateStoreContract {
   void bundleUpdateRequiresSameVersion() {
     install();
     Registration stale = registrations().getFirst();
-    registry().trust(stale, ONE);
+    registry().setCaBundle(stale, ONE);
 
-    assertThat(registry().trust(stale, OTHER)).isInstanceOf(StepOutcome.Conflict.class);
+    assertThat(registry().setCaBundle(stale, OTHER)).isInstanceOf(StepOutcome.Conflict.class);
 
     assertThat(registrations().getFirst().bundles()).containsExactly(ONE, ONE);
   }

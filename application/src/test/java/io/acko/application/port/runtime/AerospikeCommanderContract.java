@@ -12,7 +12,7 @@ import io.acko.domain.aerospike.info.ConfigContext;
 import io.acko.domain.aerospike.info.HostAndPort;
 import io.acko.domain.aerospike.info.InfoCommandOutcome;
 import io.acko.domain.aerospike.info.InfoCommandOutcome.Done;
-import io.acko.domain.aerospike.info.InfoCommandOutcome.Refused;
+import io.acko.domain.aerospike.info.InfoCommandOutcome.Rejected;
 import io.acko.domain.aerospike.info.InfoCommandOutcome.Unknown;
 import io.acko.domain.aerospike.info.InfoErrorCode;
 import io.acko.domain.aerospike.info.InfoFields;
@@ -39,7 +39,7 @@ public abstract class AerospikeCommanderContract {
   protected abstract void mute(AerospikeEndpoint server);
 
   /** Returns an address without a listener. */
-  protected abstract AerospikeEndpoint nobody();
+  protected abstract AerospikeEndpoint closedPort();
 
   /** Returns the request timeout. */
   protected Duration within() {
@@ -70,7 +70,7 @@ public abstract class AerospikeCommanderContract {
   @Test
   void appliesSettingOnOneNode() {
     List<AerospikeEndpoint> one = threeServers().subList(0, 1);
-    assertThat(control().order(one, service("migrate-threads=4"), within()))
+    assertThat(control().execute(one, service("migrate-threads=4"), within()))
         .containsOnlyKeys(one.getFirst().pod());
     assertThat(valuesOf(SERVICE, "migrate-threads")).containsExactlyInAnyOrder("4", "1", "1");
   }
@@ -84,7 +84,7 @@ public abstract class AerospikeCommanderContract {
               (_, outcome) ->
                   assertThat(outcome)
                       .isEqualTo(
-                          new Refused(InfoErrorCode.PARAMETER, "invalid set-config parameter")));
+                          new Rejected(InfoErrorCode.PARAMETER, "invalid set-config parameter")));
     }
     assertThat(valuesOf(SERVICE, "migrate-threads")).containsOnly("1");
   }
@@ -96,12 +96,12 @@ public abstract class AerospikeCommanderContract {
             (_, outcome) ->
                 assertThat(outcome)
                     .isEqualTo(
-                        new Refused(InfoErrorCode.NAMESPACE, "namespace not found on node")));
-    assertThat(control().settings(threeServers(), new ConfigContext.Namespace("nosuch"), within()))
+                        new Rejected(InfoErrorCode.NAMESPACE, "namespace not found on node")));
+    assertThat(control().getConfig(threeServers(), new ConfigContext.Namespace("nosuch"), within()))
         .hasSize(3)
         .allSatisfy(
             (_, reading) ->
-                assertThat(reading.unknown().orElseThrow()).contains("namespace not found"));
+                assertThat(reading.unknownReason().orElseThrow()).contains("namespace not found"));
   }
 
   @Test
@@ -114,18 +114,18 @@ public abstract class AerospikeCommanderContract {
 
   @Test
   void onlyPrincipalReclusters() {
-    assertThat(control().order(threeServers(), new Recluster(), within()).values())
+    assertThat(control().execute(threeServers(), new Recluster(), within()).values())
         .containsExactlyInAnyOrder(
             new Done(),
-            new Refused(InfoErrorCode.NOT_PRINCIPAL, "ignored-by-non-principal"),
-            new Refused(InfoErrorCode.NOT_PRINCIPAL, "ignored-by-non-principal"));
+            new Rejected(InfoErrorCode.NOT_PRINCIPAL, "ignored-by-non-principal"),
+            new Rejected(InfoErrorCode.NOT_PRINCIPAL, "ignored-by-non-principal"));
   }
 
   @Test
   void rejectsClearingUnknownSeed() {
     assertThat(
             control()
-                .order(
+                .execute(
                     threeServers(),
                     new TipClear(List.of(new HostAndPort("127.9.9.9", 3999))),
                     within()))
@@ -133,12 +133,12 @@ public abstract class AerospikeCommanderContract {
         .allSatisfy(
             (_, outcome) ->
                 assertThat(outcome)
-                    .isEqualTo(new Refused(InfoErrorCode.UNSPECIFIC, "0 cleared, 1 not found")));
+                    .isEqualTo(new Rejected(InfoErrorCode.UNSPECIFIC, "0 cleared, 1 not found")));
   }
 
   @Test
   void resetsAlumniOnEveryNode() {
-    assertThat(control().order(threeServers(), new AlumniReset(), within()))
+    assertThat(control().execute(threeServers(), new AlumniReset(), within()))
         .hasSize(3)
         .allSatisfy((_, outcome) -> assertThat(outcome).isEqualTo(new Done()));
   }
@@ -148,30 +148,30 @@ public abstract class AerospikeCommanderContract {
     List<AerospikeEndpoint> asked = new ArrayList<>(threeServers());
     AerospikeEndpoint silent = asked.get(1);
     mute(silent);
-    asked.add(nobody());
+    asked.add(closedPort());
 
     Map<String, InfoCommandOutcome> changed =
-        control().order(asked, service("migrate-threads=2"), within());
-    Map<String, Reading<InfoFields>> read = control().settings(asked, SERVICE, within());
+        control().execute(asked, service("migrate-threads=2"), within());
+    Map<String, Reading<InfoFields>> read = control().getConfig(asked, SERVICE, within());
 
     assertThat(changed).hasSize(4);
     assertThat(read).hasSize(4);
-    for (AerospikeEndpoint node : List.of(silent, nobody())) {
+    for (AerospikeEndpoint node : List.of(silent, closedPort())) {
       assertThat(changed.get(node.pod()))
           .isInstanceOfSatisfying(Unknown.class, lost -> assertThat(lost.why()).isNotBlank());
-      assertThat(read.get(node.pod()).unknown().orElseThrow()).isNotBlank();
+      assertThat(read.get(node.pod()).unknownReason().orElseThrow()).isNotBlank();
     }
     for (AerospikeEndpoint node : List.of(asked.get(0), asked.get(2))) {
       assertThat(changed.get(node.pod())).isEqualTo(new Done());
-      assertThat(read.get(node.pod()).then(told -> told.text("migrate-threads")).is("2")).isTrue();
+      assertThat(read.get(node.pod()).flatMap(told -> told.text("migrate-threads")).is("2")).isTrue();
     }
   }
 
   @Test
   void emptyNodeListChangesNothing() {
-    assertThat(control().order(List.of(), service("migrate-threads=2"), within())).isEmpty();
-    assertThat(control().settings(List.of(), SERVICE, within())).isEmpty();
-    assertThat(control().order(List.of(), new Recluster(), within())).isEmpty();
+    assertThat(control().execute(List.of(), service("migrate-threads=2"), within())).isEmpty();
+    assertThat(control().getConfig(List.of(), SERVICE, within())).isEmpty();
+    assertThat(control().execute(List.of(), new Recluster(), within())).isEmpty();
   }
 
   private static AdminCommand service(String setting) {
@@ -179,7 +179,7 @@ public abstract class AerospikeCommanderContract {
   }
 
   private Map<String, InfoCommandOutcome> change(String text) {
-    return control().order(threeServers(), new SetConfig(new SetConfigCommand(text)), within());
+    return control().execute(threeServers(), new SetConfig(new SetConfigCommand(text)), within());
   }
 
   private String[] pods() {
@@ -187,9 +187,9 @@ public abstract class AerospikeCommanderContract {
   }
 
   private List<String> valuesOf(ConfigContext context, String key) {
-    return control().settings(threeServers(), context, within()).values().stream()
-        .map(reading -> reading.then(told -> told.text(key)))
-        .map(value -> value.known().orElseGet(() -> value.unknown().orElseThrow()))
+    return control().getConfig(threeServers(), context, within()).values().stream()
+        .map(reading -> reading.flatMap(told -> told.text(key)))
+        .map(value -> value.known().orElseGet(() -> value.unknownReason().orElseThrow()))
         .toList();
   }
 }

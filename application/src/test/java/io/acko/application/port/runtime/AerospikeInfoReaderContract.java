@@ -25,7 +25,7 @@ public abstract class AerospikeInfoReaderContract {
   protected abstract void mute(AerospikeEndpoint server);
 
   /** Returns an address without a listener. */
-  protected abstract AerospikeEndpoint nobody();
+  protected abstract AerospikeEndpoint closedPort();
 
   /** Returns the request timeout. */
   protected Duration within() {
@@ -109,12 +109,12 @@ public abstract class AerospikeInfoReaderContract {
   @Test
   void closedPortIsUnknownWithReason() {
     List<AerospikeEndpoint> asked = new ArrayList<>(threeServers());
-    asked.add(nobody());
+    asked.add(closedPort());
 
     SortedMap<String, Reading<AerospikeNodeInfo>> told = ask(asked);
 
     assertThat(told).hasSize(4);
-    assertThat(told.get(nobody().pod()).unknown().orElseThrow()).isNotBlank();
+    assertThat(told.get(closedPort().pod()).unknownReason().orElseThrow()).isNotBlank();
   }
 
   @Test
@@ -123,7 +123,7 @@ public abstract class AerospikeInfoReaderContract {
   }
 
   private SortedMap<String, Reading<AerospikeNodeInfo>> ask(List<AerospikeEndpoint> nodes) {
-    return probe().ask(nodes, within());
+    return probe().read(nodes, within());
   }
 
   private static List<AerospikeNodeInfo> known(SortedMap<String, Reading<AerospikeNodeInfo>> told) {

@@ -6,6 +6,6 @@ import java.util.function.Function;
 
 final class ReadsUnmergedSpec {
   Function<ClusterResource, JsonObject> spec() {
-    return ClusterResource::written;
+    return ClusterResource::rawSpec;
   }
 }

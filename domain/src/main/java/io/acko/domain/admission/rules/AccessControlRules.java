@@ -45,26 +45,26 @@ final class AccessControlRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.telling(
+          ValidationRule.warning(
               "acl-on-community",
               PATH,
               "has no effect: Community Edition has no users or roles, so any client can "
                   + "read and write",
               "remove it, and restrict access with spec.networkPolicyConfig",
               ifSet()),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "acl-name-missing",
               PATH + ".*[*].name",
               "is not set",
               "set a name",
               ifMissing().in(input -> Stream.concat(roles(input), users(input)), "name")),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "acl-user-repeated",
               PATH + ".users[*].name",
               "user \"{}\" is defined more than once",
               "remove or rename the duplicate",
-              input -> DuplicateFinder.ofTexts(users(input), "name").map(SpecField::spot)),
-          ValidationRule.refusing(
+              input -> DuplicateFinder.ofTexts(users(input), "name").map(SpecField::invalid)),
+          ValidationRule.error(
               "acl-secret-missing",
               PATH + ".users[*].secretName",
               "is not set for user \"{}\"",
@@ -73,13 +73,13 @@ final class AccessControlRules {
                   users(input)
                       .filter(user -> text(user.at("secretName")).isBlank())
                       .map(user -> user.at("secretName").missing(text(user.at("name"))))),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "acl-role-unknown",
               PATH + ".users[*].roles",
               "role \"{}\" is not defined",
               "define it under " + PATH + ".roles or use one of {}",
               AccessControlRules::undefinedRoles),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "acl-no-administrator",
               PATH + ".users",
               "no user has both the sys-admin and user-admin roles",
@@ -92,27 +92,27 @@ final class AccessControlRules {
                               users(input)
                                   .noneMatch(user -> rolesOf(user).containsAll(ADMIN_ROLES)))
                       .map(acl -> acl.at("users").missing())),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "acl-role-repeated",
               PATH + ".roles[*].name",
               "role \"{}\" is defined more than once",
               "remove or rename the duplicate",
-              input -> DuplicateFinder.ofTexts(roles(input), "name").map(SpecField::spot)),
-          ValidationRule.refusing(
+              input -> DuplicateFinder.ofTexts(roles(input), "name").map(SpecField::invalid)),
+          ValidationRule.error(
               "acl-privilege-empty",
               PRIVILEGE,
               "is empty",
               "use a privilege such as read, or remove the entry",
               ifMissingOr(String::isBlank)),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "acl-privilege-blanks",
               PRIVILEGE,
               "\"{}\" has leading or trailing spaces",
               "use \"{}\"",
               input ->
                   privileges(input, text -> !text.isBlank() && !text.equals(text.strip()))
-                      .map(privilege -> privilege.spot(text(privilege).strip()))),
-          ValidationRule.refusing(
+                      .map(privilege -> privilege.invalid(text(privilege).strip()))),
+          ValidationRule.error(
               "acl-privilege-unknown",
               PRIVILEGE,
               "\"{}\" is not a valid privilege",
@@ -121,20 +121,20 @@ final class AccessControlRules {
                   + ", optionally followed by .<namespace> or .<namespace>.<set>",
               input ->
                   privileges(input, AccessControlRules::hasUnknownCode)
-                      .map(privilege -> privilege.spotWith(code(text(privilege))))),
-          ValidationRule.refusing(
+                      .map(privilege -> privilege.invalidWith(code(text(privilege))))),
+          ValidationRule.error(
               "acl-user-without-role",
               PATH + ".users[*].roles",
               "is empty",
               "add at least one role",
               ifEmptyList()),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "acl-role-without-privilege",
               PATH + ".roles[*].privileges",
               "is empty",
               "add at least one privilege, such as read",
               ifEmptyList()),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "acl-timeout-out-of-range",
               PATH + ".adminPolicy.timeout",
               "'{}' is not a valid timeout",
@@ -172,7 +172,7 @@ final class AccessControlRules {
                     .filter(role -> !defined.contains(role) && !PREDEFINED_ROLES.contains(role))
                     .map(
                         role ->
-                            user.at("roles").spotWith(role, String.join(", ", PREDEFINED_ROLES))));
+                            user.at("roles").invalidWith(role, String.join(", ", PREDEFINED_ROLES))));
   }
 
   private static Stream<SpecField> privileges(ValidationInput input, Predicate<String> test) {

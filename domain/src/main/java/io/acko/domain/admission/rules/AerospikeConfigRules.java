@@ -12,7 +12,7 @@ final class AerospikeConfigRules {
   static final List<ValidationRule> ALL =
       Stream.concat(
               Stream.of(
-                  ValidationRule.refusing(
+                  ValidationRule.error(
                       "config-not-a-map",
                       CONFIG,
                       "'{}' is not a map",
@@ -27,7 +27,7 @@ final class AerospikeConfigRules {
     RuleMessage text =
         new RuleMessage(
             rule.id(), rule.severity(), CONFIG + "." + rule.path(), rule.message(), rule.fix());
-    return ValidationRule.selecting(text, ValidationInput::said).ofBothKinds();
+    return ValidationRule.selecting(text, ValidationInput::configFindings).forClustersAndTemplates();
   }
 
   private static Stream<RuleMatch> notAMap(ValidationInput input) {
@@ -35,6 +35,6 @@ final class AerospikeConfigRules {
             Stream.of(input.spec().at("aerospikeConfig")),
             input.racks().map(rack -> rack.at("aerospikeConfig")))
         .filter(config -> config.isPresent() && !config.isMap())
-        .map(config -> config.spot());
+        .map(config -> config.invalid());
   }
 }

@@ -29,21 +29,21 @@ final class CapacityRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusingNew(
+          ValidationRule.errorUnlessRunning(
               "storage-files-above-volume",
               "spec.aerospikeConfig.namespaces[*].storage-engine.filesize",
               "with {}, the data files on volume '{}' can grow to {} MiB, but the volume "
                   + "has only {} MiB, and the server crashes when it is full",
               "reduce filesize or enlarge the volume",
               input -> RackStorageLayout.of(input).flatMap(CapacityRules::aboveVolume).distinct()),
-          ValidationRule.refusingNew(
+          ValidationRule.errorUnlessRunning(
               "memory-above-limit",
               MEMORY,
               "{} is less than the {} MiB that the in-memory namespaces can use, so the "
                   + "server can be OOM-killed",
               "raise the limit above {} MiB, or reduce the namespace sizes",
               input -> memory(input, true)),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "memory-near-limit",
               MEMORY,
               "{} leaves under 20% for the index and the server, because the in-memory "
@@ -57,10 +57,10 @@ final class CapacityRules {
     Map<Volume, BigInteger> bytes = new LinkedHashMap<>();
     Map<Volume, ConfigStanza> last = new LinkedHashMap<>();
     for (ConfigStanza engine : layout.engines()) {
-      for (RackStorageLayout.Place file : layout.places(engine, "file")) {
+      for (RackStorageLayout.DataPath file : layout.dataPaths(engine, "file")) {
         layout
             .storage()
-            .holding(file.name())
+            .volumeContaining(file.name())
             .ifPresent(
                 volume -> {
                   bytes.merge(volume, engine.number("filesize", 0), BigInteger::add);
@@ -104,7 +104,7 @@ final class CapacityRules {
   /** Returns the size of a volume in bytes, if the spec gives one. */
   private static Optional<BigDecimal> capacity(Volume volume) {
     return switch (volume.source()) {
-      case VolumeSource.Claim claim ->
+      case VolumeSource.PvcTemplate claim ->
           Optional.of(claim.size()).filter(PvcRules::isSize).flatMap(Quantity::parse);
       case VolumeSource.PassedThrough(String field, JsonValue body) ->
           field.equals("emptyDir")
@@ -133,7 +133,7 @@ final class CapacityRules {
                     : !above && dataBytes.compareTo(bytes.multiply(MAX_DATA_FRACTION)) > 0)
         .map(
             _ ->
-                limit.spot(
+                limit.invalid(
                     mebibytes(dataBytes),
                     mebibytes(
                         above

@@ -16,13 +16,13 @@ final class CircuitBreakerRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
               "breaker-threshold-out-of-range",
               BREAKER + "failureThreshold",
               "'{}' is not a valid number of failures",
               "use 1 to 100, or remove the field",
               ifNotInRange(1, MAX_FAILURES)),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "breaker-time-malformed",
               BREAKER + "*",
               "'{}' is not a positive duration",
@@ -34,7 +34,7 @@ final class CircuitBreakerRules {
                       "maxBackoff",
                       "openDuration",
                       "maxOpenDuration")),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "breaker-times-inverted",
               BREAKER + "*",
               "{} is longer than {} ({})",
@@ -60,7 +60,7 @@ final class CircuitBreakerRules {
     Optional<Duration> bound = time(second);
     return time(first)
         .filter(one -> bound.filter(other -> one.compareTo(other) > 0).isPresent())
-        .map(_ -> first.spot(longer, second.text().orElse("")))
+        .map(_ -> first.invalid(longer, second.text().orElse("")))
         .stream();
   }
 }

@@ -19,53 +19,53 @@ final class ClusterSizeRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
               "cluster-size-not-a-number",
               SIZE,
               "'{}' is not a valid number of pods",
               "use 1 to 8",
               ifNotAtLeast(0)),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "cluster-size-above-limit",
               SIZE,
               "{} exceeds the Community Edition limit of 8 Aerospike nodes",
               "use 8 or less",
               ifSet().when(spec -> spec.size() > MAX_SIZE)),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "cluster-size-missing",
               SIZE,
               "is not set{}",
               "set the number of pods, 1 to 8",
               ClusterSizeRules::missing),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "cluster-size-zero",
               SIZE,
               "{} is not a valid cluster size",
               "use 1 to 8, or set spec.lifecycle.hibernated: true to stop all pods",
               input ->
                   Stream.of(input.spec().at("size"))
-                      .filter(size -> size.is("0") && input.isWhole())
-                      .map(SpecField::spot)),
-          ValidationRule.refusing(
+                      .filter(size -> size.is("0") && input.isComplete())
+                      .map(SpecField::invalid)),
+          ValidationRule.error(
               "restart-batch-not-positive",
               BATCH,
               "'{}' is not a positive number of pods",
               "use 1 or more, or remove the field",
               ifNotAtLeast(1)),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "restart-batch-above-size",
               BATCH,
               "{} is larger than the cluster size ({}), so it limits nothing",
               "use a value below spec.size (the replication factor also limits how many "
                   + "pods restart at once)",
               ClusterSizeRules::batchAboveSize),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "max-unavailable-malformed",
               UNAVAILABLE,
               "'{}' is not a valid number or percentage of pods",
               "use a number such as 1, or a percentage from 0% to 100%",
-              PodShares.ifMalformed(0)),
-          ValidationRule.telling(
+              PodCountChecks.ifMalformed(0)),
+          ValidationRule.warning(
               "max-unavailable-everything",
               UNAVAILABLE,
               "{} would let a node drain evict every pod at once",
@@ -74,9 +74,9 @@ final class ClusterSizeRules {
                   .when(
                       spec ->
                           maxUnavailable(spec)
-                              .filter(share -> PodShares.coversAllPods(share, spec))
+                              .filter(share -> PodCountChecks.coversAllPods(share, spec))
                               .isPresent())),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "max-unavailable-above-replicas",
               UNAVAILABLE,
               "{} is capped at {} in the PodDisruptionBudget, because evicting more pods "
@@ -84,7 +84,7 @@ final class ClusterSizeRules {
               "use a value below the smallest replication-factor, or raise the "
                   + "replication-factor",
               ClusterSizeRules::aboveReplicas),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "max-unavailable-zero",
               UNAVAILABLE,
               "{} blocks the drain of every Kubernetes node that runs a pod of this cluster",
@@ -93,13 +93,13 @@ final class ClusterSizeRules {
                   .when(
                       spec ->
                           maxUnavailable(spec).filter(share -> share.number() == 0).isPresent())),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "disruption-budget-disabled",
               UNAVAILABLE,
               "{} has no effect because spec.disablePDB is true",
               "remove one of the two fields",
               ifSet().when(ClusterSpec::disruptionBudgetDisabled)),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "rack-max-unavailable-ignored",
               "spec.rackConfig.racks[*].maxUnavailable",
               "{} has no effect: Community Edition does not place replicas by rack, so a PDB per rack could allow the eviction of all replicas of a record",
@@ -108,13 +108,13 @@ final class ClusterSizeRules {
                   input
                       .racks()
                       .flatMap(rack -> rack.at("maxUnavailable").ifPresent())
-                      .map(SpecField::spot)));
+                      .map(SpecField::invalid)));
 
   private ClusterSizeRules() {}
 
   private static Stream<RuleMatch> missing(ValidationInput input) {
     SpecField size = input.spec().at("size");
-    return !size.isPresent() && input.isWhole()
+    return !size.isPresent() && input.isComplete()
         ? Stream.of(size.missing(input.isTemplated() ? " here or in the template" : ""))
         : Stream.empty();
   }
@@ -125,16 +125,16 @@ final class ClusterSizeRules {
         .spec()
         .at("maxUnavailable")
         .ifPresent()
-        .filter(_ -> input.isWhole() && !spec.disruptionBudgetDisabled())
+        .filter(_ -> input.isComplete() && !spec.disruptionBudgetDisabled())
         .filter(_ -> spec.unavailablePods() > ReplicationFactors.of(spec).evictable())
-        .map(field -> field.spot(ReplicationFactors.of(spec).evictable()));
+        .map(field -> field.invalid(ReplicationFactors.of(spec).evictable()));
   }
 
   private static Stream<RuleMatch> batchAboveSize(ValidationInput input) {
     Optional<IntOrPercent> batch = input.cluster().rollingUpdateBatchSize();
     return input.size().stream()
         .filter(size -> batch.filter(pods -> !pods.percent() && pods.number() > size).isPresent())
-        .map(input.spec().at("rollingUpdateBatchSize")::spot);
+        .map(input.spec().at("rollingUpdateBatchSize")::invalid);
   }
 
   private static Optional<IntOrPercent> maxUnavailable(ClusterSpec spec) {

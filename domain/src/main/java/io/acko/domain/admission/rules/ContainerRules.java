@@ -17,31 +17,31 @@ final class ContainerRules {
           ObjectNames.SERVER_CONTAINER,
           ObjectNames.INIT_CONTAINER,
           ObjectNames.VOLUMES_CONTAINER,
-          ObjectNames.GATE_CONTAINER,
+          ObjectNames.WAIT_VOLUMES_CONTAINER,
           "aerospike-prometheus-exporter");
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
               "container-name-malformed",
               CONTAINER + ".name",
               "'{}' is not a valid container name",
               "use at most 63 lowercase letters, digits and dashes",
-              ifMissingOr(KubernetesNameFormat.LABEL::isBrokenBy)
+              ifMissingOr(KubernetesNameFormat.LABEL::rejects)
                   .in(ContainerRules::containers, "name")),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "container-name-reserved",
               CONTAINER + ".name",
               "'{}' is reserved for a container that the operator adds",
               "use a different name",
               ifText(RESERVED::contains).in(ContainerRules::containers, "name")),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "container-name-repeated",
               CONTAINER + ".name",
               "'{}' is used by more than one container",
               "give each container a unique name",
-              input -> DuplicateFinder.ofTexts(containers(input), "name").map(SpecField::spot)),
-          ValidationRule.refusing(
+              input -> DuplicateFinder.ofTexts(containers(input), "name").map(SpecField::invalid)),
+          ValidationRule.error(
               "container-image-missing",
               CONTAINER + ".image",
               "is not set",

@@ -15,7 +15,7 @@ final class DataPathRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
               "storage-device-without-volume",
               ENGINE + "device",
               "no volume provides the block device '{}', so the server cannot start",
@@ -25,11 +25,11 @@ final class DataPathRules {
                       .filter(_ -> !isPrivileged(input))
                       .flatMap(
                           layout ->
-                              layout.places("device").stream()
+                              layout.dataPaths("device").stream()
                                   .filter(device -> !layout.hasDevice(device.name())))
                       .map(device -> spot(device, device.name()))
                       .distinct()),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "storage-file-on-device",
               ENGINE + "file",
               "'{}' is on volume '{}', which is a raw block device without a filesystem",
@@ -38,10 +38,10 @@ final class DataPathRules {
                   layouts(input)
                       .flatMap(
                           layout ->
-                              layout.places("file").stream()
+                              layout.dataPaths("file").stream()
                                   .flatMap(file -> onDevice(layout, file).stream()))
                       .distinct()),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "storage-file-without-volume",
               ENGINE + "file",
               "'{}' is not on a volume, so its data is lost when the pod is recreated",
@@ -50,11 +50,11 @@ final class DataPathRules {
                   layouts(input)
                       .flatMap(
                           layout ->
-                              layout.places("file").stream()
-                                  .filter(file -> layout.storage().holding(file.name()).isEmpty()))
+                              layout.dataPaths("file").stream()
+                                  .filter(file -> layout.storage().volumeContaining(file.name()).isEmpty()))
                       .map(file -> spot(file))
                       .distinct()),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "work-directory-without-volume",
               DIRECTORY,
               "'{}' is not on a volume, so index definitions and UDFs stored there are lost"
@@ -62,7 +62,7 @@ final class DataPathRules {
               "add a volume whose aerospike.path is this directory or a parent, or set "
                   + "spec.validationPolicy.skipWorkDirValidate: true",
               DataPathRules::directoryWithoutVolume),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "work-directory-hidden",
               "spec.storage.volumes[*].aerospike.path",
               "a mount at '{}' hides the image's smd and usr/udf/lua directories, and the "
@@ -81,15 +81,15 @@ final class DataPathRules {
     return input.cluster().pod().serverSecurityContext().isTrue("privileged");
   }
 
-  private static RuleMatch spot(RackStorageLayout.Place place, Object... more) {
+  private static RuleMatch spot(RackStorageLayout.DataPath place, Object... more) {
     return RuleMatch.of(place.path(), JsonValue.of(place.name()), more);
   }
 
   private static Optional<RuleMatch> onDevice(
-      RackStorageLayout layout, RackStorageLayout.Place file) {
+      RackStorageLayout layout, RackStorageLayout.DataPath file) {
     return layout
         .storage()
-        .holding(file.name())
+        .volumeContaining(file.name())
         .filter(Volume::isBlock)
         .map(volume -> spot(file, volume.name()));
   }
@@ -101,7 +101,7 @@ final class DataPathRules {
             .flatMap(
                 layout ->
                     directory(layout)
-                        .filter(entry -> layout.storage().holding(entry.text()).isEmpty())
+                        .filter(entry -> layout.storage().volumeContaining(entry.text()).isEmpty())
                         .map(
                             entry ->
                                 RuleMatch.of(layout.path(entry.path()), JsonValue.of(entry.text())))
@@ -125,7 +125,7 @@ final class DataPathRules {
         .filter(
             path ->
                 directories.stream()
-                    .anyMatch(directory -> Volume.isAbove(path.text().orElse(""), directory)))
-        .map(path -> path.spot(path.text().orElse("")));
+                    .anyMatch(directory -> Volume.containsPath(path.text().orElse(""), directory)))
+        .map(path -> path.invalid(path.text().orElse("")));
   }
 }

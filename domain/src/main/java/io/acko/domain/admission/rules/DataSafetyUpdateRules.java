@@ -25,7 +25,7 @@ final class DataSafetyUpdateRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
               "claim-changed",
               "spec.storage.volumes",
               "PVC template '{}' cannot be changed ({}), because the volumeClaimTemplates "
@@ -33,7 +33,7 @@ final class DataSafetyUpdateRules {
               "revert the change, or add a rack with the new storage and remove the old "
                   + "rack after the data has migrated",
               UpdateRules.of(DataSafetyUpdateRules::claims)),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "server-cluster-name-changed",
               CONFIG + "service.cluster-name",
               "cannot be changed to '{}' from '{}', because the rolling restart would split"
@@ -41,7 +41,7 @@ final class DataSafetyUpdateRules {
               "revert the change, or create a new cluster with the new name",
               UpdateRules.of(
                   (before, after) -> entry(before, after, List.of("service"), "cluster-name"))),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "heartbeat-port-changed",
               CONFIG + "network.heartbeat.port",
               "cannot be changed to {} from {}, because the rolling restart would split the"
@@ -50,7 +50,7 @@ final class DataSafetyUpdateRules {
               UpdateRules.of(
                   (before, after) ->
                       entry(before, after, List.of("network", "heartbeat"), "port"))),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "namespace-removed",
               CONFIG + "namespaces",
               "namespace '{}' is removed, so its data becomes unavailable and in-memory "
@@ -75,7 +75,7 @@ final class DataSafetyUpdateRules {
       Map<Integer, RackStorageLayout> then, Map<Integer, RackStorageLayout> now) {
     return then.keySet().equals(now.keySet())
         && Stream.concat(then.values().stream(), now.values().stream())
-            .allMatch(layout -> layout.subject().size().filter(size -> size > 1).isEmpty());
+            .allMatch(layout -> layout.input().size().filter(size -> size > 1).isEmpty());
   }
 
   private static Stream<RuleMatch> entry(
@@ -88,7 +88,7 @@ final class DataSafetyUpdateRules {
             .flatMap(
                 rack ->
                     predecessor(then, rack.getKey())
-                        .flatMap(old -> old.entry(sections, name).filter(old::couldRun))
+                        .flatMap(old -> old.entry(sections, name).filter(old::isValid))
                         .flatMap(old -> changed(rack.getValue(), old, sections, name))
                         .stream())
             .distinct();
@@ -125,12 +125,12 @@ final class DataSafetyUpdateRules {
   }
 
   private static Stream<RuleMatch> claims(ValidationInput before, ValidationInput after) {
-    if (!before.isWhole() || !after.isWhole()) {
+    if (!before.isComplete() || !after.isComplete()) {
       return Stream.empty();
     }
     List<RuleMatch> matches = new ArrayList<>();
     List<Rack> racks = after.cluster().racks();
-    for (int i = 0; i < Math.min(racks.size(), ConfigValidator.MOST_RACKS); i++) {
+    for (int i = 0; i < Math.min(racks.size(), ConfigValidator.MAX_RACKS); i++) {
       Rack rack = racks.get(i);
       String path =
           rack.storage().isPresent()
@@ -148,25 +148,25 @@ final class DataSafetyUpdateRules {
     return matches.stream().distinct();
   }
 
-  private static Map<String, VolumeSource.Claim> claims(ClusterSpec spec, Rack rack) {
+  private static Map<String, VolumeSource.PvcTemplate> claims(ClusterSpec spec, Rack rack) {
     return spec.storageOf(rack).volumes().stream()
-        .filter(volume -> volume.source() instanceof VolumeSource.Claim)
+        .filter(volume -> volume.source() instanceof VolumeSource.PvcTemplate)
         .collect(
             Collectors.toMap(
                 Volume::name,
-                volume -> (VolumeSource.Claim) volume.source(),
+                volume -> (VolumeSource.PvcTemplate) volume.source(),
                 (first, _) -> first,
                 LinkedHashMap::new));
   }
 
   /** No StatefulSet can have been created if one of its PVCs has an invalid size. */
-  private static boolean wereCreated(Map<String, VolumeSource.Claim> claims) {
+  private static boolean wereCreated(Map<String, VolumeSource.PvcTemplate> claims) {
     return claims.values().stream().allMatch(claim -> PvcRules.isSize(claim.size()));
   }
 
   /** Describes each added, changed or removed PVC, by name. */
   private static Map<String, String> changes(
-      Map<String, VolumeSource.Claim> before, Map<String, VolumeSource.Claim> after) {
+      Map<String, VolumeSource.PvcTemplate> before, Map<String, VolumeSource.PvcTemplate> after) {
     Map<String, String> changes = new LinkedHashMap<>();
     after.forEach(
         (name, claim) ->
@@ -181,7 +181,7 @@ final class DataSafetyUpdateRules {
     return changes;
   }
 
-  private static String difference(VolumeSource.Claim old, VolumeSource.Claim now) {
+  private static String difference(VolumeSource.PvcTemplate old, VolumeSource.PvcTemplate now) {
     List<String> what = new ArrayList<>();
     if (!old.size().equals(now.size())
         && !Quantity.same(old.size(), now.size())

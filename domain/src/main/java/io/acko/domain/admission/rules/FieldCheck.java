@@ -21,7 +21,7 @@ public record FieldCheck(
 
   /** Reports the field if it matches, even if it is absent. */
   public static FieldCheck ifField(Predicate<SpecField> matches) {
-    return of(field -> Stream.of(field).filter(matches).map(SpecField::spot));
+    return of(field -> Stream.of(field).filter(matches).map(SpecField::invalid));
   }
 
   /** Reports the field if it is set. */
@@ -51,7 +51,7 @@ public record FieldCheck(
             field.isPresent()
                 ? Stream.of(field)
                     .filter(_ -> field.text().map(matches::test).orElse(true))
-                    .map(SpecField::spot)
+                    .map(SpecField::invalid)
                 : Stream.of(field.missing("")));
   }
 
@@ -91,7 +91,7 @@ public record FieldCheck(
         map ->
             map.map().entries().keySet().stream()
                 .filter(key -> matches.test(key, map.at(key).value().asText().orElse("{}")))
-                .map(key -> map.at(key).spot(key)));
+                .map(key -> map.at(key).invalid(key)));
   }
 
   private static FieldCheck of(Function<SpecField, Stream<RuleMatch>> check) {

@@ -15,7 +15,7 @@ final class HibernationRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
               "hibernation-loses-data",
               HIBERNATED,
               "hibernation would lose all records of these namespaces, which are not stored"
@@ -23,7 +23,7 @@ final class HibernationRules {
               "do not hibernate, or accept the loss by listing them in the annotation "
                   + DataLossOverride.ANNOTATION,
               UpdateRules.of(HibernationRules::lostNamespaces)),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "hibernation-ordered-ready",
               HIBERNATED,
               "the cluster could not resume with podManagementPolicy: OrderedReady, because"

@@ -13,7 +13,7 @@ final class IgnoredFieldRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.telling(
+          ValidationRule.warning(
               "field-without-effect",
               "spec.**",
               "'{}' has no effect (the field exists only for compatibility with ACKO)",
@@ -29,7 +29,7 @@ final class IgnoredFieldRules {
                           networks(input))
                       .flatMap(fields -> fields)
                       .filter(field -> !field.value().isEmpty() && !field.is(""))
-                      .map(SpecField::spot)));
+                      .map(SpecField::invalid)));
 
   private IgnoredFieldRules() {}
 

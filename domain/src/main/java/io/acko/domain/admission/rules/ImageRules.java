@@ -15,29 +15,29 @@ final class ImageRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
               "image-missing",
               IMAGE,
               "is not set{}",
               "set the Aerospike server image, such as aerospike:ce-8.1.1.1",
               ImageRules::missing),
-          ValidationRule.refusing(
+          ValidationRule.error(
                   "image-malformed",
                   IMAGE,
                   "'{}' is not a valid image reference",
                   "use [registry/]name:tag, such as aerospike:ce-8.1.1.1",
-                  ifText(KubernetesNameFormat.IMAGE::isBrokenBy)
+                  ifText(KubernetesNameFormat.IMAGE::rejects)
                       .in(ValidationInput::specAndOverrides, "image"))
-              .ofBothKinds(),
-          ValidationRule.refusing(
+              .forClustersAndTemplates(),
+          ValidationRule.error(
                   "image-enterprise",
                   IMAGE,
                   "'{}' is an Enterprise Edition image, but this operator supports only "
                       + "Community Edition",
                   "use a Community Edition image, such as aerospike:ce-8.1.1.1",
                   images(ImageReference::isEnterprise))
-              .ofBothKinds(),
-          ValidationRule.refusing(
+              .forClustersAndTemplates(),
+          ValidationRule.error(
                   "image-too-old",
                   IMAGE,
                   "'{}' is older than Aerospike 8.0, the oldest supported version",
@@ -45,22 +45,22 @@ final class ImageRules {
                   images(
                       image ->
                           image.version().filter(one -> one.compareTo(OLDEST) < 0).isPresent()))
-              .ofBothKinds(),
-          ValidationRule.telling(
+              .forClustersAndTemplates(),
+          ValidationRule.warning(
                   "image-without-tag",
                   IMAGE,
                   "'{}' has no tag, so the server version is unknown and may differ between pods",
                   "use a version tag, such as aerospike:ce-8.1.1.1",
                   images(image -> image.tag().isEmpty()))
-              .ofBothKinds(),
-          ValidationRule.telling(
+              .forClustersAndTemplates(),
+          ValidationRule.warning(
                   "image-latest",
                   IMAGE,
                   "'{}' is not pinned, so pods may run different server versions",
                   "use a version tag, such as aerospike:ce-8.1.1.1",
                   images(ImageReference::isLatest))
-              .ofBothKinds(),
-          ValidationRule.telling(
+              .forClustersAndTemplates(),
+          ValidationRule.warning(
                   "image-version-unknown",
                   IMAGE,
                   "'{}' has no version in its tag, so the configuration is validated for the "
@@ -71,20 +71,20 @@ final class ImageRules {
                           image.tag().isPresent()
                               && !image.isLatest()
                               && image.version().isEmpty()))
-              .ofBothKinds());
+              .forClustersAndTemplates());
 
   private ImageRules() {}
 
   private static Function<ValidationInput, Stream<RuleMatch>> images(
       Predicate<ImageReference> violates) {
     return ifText(
-            text -> KubernetesNameFormat.IMAGE.fits(text) && violates.test(ImageReference.of(text)))
+            text -> KubernetesNameFormat.IMAGE.matches(text) && violates.test(ImageReference.of(text)))
         .in(ValidationInput::specAndOverrides, "image");
   }
 
   private static Stream<RuleMatch> missing(ValidationInput input) {
     SpecField image = input.spec().at("image");
-    return input.cluster().image().isBlank() && input.isWhole()
+    return input.cluster().image().isBlank() && input.isComplete()
         ? Stream.of(image.missing(input.isTemplated() ? " here or in the template" : ""))
         : Stream.empty();
   }

@@ -48,11 +48,11 @@ enum KubernetesNameFormat {
   }
 
   /** Returns whether the text has this format. */
-  boolean fits(String text) {
+  boolean matches(String text) {
     return text.length() <= maxLength && pattern.matcher(text).matches();
   }
 
-  boolean isBrokenBy(String text) {
-    return !fits(text);
+  boolean rejects(String text) {
+    return !matches(text);
   }
 }

@@ -23,19 +23,19 @@ final class LabelRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
               "pod-label-reserved",
               POD_LABELS,
               "cannot be set to '{}', because the operator selects its pods by this label",
               "remove it",
               input -> conflictingPodLabels(input, SELECTOR_LABELS::contains)),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "pod-label-overridden",
               POD_LABELS,
               "'{}' is ignored, because the operator sets this label",
               "remove it, or use a different label key",
               input -> conflictingPodLabels(input, key -> !SELECTOR_LABELS.contains(key))),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "pod-annotation-reserved",
               "spec.podSpec.metadata.annotations.*",
               "cannot be set to '{}', because the operator tracks the pod's revision in "
@@ -43,7 +43,7 @@ final class LabelRules {
               "remove it",
               ifEntry((key, _) -> OWN_ANNOTATIONS.contains(key))
                   .at("podSpec.metadata.annotations")),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "label-malformed",
               "spec.**.labels.*",
               "value '{}' or key '{}' is not valid for a label",
@@ -51,9 +51,9 @@ final class LabelRules {
                   + "letters, digits, '-', '_' and '.'",
               ifEntry(
                       (key, value) ->
-                          isInvalidKey(key) || KubernetesNameFormat.LABEL_VALUE.isBrokenBy(value))
+                          isInvalidKey(key) || KubernetesNameFormat.LABEL_VALUE.rejects(value))
                   .in(LabelRules::labelOwners, "labels")),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "annotation-malformed",
               "spec.**.annotations.*",
               "the annotation with value '{}' has the invalid key '{}'",
@@ -65,7 +65,7 @@ final class LabelRules {
   private LabelRules() {}
 
   private static boolean isInvalidKey(String key) {
-    return KubernetesNameFormat.LABEL_KEY.isBrokenBy(key);
+    return KubernetesNameFormat.LABEL_KEY.rejects(key);
   }
 
   /** Reports the user's pod labels that the operator sets to another value. */
@@ -79,7 +79,7 @@ final class LabelRules {
             key ->
                 key.equals(ObjectNames.RACK_LABEL)
                     || (own.containsKey(key) && !own.get(key).equals(labels.get(key))))
-        .map(key -> input.spec().at("podSpec", "metadata", "labels", key).spot());
+        .map(key -> input.spec().at("podSpec", "metadata", "labels", key).invalid());
   }
 
   /** Returns every section whose labels and annotations are copied to an object. */
@@ -92,7 +92,7 @@ final class LabelRules {
                 "headlessService.metadata",
                 "podService.metadata",
                 "seedsFinderServices.loadBalancer"),
-        PvcRules.claims(input).map(claim -> claim.at("metadata")));
+        PvcRules.pvcs(input).map(claim -> claim.at("metadata")));
   }
 
   private static Stream<SpecField> labelOwners(ValidationInput input) {

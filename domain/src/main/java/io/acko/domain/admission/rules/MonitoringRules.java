@@ -24,72 +24,72 @@ final class MonitoringRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
                   "monitoring-port-out-of-range",
                   MONITORING + "port",
                   "'{}' is not a valid port",
                   "use 1 to 65535 (default: 9145)",
                   ifNotInRange(0, NetworkRules.MAX_PORT).in(MonitoringRules::enabled, "port"))
-              .ofBothKinds(),
-          ValidationRule.refusing(
+              .forClustersAndTemplates(),
+          ValidationRule.error(
               "monitoring-port-taken",
               MONITORING + "port",
               "{} is already used by the Aerospike {} port in the same pod",
               "use a different port, such as 9145",
               MonitoringRules::taken),
-          ValidationRule.telling(
+          ValidationRule.warning(
                   "exporter-image-unpinned",
                   MONITORING + "exporterImage",
                   "'{}' is not pinned, so pods may run different exporter versions",
                   "use a version tag, such as " + MonitoringDefaults.IMAGE,
                   ifText(MonitoringRules::isUnpinned).in(MonitoringRules::enabled, "exporterImage"))
-              .ofBothKinds(),
-          ValidationRule.refusing(
+              .forClustersAndTemplates(),
+          ValidationRule.error(
                   "metric-label-reserved",
                   MONITORING + "metricLabels.*",
                   "value '{}' or name '{}' contains '=' or ',', which the exporter uses as "
                       + "separators",
                   "remove these characters",
                   ifEntry(MonitoringRules::isReserved).in(MonitoringRules::enabled, "metricLabels"))
-              .ofBothKinds(),
-          ValidationRule.refusing(
+              .forClustersAndTemplates(),
+          ValidationRule.error(
                   "metric-label-malformed",
                   MONITORING + "metricLabels.*",
                   "value '{}' or name '{}' is not valid for a metric label",
                   "use only letters, digits and '_' in the name, and no line breaks in the value",
                   ifEntry(MonitoringRules::isMalformed)
                       .in(MonitoringRules::enabled, "metricLabels"))
-              .ofBothKinds(),
-          ValidationRule.refusing(
+              .forClustersAndTemplates(),
+          ValidationRule.error(
                   "alert-group-malformed",
                   MONITORING + "prometheusRule.customRules[*]",
                   "'{}' is not a valid Prometheus rule group",
                   "use a map with the keys name and rules",
                   ifField(group -> !isGroup(group))
                       .in(MonitoringRules::enabled, "prometheusRule.customRules[*]"))
-              .ofBothKinds(),
-          ValidationRule.refusing(
+              .forClustersAndTemplates(),
+          ValidationRule.error(
                   "scrape-interval-malformed",
                   MONITORING + "serviceMonitor.interval",
                   "'{}' is not a valid duration",
                   "use a value such as 30s or 1m",
-                  ifText(KubernetesNameFormat.SCRAPE_INTERVAL::isBrokenBy)
+                  ifText(KubernetesNameFormat.SCRAPE_INTERVAL::rejects)
                       .in(MonitoringRules::enabled, "serviceMonitor.interval"))
-              .ofBothKinds(),
-          ValidationRule.telling(
+              .forClustersAndTemplates(),
+          ValidationRule.warning(
                   "service-monitor-without-exporter",
                   MONITORING + "serviceMonitor.enabled",
                   "is {}, but monitoring is disabled, so there is nothing to scrape",
                   "set monitoring.enabled: true, or remove this field",
                   ifTrue().in(MonitoringRules::disabled, "serviceMonitor.enabled"))
-              .ofBothKinds(),
-          ValidationRule.telling(
+              .forClustersAndTemplates(),
+          ValidationRule.warning(
                   "alerts-without-exporter",
                   MONITORING + "prometheusRule.enabled",
                   "is {}, but monitoring is disabled, so there are no metrics to alert on",
                   "set monitoring.enabled: true, or remove this field",
                   ifTrue().in(MonitoringRules::disabled, "prometheusRule.enabled"))
-              .ofBothKinds());
+              .forClustersAndTemplates());
 
   private MonitoringRules() {}
 
@@ -134,7 +134,7 @@ final class MonitoringRules {
 
   private static boolean isMalformed(String name, String value) {
     return !isReserved(name, value)
-        && (KubernetesNameFormat.METRIC_LABEL.isBrokenBy(name)
+        && (KubernetesNameFormat.METRIC_LABEL.rejects(name)
             || value.chars().anyMatch(Character::isISOControl));
   }
 

@@ -15,14 +15,14 @@ final class NameRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
               "cluster-name-malformed",
               NAME,
               "'{}' is not a valid Service name, and the cluster's headless Service is "
                   + "named after it",
               "use lowercase letters, digits and dashes, starting with a letter",
               NameRules::malformed),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "cluster-name-too-long",
               NAME,
               "'{}' is too long, so StatefulSet {} could not create pods",
@@ -33,8 +33,8 @@ final class NameRules {
 
   private static Stream<RuleMatch> malformed(ValidationInput input) {
     String name = input.names().cluster().name();
-    boolean bad = !name.isEmpty() && KubernetesNameFormat.SERVICE_NAME.isBrokenBy(name);
-    return bad && name.length() <= 63 ? Stream.of(nameField(name).spot()) : Stream.empty();
+    boolean bad = !name.isEmpty() && KubernetesNameFormat.SERVICE_NAME.rejects(name);
+    return bad && name.length() <= 63 ? Stream.of(nameField(name).invalid()) : Stream.empty();
   }
 
   private static Stream<RuleMatch> tooLong(ValidationInput input) {
@@ -46,7 +46,7 @@ final class NameRules {
         .map(
             statefulSet ->
                 nameField(input.names().cluster().name())
-                    .spot(statefulSet, statefulSet.length() - MAX_STATEFULSET_NAME_LENGTH))
+                    .invalid(statefulSet, statefulSet.length() - MAX_STATEFULSET_NAME_LENGTH))
         .stream();
   }
 

@@ -31,7 +31,7 @@ final class NetworkRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
               "access-type-unknown",
               ACCESS + "*Type",
               "'{}' is not a valid address type",
@@ -42,7 +42,7 @@ final class NetworkRules {
                       "accessType",
                       "alternateAccessType",
                       "fabricType")),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "access-address-missing",
               ACCESS + "*Type",
               "{} needs an address, but aerospikeConfig.network.service has no {}, so each "
@@ -50,38 +50,38 @@ final class NetworkRules {
               "annotate the Kubernetes nodes with acko.io/access-address or "
                   + "acko.io/alternate-access-address",
               NetworkRules::addressMissing),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "host-address-unreachable",
               ACCESS + "*Type",
               "{} advertises the Kubernetes node's address, where clients cannot reach the pod",
               "set spec.podService.serviceType: NodePort or spec.podSpec.hostNetwork: true",
               NetworkRules::unreachableHostAddress),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "network-policy-of-host-network",
               "spec.networkPolicyConfig.enabled",
               "is {}, but network policies do not apply to pods with hostNetwork",
               "protect the Kubernetes nodes with a firewall, or remove spec.podSpec.hostNetwork",
               ifTrue().when(spec -> spec.pod().hostNetwork())),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "service-port-unusual",
               "spec.aerospikeConfig.network.service.port",
               "is {}, but clients connect to port 3000 by default",
               "use 3000, or configure this port in the clients and in "
                   + "seedsFinderServices.loadBalancer.targetPort",
               NetworkRules::unusualPort),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "network-policy-type-unknown",
               "spec.networkPolicyConfig.type",
               "'{}' is not a valid network policy type",
               "use kubernetes or cilium",
               ifNotOneOf(Set.of("kubernetes", "cilium"))),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "service-type-unknown",
               "spec.podService.serviceType",
               "'{}' is not a valid Service type",
               "use ClusterIP, NodePort or LoadBalancer",
               ifNotOneOf(ServiceType.values(), ServiceType::text)),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "load-balancer-port",
               LOAD_BALANCER + "*ort",
               "'{}' is not a valid port",
@@ -90,19 +90,19 @@ final class NetworkRules {
                   .at(
                       "seedsFinderServices.loadBalancer.port",
                       "seedsFinderServices.loadBalancer.targetPort")),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "load-balancer-traffic-unknown",
               LOAD_BALANCER + "externalTrafficPolicy",
               "'{}' is not a valid traffic policy",
               "use Cluster or Local",
               ifNotOneOf(Set.of("Cluster", "Local"))),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "load-balancer-range-malformed",
               LOAD_BALANCER + "loadBalancerSourceRanges[*]",
               "'{}' is not a valid CIDR",
               "use a range such as 10.0.0.0/8",
-              ifMissingOr(KubernetesNameFormat.ADDRESS_RANGE::isBrokenBy)),
-          ValidationRule.refusing(
+              ifMissingOr(KubernetesNameFormat.ADDRESS_RANGE::rejects)),
+          ValidationRule.error(
               "bandwidth-malformed",
               "spec.bandwidthConfig.*",
               "'{}' is not a valid bandwidth, so the pods could not start",
@@ -117,15 +117,15 @@ final class NetworkRules {
         .filter(
             address -> address.origin() == Origin.HOST || address.origin() == Origin.HOST_EXTERNAL)
         .filter(address -> !address.nodePort() && !input.cluster().pod().hostNetwork())
-        .map(address -> accessType(input, address.channel()).spot());
+        .map(address -> accessType(input, address.type()).invalid());
   }
 
   private static Stream<RuleMatch> addressMissing(ValidationInput input) {
     return input.cluster().networking().advertised().stream()
         .filter(address -> address.origin() == Origin.HOST_CONFIGURED)
-        .map(AccessAddressSource::channel)
+        .map(AccessAddressSource::type)
         .filter(channel -> RackStorageLayout.of(input).anyMatch(rack -> !hasAddress(rack, channel)))
-        .map(channel -> accessType(input, channel).spot(channel.addressSetting()));
+        .map(channel -> accessType(input, channel).invalid(channel.addressSetting()));
   }
 
   private static boolean hasAddress(RackStorageLayout rack, AccessAddressType channel) {

@@ -16,7 +16,7 @@ final class OperationRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
               "operation-not-alone",
               "spec.operations",
               "has {} operations, but only one can run at a time",
@@ -25,25 +25,25 @@ final class OperationRules {
                   Stream.of(input.spec().at("operations"))
                       .filter(field -> field.value().asList().items().size() > 1)
                       .map(field -> field.missing(field.value().asList().items().size()))),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "operation-kind-unknown",
               OPERATION + ".kind",
               "'{}' is not a valid operation kind",
               "use PodRestart",
               ifMissingOr(kind -> OperationKind.of(kind).isEmpty())),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "operation-id-malformed",
               OPERATION + ".id",
               "'{}' must have 1 to 20 characters",
               "use a short id that no earlier operation has used",
               ifMissingOr(id -> id.length() > MAX_ID_LENGTH)),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "operation-warm-restart",
               OPERATION + ".kind",
               "{} is not available in Community Edition, so the pods are recreated instead",
               "use PodRestart",
               ifText(OperationKind.WARM_RESTART.text()::equals)),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "operation-pod-unknown",
               OPERATION + ".podList[*]",
               "'{}' is not a pod of this cluster and is ignored",
@@ -68,6 +68,6 @@ final class OperationRules {
         .spec()
         .select("operations[*].podList[*]")
         .filter(pod -> pod.text().filter(pods::contains).isEmpty())
-        .map(pod -> pod.spot(example));
+        .map(pod -> pod.invalid(example));
   }
 }

@@ -24,50 +24,50 @@ final class PodSpecRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.telling(
+          ValidationRule.warning(
               "host-network-shared",
               POD + "multiPodPerHost",
               "is {} with hostNetwork, so two pods on one Kubernetes node would need the "
                   + "same ports",
               "set it to false",
               ifTrue().when(spec -> spec.pod().hostNetwork())),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "host-network-dns",
               POD + "dnsPolicy",
               "is {} with hostNetwork, so the pods cannot resolve each other's DNS names",
               "use ClusterFirstWithHostNet",
               ifNotOneOf(Set.of(HOST_DNS)).when(spec -> spec.pod().hostNetwork())),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "dns-policy-unknown",
               POD + "dnsPolicy",
               "'{}' is not a supported DNS policy",
               "use ClusterFirst, ClusterFirstWithHostNet or Default",
               ifNotOneOf(DNS_POLICIES)),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "pod-management-unknown",
               POD + "podManagementPolicy",
               "'{}' is not a valid pod management policy",
               "use Parallel or OrderedReady",
               ifNotOneOf(ManagementPolicy.values(), ManagementPolicy::text)),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "grace-period-malformed",
               POD + "terminationGracePeriodSeconds",
               "'{}' is not a valid number of seconds",
               "use 60 or more, or remove the field",
               ifNotAtLeast(0)),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "grace-period-short",
               POD + "terminationGracePeriodSeconds",
               "{} is too short: the server may be killed before it has flushed its data "
                   + "(shutdown starts after 15 seconds)",
               "use 60 or more",
               ifField(seconds -> seconds.isInRange(0, MIN_GRACE_SECONDS - 1))),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "object-name-malformed",
               "spec.**",
               "'{}' is not a valid Kubernetes object name",
               "use lowercase letters, digits, '-' and '.'",
-              ifText(KubernetesNameFormat.OBJECT_NAME::isBrokenBy)
+              ifText(KubernetesNameFormat.OBJECT_NAME::rejects)
                   .at(
                       "podSpec.serviceAccountName",
                       "podSpec.priorityClassName",

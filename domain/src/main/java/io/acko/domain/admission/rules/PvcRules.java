@@ -26,51 +26,51 @@ final class PvcRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
               "volume-size-malformed",
               CLAIM + ".size",
               "'{}' is not a valid volume size",
               "use a positive quantity, such as 10Gi",
-              ifMissingOr(size -> !isSize(size)).in(PvcRules::claims, "size")),
-          ValidationRule.refusing(
+              ifMissingOr(size -> !isSize(size)).in(PvcRules::pvcs, "size")),
+          ValidationRule.error(
               "volume-mode-unknown",
               CLAIM + ".volumeMode",
               "'{}' is not a valid volume mode",
               "use Filesystem or Block",
-              ifNotOneOf(MODES).in(PvcRules::claims, "volumeMode")),
-          ValidationRule.refusing(
+              ifNotOneOf(MODES).in(PvcRules::pvcs, "volumeMode")),
+          ValidationRule.error(
               "volume-access-mode-unknown",
               CLAIM + ".accessModes[*]",
               "'{}' is not a valid access mode",
               "use ReadWriteOnce, ReadWriteOncePod, ReadWriteMany or ReadOnlyMany",
-              ifNotOneOf(ACCESS_MODES).in(PvcRules::claims, "accessModes[*]")),
-          ValidationRule.refusing(
+              ifNotOneOf(ACCESS_MODES).in(PvcRules::pvcs, "accessModes[*]")),
+          ValidationRule.error(
               "volume-method-unknown",
               "spec.storage.**.*Method",
               "'{}' is not a valid init or wipe method",
               "use none, deleteFiles, dd, blkdiscard or headerCleanup",
-              input -> methods(input).filter(PvcRules::isUnknown).map(SpecField::spot)),
-          ValidationRule.telling(
+              input -> methods(input).filter(PvcRules::isUnknown).map(SpecField::invalid)),
+          ValidationRule.warning(
               "volume-method-unfit",
               "spec.storage.**.*Method",
               "'{}' does not work on a volume with volumeMode: {}",
               "use one of {}",
               PvcRules::unsupportedMethods),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "volume-method-without-claim",
               "spec.storage.volumes[*].*Method",
               "'{}' has no effect on a volume that is not a persistentVolume",
               "remove it, or use a persistentVolume source",
               ifNotOneOf(List.of(VolumeInitMethod.NONE.text()))
-                  .in(StorageRules::volumesWithoutClaim, METHODS)),
-          ValidationRule.telling(
+                  .in(StorageRules::volumesWithoutPvc, METHODS)),
+          ValidationRule.warning(
               "volume-method-late",
               "spec.storage",
               "the new init or wipe method of volume {} has no effect on existing racks, "
                   + "because their PVC templates are immutable",
               "add new racks to use it",
               UpdateRules.of(PvcRules::late)),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "cleanup-threads-not-positive",
               "spec.storage.cleanupThreads",
               "'{}' is not a positive number of threads",
@@ -79,8 +79,8 @@ final class PvcRules {
 
   private PvcRules() {}
 
-  static Stream<SpecField> claims(ValidationInput input) {
-    return StorageRules.maps(input)
+  static Stream<SpecField> pvcs(ValidationInput input) {
+    return StorageRules.volumes(input)
         .flatMap(volume -> volume.at("source", "persistentVolume").ifPresent());
   }
 
@@ -94,7 +94,7 @@ final class PvcRules {
         input
             .storages()
             .flatMap(storage -> storage.select("filesystemVolumePolicy", "blockVolumePolicy"));
-    return Stream.concat(StorageRules.maps(input), policies)
+    return Stream.concat(StorageRules.volumes(input), policies)
         .flatMap(owner -> owner.select(METHODS));
   }
 
@@ -119,10 +119,10 @@ final class PvcRules {
     TreeSet<String> late = new TreeSet<>();
     for (Rack rack : is.racks()) {
       was.rack(rack.id()).stream()
-          .flatMap(one -> was.storageOf(one).claims().stream())
-          .filter(volume -> !volume.isEverCleared())
+          .flatMap(one -> was.storageOf(one).pvcVolumes().stream())
+          .filter(volume -> !volume.hasInitOrWipeMethod())
           .map(Volume::name)
-          .filter(name -> is.storageOf(rack).claim(name).filter(Volume::isEverCleared).isPresent())
+          .filter(name -> is.storageOf(rack).pvcVolume(name).filter(Volume::hasInitOrWipeMethod).isPresent())
           .forEach(late::add);
     }
     return late.isEmpty()
@@ -132,7 +132,7 @@ final class PvcRules {
 
   private static Stream<RuleMatch> unsupportedMethods(ValidationInput input) {
     Stream<RuleMatch> ofVolumes =
-        StorageRules.maps(input)
+        StorageRules.volumes(input)
             .filter(volume -> volume.at("source", "persistentVolume").isPresent())
             .flatMap(
                 volume ->
@@ -153,7 +153,7 @@ final class PvcRules {
     return owner
         .select(METHODS)
         .filter(field -> method(field).filter(method -> !method.supports(block)).isPresent())
-        .map(field -> field.spot(block ? "Block" : "Filesystem", supportedMethods(block)));
+        .map(field -> field.invalid(block ? "Block" : "Filesystem", supportedMethods(block)));
   }
 
   private static String supportedMethods(boolean block) {

@@ -16,37 +16,37 @@ final class RackBatchRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
               "rack-batch-malformed",
               CONFIG + "*BatchSize",
               "'{}' is not a valid number or percentage of pods",
               "use a number of at least 1, or a percentage from 1% to 100%",
-              PodShares.ifMalformed(1).at(BATCHES)),
-          ValidationRule.refusing(
+              PodCountChecks.ifMalformed(1).at(BATCHES)),
+          ValidationRule.error(
               "pod-count-quoted",
               "spec.**",
               "'{}' is a number in quotes, but only a percentage may be a string",
               "remove the quotes",
-              ifField(PodShares::isQuotedNumber)
+              ifField(PodCountChecks::isQuotedNumber)
                   .at(
                       "maxUnavailable",
                       "rackConfig.scaleDownBatchSize",
                       "rackConfig.rollingUpdateBatchSize",
                       "rackConfig.maxIgnorablePods")),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "scale-down-one-at-a-time",
               CONFIG + "scaleDownBatchSize",
               "{} has no effect: pods are removed one at a time, so that the data is "
                   + "replicated again after each removal",
               "use 1, or remove the field",
               RackBatchRules::scaleDownBatchAboveOne),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "ignorable-pods-malformed",
               CONFIG + "maxIgnorablePods",
               "'{}' is not a valid number or percentage of pods",
               "use a number of at least 0, or a percentage from 0% to 100%",
-              PodShares.ifMalformed(0)),
-          ValidationRule.telling(
+              PodCountChecks.ifMalformed(0)),
+          ValidationRule.warning(
               "ignorable-pods-everything",
               CONFIG + "maxIgnorablePods",
               "{} lets the safety checks ignore every pod of the cluster",
@@ -54,15 +54,15 @@ final class RackBatchRules {
               ifSet()
                   .when(
                       spec ->
-                          PodShares.coversAllPods(spec.rackConfig().maxIgnorablePods(), spec))));
+                          PodCountChecks.coversAllPods(spec.rackConfig().maxIgnorablePods(), spec))));
 
   private RackBatchRules() {}
 
   private static Stream<RuleMatch> scaleDownBatchAboveOne(ValidationInput input) {
     SpecField batch = input.spec().at("rackConfig", "scaleDownBatchSize");
-    return PodShares.valid(batch, 1).stream()
+    return PodCountChecks.valid(batch, 1).stream()
         .filter(share -> share.of(largestRack(input)) > 1)
-        .map(_ -> batch.spot());
+        .map(_ -> batch.invalid());
   }
 
   /** Returns the number of pods in the largest rack; 0 if the cluster size is not known. */

@@ -26,25 +26,25 @@ final class RackConsistencyRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
               "rack-cluster-name-mismatch",
               CONFIG + "service.cluster-name",
               "'{}' differs from '{}' in rack {}, so the racks would form separate clusters",
               "use the same cluster-name in all racks",
               input -> mismatches(input, List.of("service"), "cluster-name")),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "rack-heartbeat-port-mismatch",
               CONFIG + "network.heartbeat.port",
               "{} differs from {} in rack {}, so the racks would form separate clusters",
               "use the same heartbeat port in all racks",
               input -> mismatches(input, List.of("network", "heartbeat"), "port")),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "rack-replication-factor-mismatch",
               CONFIG + "namespaces[*].replication-factor",
               "{} differs from {} in rack {}, which would stall migrations",
               "use the same replication-factor in all racks",
               RackConsistencyRules::factors),
-          ValidationRule.refusingNew(
+          ValidationRule.errorUnlessRunning(
               "rack-namespace-mismatch",
               CONFIG + "namespaces",
               "'{}' differs from '{}' in rack {}, and the operator restarts or removes no "
@@ -66,9 +66,9 @@ final class RackConsistencyRules {
   /** Skips invalid values, which another rule reports. */
   private static Optional<RuleMatch> difference(
       RackStorageLayout first, RackStorageLayout rack, List<String> sections, String name) {
-    Optional<ConfigValue> one = first.entry(sections, name).filter(first::couldRun);
+    Optional<ConfigValue> one = first.entry(sections, name).filter(first::isValid);
     return rack.entry(sections, name)
-        .filter(rack::couldRun)
+        .filter(rack::isValid)
         .filter(other -> one.filter(own -> !own.canonical().equals(other.canonical())).isPresent())
         .map(
             other ->
@@ -128,6 +128,6 @@ final class RackConsistencyRules {
   }
 
   private static int id(RackStorageLayout layout) {
-    return layout.subject().cluster().racks().get(layout.rack()).id();
+    return layout.input().cluster().racks().get(layout.rack()).id();
   }
 }

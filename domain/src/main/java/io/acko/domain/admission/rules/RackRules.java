@@ -14,57 +14,57 @@ final class RackRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
               "racks-missing",
               "spec.rackConfig.racks",
               "is empty",
               "add at least one rack, such as {id: 1}, or remove rackConfig",
               RackRules::missing),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "racks-too-many",
               "spec.rackConfig.racks",
               "has {} racks, more than the limit of {}",
               "use at most {} (a cluster has at most 8 pods)",
               RackRules::tooMany),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "rack-not-a-map",
               RACK,
               "'{}' is not a valid rack",
               "use a map with an id, such as {id: 1}",
               ifField(rack -> !rack.isMap())),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "rack-id-not-positive",
               RACK + ".id",
               "'{}' is not a valid rack id",
               "use an integer of at least 1 (0 is reserved for clusters without racks)",
               ifField(id -> !id.isInRange(1, Integer.MAX_VALUE)).in(RackRules::maps, "id")),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "rack-id-repeated",
               RACK + ".id",
               "{} is used by more than one rack",
               "give each rack a unique id",
-              input -> DuplicateFinder.ofTexts(maps(input), "id").map(SpecField::spot)),
-          ValidationRule.refusing(
+              input -> DuplicateFinder.ofTexts(maps(input), "id").map(SpecField::invalid)),
+          ValidationRule.error(
               "rack-label-repeated",
               RACK + ".rackLabel",
               "'{}' is used by more than one rack",
               "give each rack a unique rackLabel, or none",
-              input -> DuplicateFinder.ofTexts(maps(input), "rackLabel").map(SpecField::spot)),
-          ValidationRule.refusing(
+              input -> DuplicateFinder.ofTexts(maps(input), "rackLabel").map(SpecField::invalid)),
+          ValidationRule.error(
               "rack-place-malformed",
               RACK + ".*",
               "'{}' is not a valid Kubernetes node label value, so the rack's pods could "
                   + "not be scheduled",
               "use at most 63 letters, digits, '-', '_' and '.'",
-              ifText(KubernetesNameFormat.LABEL_VALUE::isBrokenBy)
+              ifText(KubernetesNameFormat.LABEL_VALUE::rejects)
                   .in(RackRules::maps, "zone", "region", "nodeName", "rackLabel")),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "racks-without-pods",
               "spec.rackConfig.racks",
               "has {} racks, but spec.size is {}, so some racks have no pods",
               "remove racks or raise spec.size",
               RackRules::empty),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "racks-hold-no-replicas",
               "spec.rackConfig.namespaces",
               "{} has no effect: Community Edition is not rack-aware, so all replicas of a "
@@ -87,7 +87,7 @@ final class RackRules {
   }
 
   private static Stream<RuleMatch> tooMany(ValidationInput input) {
-    int max = ConfigValidator.MOST_RACKS;
+    int max = ConfigValidator.MAX_RACKS;
     long racks = input.racks().count();
     return racks > max
         ? Stream.of(input.spec().at("rackConfig", "racks").missing(racks, max, max))

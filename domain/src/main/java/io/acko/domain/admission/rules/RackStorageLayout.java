@@ -1,17 +1,17 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.aerospike.validation.ConfigStanza;
-import io.acko.domain.aerospike.validation.ConfigValue;
-import io.acko.domain.failure.Finding;
-import io.acko.domain.spec.Storage;
-import io.acko.domain.spec.Volume;
-import io.acko.domain.spec.VolumeSource;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import io.acko.domain.aerospike.validation.ConfigStanza;
+import io.acko.domain.aerospike.validation.ConfigValue;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.spec.Storage;
+import io.acko.domain.spec.Volume;
+import io.acko.domain.spec.VolumeSource;
 
 /**
  * The storage that a rack's Aerospike configuration uses, together with the volumes of its pods.
@@ -19,27 +19,27 @@ import java.util.stream.Stream;
  * @param rack the index of the rack in the list
  * @param root the rack's parsed configuration
  */
-record RackStorageLayout(ValidationInput subject, int rack, ConfigStanza root, Storage storage) {
+record RackStorageLayout(ValidationInput input, int rack, ConfigStanza root, Storage storage) {
   private static final String ENGINE = "storage-engine";
 
   /** A file, device or directory, with the path of the field that names it. */
-  record Place(String path, String name) {}
+  record DataPath(String path, String name) {}
 
   /** Returns the layout of each rack. */
   static Stream<RackStorageLayout> of(ValidationInput subject) {
-    return IntStream.range(0, subject.configuration().reviews().size())
+    return IntStream.range(0, subject.configuration().results().size())
         .mapToObj(
             i ->
                 new RackStorageLayout(
                     subject,
                     i,
-                    subject.configuration().reviews().get(i).stanza(),
+                    subject.configuration().results().get(i).stanza(),
                     subject.cluster().storageOf(subject.cluster().racks().get(i))));
   }
 
   /** Returns whether the volumes are known; a template that was not found may add one. */
   boolean isKnown() {
-    return !storage.volumes().isEmpty() || subject.isWhole();
+    return !storage.volumes().isEmpty() || input.isComplete();
   }
 
   /** Returns the storage engines of all namespaces. */
@@ -50,21 +50,21 @@ record RackStorageLayout(ValidationInput subject, int rack, ConfigStanza root, S
   }
 
   /** Returns the values of {@code file} or {@code device} in all storage engines. */
-  List<Place> places(String parameter) {
-    return engines().stream().flatMap(engine -> places(engine, parameter).stream()).toList();
+  List<DataPath> dataPaths(String parameter) {
+    return engines().stream().flatMap(engine -> dataPaths(engine, parameter).stream()).toList();
   }
 
-  List<Place> places(ConfigStanza engine, String parameter) {
-    List<Place> places = new ArrayList<>();
+  List<DataPath> dataPaths(ConfigStanza engine, String parameter) {
+    List<DataPath> places = new ArrayList<>();
     for (ConfigValue entry : engine.entries(parameter)) {
-      entry.words().forEach(word -> places.add(new Place(path(entry.path()), word)));
+      entry.tokens().forEach(word -> places.add(new DataPath(path(entry.path()), word)));
     }
     return places;
   }
 
   /** Converts a path in the configuration to a path in the resource. */
   String path(String inConfiguration) {
-    return subject.configuration().path(rack, inConfiguration);
+    return input.configuration().path(rack, inConfiguration);
   }
 
   /** Returns the value of a parameter in the given nested sections. */
@@ -77,8 +77,8 @@ record RackStorageLayout(ValidationInput subject, int rack, ConfigStanza root, S
   }
 
   /** Returns whether the value is valid. An invalid one was never in use, so it may be changed. */
-  boolean couldRun(ConfigValue entry) {
-    return Finding.errors(subject.said()).stream()
+  boolean isValid(ConfigValue entry) {
+    return ValidationFinding.errors(input.configFindings()).stream()
         .noneMatch(one -> one.path().equals(path(entry.path())));
   }
 
@@ -91,7 +91,7 @@ record RackStorageLayout(ValidationInput subject, int rack, ConfigStanza root, S
   boolean hasDevice(String name) {
     return storage.volumes().stream()
             .anyMatch(volume -> volume.isBlock() && volume.mount().equals(name))
-        || storage.holding(name).filter(RackStorageLayout::isHostPath).isPresent();
+        || storage.volumeContaining(name).filter(RackStorageLayout::isHostPath).isPresent();
   }
 
   private static boolean isHostPath(Volume volume) {
@@ -101,6 +101,6 @@ record RackStorageLayout(ValidationInput subject, int rack, ConfigStanza root, S
 
   /** Returns the total size of an engine's files in bytes. */
   BigInteger fileBytes(ConfigStanza engine) {
-    return engine.number("filesize", 0).multiply(BigInteger.valueOf(places(engine, "file").size()));
+    return engine.number("filesize", 0).multiply(BigInteger.valueOf(dataPaths(engine, "file").size()));
   }
 }

@@ -17,7 +17,7 @@ final class ResourceRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
                   "resource-quantity-malformed",
                   RESOURCES + "*.*",
                   "'{}' is not a valid quantity",
@@ -26,16 +26,16 @@ final class ResourceRules {
                       resources(input)
                           .flatMap(one -> BOUNDS.stream().flatMap(bound -> one.at(bound).entries()))
                           .filter(field -> quantity(field).filter(n -> n.signum() >= 0).isEmpty())
-                          .map(SpecField::spot))
-              .ofBothKinds(),
-          ValidationRule.refusing(
+                          .map(SpecField::invalid))
+              .forClustersAndTemplates(),
+          ValidationRule.error(
                   "resource-request-above-limit",
                   RESOURCES + "requests.*",
                   "{} exceeds the limit of {}",
                   "lower the request or raise the limit",
                   input -> resources(input).flatMap(ResourceRules::aboveLimit))
-              .ofBothKinds(),
-          ValidationRule.telling(
+              .forClustersAndTemplates(),
+          ValidationRule.warning(
                   "template-resources-not-guaranteed",
                   "spec.resources",
                   "the {} request and limit differ, so the pods are not Guaranteed QoS and are "
@@ -47,7 +47,7 @@ final class ResourceRules {
                           .flatMap(content -> content.at("resources").ifPresent())
                           .flatMap(
                               one -> NAMES.stream().filter(n -> differs(one, n)).map(one::missing)))
-              .ofBothKinds());
+              .forClustersAndTemplates());
 
   private ResourceRules() {}
 
@@ -74,7 +74,7 @@ final class ResourceRules {
     Optional<BigDecimal> max = quantity(limit);
     return quantity(request)
         .filter(requested -> max.filter(bound -> requested.compareTo(bound) > 0).isPresent())
-        .map(_ -> request.spot(limit.text().orElse("")))
+        .map(_ -> request.invalid(limit.text().orElse("")))
         .stream();
   }
 

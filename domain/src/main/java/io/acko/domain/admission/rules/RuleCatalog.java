@@ -1,9 +1,9 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.failure.Finding;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import io.acko.domain.failure.ValidationFinding;
 
 /** The list of all validation rules. */
 public final class RuleCatalog {
@@ -54,7 +54,7 @@ public final class RuleCatalog {
   private RuleCatalog() {}
 
   /** Returns the findings for the input as an update of the last applied spec. */
-  public static List<Finding> sinceReached(ValidationInput input) {
+  public static List<ValidationFinding> sinceLastApplied(ValidationInput input) {
     return ALL.stream()
         .filter(rule -> CHECKED_AGAINST_APPLIED_SPEC.contains(rule.id()))
         .flatMap(rule -> rule.findings(input).stream())
@@ -62,7 +62,7 @@ public final class RuleCatalog {
   }
 
   /** Returns the findings of all rules. */
-  public static List<Finding> findings(ValidationInput input) {
+  public static List<ValidationFinding> findings(ValidationInput input) {
     return ALL.stream().flatMap(rule -> rule.findings(input).stream()).toList();
   }
 }

@@ -10,11 +10,11 @@ import java.util.List;
  * A field that violates a rule.
  *
  * @param value the offending value as text; empty if the field is missing
- * @param words the arguments of the rule's message and fix, in order
+ * @param arguments the arguments of the rule's message and fix, in order
  */
-public record RuleMatch(String path, String value, List<String> words) {
+public record RuleMatch(String path, String value, List<String> arguments) {
   public RuleMatch {
-    words = List.copyOf(words);
+    arguments = List.copyOf(arguments);
   }
 
   /** Reports an invalid value, which becomes the first message argument. */

@@ -94,13 +94,13 @@ public record SpecField(String path, JsonValue value) {
   }
 
   /** Reports this field as invalid, with its value as the first message argument. */
-  public RuleMatch spot(Object... more) {
+  public RuleMatch invalid(Object... more) {
     return RuleMatch.of(path, value, more);
   }
 
   /** Reports this value as invalid, with only the given message arguments. */
-  public RuleMatch spotWith(Object... arguments) {
-    return new RuleMatch(path, spot().value(), missing(arguments).words());
+  public RuleMatch invalidWith(Object... arguments) {
+    return new RuleMatch(path, invalid().value(), missing(arguments).arguments());
   }
 
   /** Reports this field as missing, with only the given message arguments. */

@@ -20,25 +20,25 @@ final class StorageRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
               "volume-not-a-map",
               VOLUME,
               "'{}' is not a valid volume",
               "use a map with the keys name and source",
               ifField(volume -> !volume.isMap()).in(ValidationInput::storages, "volumes[*]")),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "volume-name-malformed",
               VOLUME + ".name",
               "'{}' is not a valid volume name",
               "use at most 63 lowercase letters, digits and dashes",
-              ifMissingOr(KubernetesNameFormat.LABEL::isBrokenBy).in(StorageRules::maps, "name")),
-          ValidationRule.refusing(
+              ifMissingOr(KubernetesNameFormat.LABEL::rejects).in(StorageRules::volumes, "name")),
+          ValidationRule.error(
               "volume-name-reserved",
               VOLUME + ".name",
               "'{}' is reserved for a volume that the operator adds",
               "use a different name",
-              ifText(RESERVED::contains).in(StorageRules::maps, "name")),
-          ValidationRule.refusing(
+              ifText(RESERVED::contains).in(StorageRules::volumes, "name")),
+          ValidationRule.error(
               "volume-name-repeated",
               VOLUME + ".name",
               "'{}' is used by more than one volume",
@@ -48,43 +48,43 @@ final class StorageRules {
                       .storages()
                       .flatMap(
                           storage -> DuplicateFinder.ofTexts(storage.at("volumes").items(), "name"))
-                      .map(SpecField::spot)),
-          ValidationRule.refusing(
+                      .map(SpecField::invalid)),
+          ValidationRule.error(
               "volume-source-missing",
               VOLUME + ".source",
               "is not set",
               "set one of persistentVolume, emptyDir, secret, configMap or hostPath",
               input ->
-                  maps(input)
+                  volumes(input)
                       .map(volume -> volume.at("source"))
                       .filter(source -> sources(source).isEmpty())
                       .map(SpecField::missing)),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "volume-source-ambiguous",
               VOLUME + ".source",
               "has more than one source: {}",
               "keep only one",
               input ->
-                  maps(input)
+                  volumes(input)
                       .map(volume -> volume.at("source"))
                       .filter(source -> sources(source).size() > 1)
                       .map(source -> source.missing(String.join(", ", sources(source))))),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "volume-host-path",
               VOLUME + ".source.hostPath",
               "data in '{}' stays on one Kubernetes node and is lost to a pod that moves",
               "use a persistentVolume with a local storage class",
               input ->
-                  maps(input)
+                  volumes(input)
                       .flatMap(volume -> volume.at("source", "hostPath").ifPresent())
                       .map(path -> RuleMatch.of(path.path(), path.at("path").value()))),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "volume-cascade-without-claim",
               VOLUME + ".cascadeDelete",
               "has no effect, because the volume has no PVC to delete",
               "remove it",
-              ifTrue().in(StorageRules::volumesWithoutClaim, "cascadeDelete")),
-          ValidationRule.refusing(
+              ifTrue().in(StorageRules::volumesWithoutPvc, "cascadeDelete")),
+          ValidationRule.error(
               "local-classes-missing",
               "spec.storage.localStorageClasses",
               "is empty, but deleteLocalStorageOnRestart is true",
@@ -99,7 +99,7 @@ final class StorageRules {
                               .filter(
                                   storage -> storage.at("deleteLocalStorageOnRestart").isTrue()),
                       "localStorageClasses")),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "local-classes-unused",
               "spec.storage.localStorageClasses",
               "'{}' has no effect unless deleteLocalStorageOnRestart is set",
@@ -110,8 +110,8 @@ final class StorageRules {
                       .filter(storage -> !storage.at("deleteLocalStorageOnRestart").isPresent())
                       .map(storage -> storage.at("localStorageClasses"))
                       .filter(classes -> !classes.value().asList().isEmpty())
-                      .map(SpecField::spot)),
-          ValidationRule.telling(
+                      .map(SpecField::invalid)),
+          ValidationRule.warning(
               "local-classes-of-rack",
               "spec.rackConfig.racks[*].storage.deleteLocalStorageOnRestart",
               "has no effect in a rack, because only the value in spec.storage is used",
@@ -120,15 +120,15 @@ final class StorageRules {
 
   private StorageRules() {}
 
-  static Stream<SpecField> maps(ValidationInput input) {
+  static Stream<SpecField> volumes(ValidationInput input) {
     return input
         .storages()
         .flatMap(storage -> storage.at("volumes").items())
         .filter(SpecField::isMap);
   }
 
-  static Stream<SpecField> volumesWithoutClaim(ValidationInput input) {
-    return maps(input).filter(volume -> !volume.at("source", "persistentVolume").isPresent());
+  static Stream<SpecField> volumesWithoutPvc(ValidationInput input) {
+    return volumes(input).filter(volume -> !volume.at("source", "persistentVolume").isPresent());
   }
 
   private static List<String> sources(SpecField source) {

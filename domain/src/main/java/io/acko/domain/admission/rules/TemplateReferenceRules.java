@@ -11,7 +11,7 @@ final class TemplateReferenceRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
               "overrides-without-template",
               "spec.overrides",
               "is set, but there is no template to override",
@@ -23,7 +23,7 @@ final class TemplateReferenceRules {
                       .ifPresent()
                       .filter(_ -> !input.isTemplated())
                       .map(SpecField::missing)),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "template-name-missing",
               NAME,
               "is not set",
@@ -36,13 +36,13 @@ final class TemplateReferenceRules {
                       .map(ref -> ref.at("name"))
                       .filter(name -> name.text().isEmpty())
                       .map(SpecField::missing)),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "template-missing",
               NAME,
               "template '{}' does not exist, so the cluster waits for it",
               "create the AerospikeClusterTemplate, or correct the name",
               TemplateReferenceRules::missing),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "template-unknown",
               NAME,
               "template '{}' could not be read, so its values were not validated: {}",
@@ -59,12 +59,12 @@ final class TemplateReferenceRules {
   private static Stream<RuleMatch> missing(ValidationInput input) {
     return name(input)
         .filter(_ -> input.template() instanceof ReadResult.NotFound)
-        .map(SpecField::spot);
+        .map(SpecField::invalid);
   }
 
   private static Stream<RuleMatch> unknown(ValidationInput input) {
     return input.template() instanceof ReadResult.Unknown<JsonObject>(String reason)
-        ? name(input).map(name -> name.spot(reason))
+        ? name(input).map(name -> name.invalid(reason))
         : Stream.empty();
   }
 }

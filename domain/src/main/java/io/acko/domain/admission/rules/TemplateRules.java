@@ -21,38 +21,38 @@ final class TemplateRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
                   "template-anti-affinity-unknown",
                   SCHEDULING + "podAntiAffinityLevel",
                   "'{}' is not a valid anti-affinity level",
                   "use none, preferred or required",
                   ifNotOneOf(LEVELS)
                       .in(ValidationInput::templateContents, "scheduling.podAntiAffinityLevel"))
-              .ofBothKinds(),
-          ValidationRule.refusing(
+              .forClustersAndTemplates(),
+          ValidationRule.error(
                   "template-pod-management-unknown",
                   SCHEDULING + "podManagementPolicy",
                   "'{}' is not a valid pod management policy",
                   "use Parallel or OrderedReady",
                   ifNotOneOf(ManagementPolicy.values(), ManagementPolicy::text)
                       .in(ValidationInput::templateContents, "scheduling.podManagementPolicy"))
-              .ofBothKinds(),
-          ValidationRule.refusing(
+              .forClustersAndTemplates(),
+          ValidationRule.error(
                   "template-size-out-of-range",
                   "spec.size",
                   "'{}' is not a valid cluster size",
                   "use 1 to 8",
                   ifNotInRange(1, MAX_SIZE).in(ValidationInput::templateContents, "size"))
-              .ofBothKinds(),
-          ValidationRule.refusing(
+              .forClustersAndTemplates(),
+          ValidationRule.error(
                   "template-racks-per-node-negative",
                   "spec.rackConfig.maxRacksPerNode",
                   "'{}' is not a valid number of racks",
                   "use 0 or more",
                   ifNotAtLeast(0)
                       .in(ValidationInput::templateContents, "rackConfig.maxRacksPerNode"))
-              .ofBothKinds(),
-          ValidationRule.refusing(
+              .forClustersAndTemplates(),
+          ValidationRule.error(
                   "template-storage-size-malformed",
                   "spec.storage.resources.requests.storage",
                   "'{}' is not a valid volume size",
@@ -61,8 +61,8 @@ final class TemplateRules {
                           size ->
                               size.isPresent() && size.text().filter(PvcRules::isSize).isEmpty())
                       .in(ValidationInput::templateContents, "storage.resources.requests.storage"))
-              .ofBothKinds(),
-          ValidationRule.refusing(
+              .forClustersAndTemplates(),
+          ValidationRule.error(
                   "template-heartbeat-mode",
                   "spec.aerospikeConfig.network.heartbeat.mode",
                   "'{}' is not supported, because pods discover each other through mesh seeds",
@@ -71,46 +71,46 @@ final class TemplateRules {
                       .in(
                           ValidationInput::templateContents,
                           "aerospikeConfig.network.heartbeat.mode"))
-              .ofBothKinds(),
-          ValidationRule.refusing(
+              .forClustersAndTemplates(),
+          ValidationRule.error(
                   "template-description-too-long",
                   "spec.description",
                   "is too long ({} characters)",
                   "use at most 500 characters",
                   TemplateRules::descriptionTooLong)
-              .ofBothKinds(),
-          ValidationRule.telling(
+              .forClustersAndTemplates(),
+          ValidationRule.warning(
                   "template-local-volume-without-class",
                   "spec.storage.storageClassName",
                   "is not set although localPVRequired is true, and the default storage class "
                       + "may not be local",
                   "set the name of a local storage class",
                   ifMissing().in(TemplateRules::localStorage, "storageClassName"))
-              .ofBothKinds(),
-          ValidationRule.telling(
+              .forClustersAndTemplates(),
+          ValidationRule.warning(
                   "template-local-volume-unchecked",
                   "spec.storage.localPVRequired",
                   "is true, but the operator does not check the binding mode of storage class '{}'",
                   "verify with 'kubectl get storageclass' that its volumeBindingMode is "
                       + "WaitForFirstConsumer",
                   input -> localStorage(input).flatMap(TemplateRules::uncheckedClass))
-              .ofBothKinds(),
-          ValidationRule.telling(
+              .forClustersAndTemplates(),
+          ValidationRule.warning(
                   "template-one-rack-per-node",
                   SCHEDULING + "podAntiAffinityLevel",
                   "is '{}', so racks can share a Kubernetes node although maxRacksPerNode is 1",
                   "use required",
                   ifMissingOr(level -> !level.equals("required"))
                       .in(TemplateRules::withOneRackPerNode, "scheduling.podAntiAffinityLevel"))
-              .ofTemplates(),
-          ValidationRule.telling(
+              .forTemplates(),
+          ValidationRule.warning(
                   "template-local-volume-advised",
                   "spec.storage.localPVRequired",
                   "is '{}', but maxRacksPerNode: 1 is intended for racks on local disks",
                   "set it to true and use a local storage class",
                   ifMissingOr(required -> !required.equals("true"))
                       .in(TemplateRules::withOneRackPerNode, "storage.localPVRequired"))
-              .ofTemplates());
+              .forTemplates());
 
   private TemplateRules() {}
 

@@ -20,38 +20,38 @@ final class UpdateRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.telling(
+          ValidationRule.warning(
               "operation-changed-while-running",
               OPERATIONS,
               "this change cancels operation '{}', which is still in progress",
               "wait for it to finish if its remaining pods must be restarted",
               of(UpdateRules::operationReplaced)),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "racks-added-and-removed",
               RACKS,
               "racks cannot be added ({}) and removed ({}) in the same update",
               "add the new racks first, wait for migrations to finish, then remove the old racks",
               of(UpdateRules::addedAndRemoved)),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "racks-switched",
               "spec.rackConfig",
               "is {}, so every pod is replaced by one with a new name and all data migrates",
               "revert the change unless this is intended",
               of(UpdateRules::switched)),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "racks-reordered",
               RACKS,
               "the new rack order changes the pods per rack {}, because the racks listed "
                   + "first get the extra pods",
               "keep the previous order",
               of(UpdateRules::reordered)),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "pod-management-changed",
               "spec.podSpec.podManagementPolicy",
               "cannot be changed to '{}' from '{}', because it is immutable in a StatefulSet",
               "revert the change, or create a new cluster",
               of(UpdateRules::podManagement)),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "server-downgraded",
               "spec.image",
               "'{}' is a downgrade from '{}' and may be unable to read the existing data",
@@ -139,7 +139,7 @@ final class UpdateRules {
     String now = after.spec().at("podSpec", "podManagementPolicy").text().orElse("Parallel");
     boolean ran =
         Stream.of(ManagementPolicy.values()).anyMatch(policy -> policy.text().equals(then));
-    return then.equals(now) || !ran || !before.isWhole() || !after.isWhole()
+    return then.equals(now) || !ran || !before.isComplete() || !after.isComplete()
         ? Stream.empty()
         : Stream.of(RuleMatch.of("spec.podSpec.podManagementPolicy", JsonValue.of(now), then));
   }

@@ -1,15 +1,15 @@
 package io.acko.domain.admission.rules;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import io.acko.domain.aerospike.config.ConfigValidator;
-import io.acko.domain.failure.Finding;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.FieldPath;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The input of the validation rules: one state of a resource, and the state that it replaces.
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param cluster the typed effective spec; empty for a template
  * @param template the result of looking up the referenced template
  * @param configuration the parsed Aerospike configuration of each rack
- * @param said the findings for these configurations
+ * @param configFindings the findings for these configurations
  * @param before the stored state; empty for a new resource, and when the stored state itself is
  *     validated
  */
@@ -31,13 +31,13 @@ public record ValidationInput(
     ObjectNames names,
     ReadResult<JsonObject> template,
     ConfigValidator configuration,
-    List<Finding> said,
+    List<ValidationFinding> configFindings,
     Optional<ValidationInput> before) {
 
   /** Returns this input as an update of another state. */
-  public ValidationInput since(ValidationInput other) {
+  public ValidationInput asUpdateOf(ValidationInput other) {
     return new ValidationInput(
-        kind, object, effective, cluster, names, template, configuration, said, Optional.of(other));
+        kind, object, effective, cluster, names, template, configuration, configFindings, Optional.of(other));
   }
 
   /** Returns the spec as the user wrote it. */
@@ -58,7 +58,7 @@ public record ValidationInput(
   /**
    * Returns whether the effective spec is complete: it has no template, or the template was found.
    */
-  public boolean isWhole() {
+  public boolean isComplete() {
     return !isTemplated() || template.found().isPresent();
   }
 
@@ -99,7 +99,7 @@ public record ValidationInput(
   }
 
   /** Adds the source of the value to a finding, if the value is inherited from the template. */
-  Finding attributed(Finding finding) {
+  ValidationFinding withValueSource(ValidationFinding finding) {
     FieldPath path = FieldPath.parse(finding.path());
     boolean inherited = path.in(object).isEmpty() && path.in(effective).isPresent();
     return inherited ? finding.withNote("the value comes from " + origin()) : finding;

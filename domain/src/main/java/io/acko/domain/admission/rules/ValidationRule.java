@@ -1,15 +1,15 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.failure.Finding;
-import io.acko.domain.failure.RuleMessage;
-import io.acko.domain.failure.Severity;
-import io.acko.domain.json.FieldPath;
-import io.acko.domain.json.JsonNull;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import io.acko.domain.failure.RuleMessage;
+import io.acko.domain.failure.Severity;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.FieldPath;
+import io.acko.domain.json.JsonNull;
 
 /**
  * A validation rule.
@@ -18,52 +18,52 @@ import java.util.stream.Stream;
  * @param check accepts any document; reports nothing for a malformed one that another rule rejects
  */
 public record ValidationRule(
-    RuleMessage text, Set<ResourceKind> kinds, Function<ValidationInput, Stream<Finding>> check) {
+    RuleMessage text, Set<ResourceKind> kinds, Function<ValidationInput, Stream<ValidationFinding>> check) {
 
   public ValidationRule {
     kinds = Set.copyOf(kinds);
   }
 
-  /** Creates a rule for clusters with severity {@link Severity#REFUSE}. */
-  public static ValidationRule refusing(
+  /** Creates a rule for clusters with severity {@link Severity#ERROR}. */
+  public static ValidationRule error(
       String id,
       String path,
       String message,
       String fix,
       Function<ValidationInput, Stream<RuleMatch>> check) {
-    return ofClusters(RuleMessage.refusing(id, path, message, fix), check);
+    return ofClusters(RuleMessage.error(id, path, message, fix), check);
   }
 
-  /** Creates a rule for clusters with severity {@link Severity#REFUSE_NEW}. */
-  public static ValidationRule refusingNew(
+  /** Creates a rule for clusters with severity {@link Severity#ERROR_UNLESS_RUNNING}. */
+  public static ValidationRule errorUnlessRunning(
       String id,
       String path,
       String message,
       String fix,
       Function<ValidationInput, Stream<RuleMatch>> check) {
-    return ofClusters(new RuleMessage(id, Severity.REFUSE_NEW, path, message, fix), check);
+    return ofClusters(new RuleMessage(id, Severity.ERROR_UNLESS_RUNNING, path, message, fix), check);
   }
 
-  /** Creates a rule for clusters with severity {@link Severity#WARN}. */
-  public static ValidationRule telling(
+  /** Creates a rule for clusters with severity {@link Severity#WARNING}. */
+  public static ValidationRule warning(
       String id,
       String path,
       String message,
       String fix,
       Function<ValidationInput, Stream<RuleMatch>> check) {
-    return ofClusters(RuleMessage.telling(id, path, message, fix), check);
+    return ofClusters(RuleMessage.warning(id, path, message, fix), check);
   }
 
   /** Creates a rule for clusters that rejects the field at its path. */
-  public static ValidationRule refusing(
+  public static ValidationRule error(
       String id, String path, String message, String fix, FieldCheck check) {
-    return refusing(id, path, message, fix, check.at(belowSpec(path)));
+    return error(id, path, message, fix, check.at(belowSpec(path)));
   }
 
   /** Creates a rule for clusters that warns about the field at its path. */
-  public static ValidationRule telling(
+  public static ValidationRule warning(
       String id, String path, String message, String fix, FieldCheck check) {
-    return telling(id, path, message, fix, check.at(belowSpec(path)));
+    return warning(id, path, message, fix, check.at(belowSpec(path)));
   }
 
   private static String belowSpec(String path) {
@@ -75,7 +75,7 @@ public record ValidationRule(
 
   /** Creates a rule for clusters that selects its findings, by id, from another validator's. */
   public static ValidationRule selecting(
-      RuleMessage text, Function<ValidationInput, List<Finding>> validator) {
+      RuleMessage text, Function<ValidationInput, List<ValidationFinding>> validator) {
     return new ValidationRule(
         text,
         Set.of(ResourceKind.CLUSTER),
@@ -100,17 +100,17 @@ public record ValidationRule(
                 .apply(input)
                 .map(
                     match ->
-                        text.finding(match.path(), match.words().toArray())
+                        text.finding(match.path(), match.arguments().toArray())
                             .withValue(match.value())));
   }
 
   /** Returns this rule for both clusters and templates. */
-  public ValidationRule ofBothKinds() {
+  public ValidationRule forClustersAndTemplates() {
     return new ValidationRule(text, EnumSet.allOf(ResourceKind.class), check);
   }
 
   /** Returns this rule for templates only. */
-  public ValidationRule ofTemplates() {
+  public ValidationRule forTemplates() {
     return new ValidationRule(text, Set.of(ResourceKind.TEMPLATE), check);
   }
 
@@ -127,9 +127,9 @@ public record ValidationRule(
   }
 
   /** Validates the input and returns the findings in document order. */
-  public List<Finding> findings(ValidationInput input) {
+  public List<ValidationFinding> findings(ValidationInput input) {
     return kinds.contains(input.kind())
-        ? check.apply(input).map(input::attributed).toList()
+        ? check.apply(input).map(input::withValueSource).toList()
         : List.of();
   }
 }

@@ -24,20 +24,20 @@ final class VolumeMountRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.refusing(
+          ValidationRule.error(
               "mount-path-malformed",
               MOUNT + ".path",
               "'{}' is not a valid mount path",
               "use an absolute path without ':', such as /opt/aerospike/data",
-              ifMissingOr(KubernetesNameFormat.MOUNT_PATH::isBrokenBy)
+              ifMissingOr(KubernetesNameFormat.MOUNT_PATH::rejects)
                   .in(VolumeMountRules::mounts, "path")),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "mount-path-repeated",
               MOUNT + ".path",
               "'{}' is the mount path of more than one volume",
               "give each volume a unique path",
               VolumeMountRules::repeated),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "mount-path-reserved",
               MOUNT + ".path",
               "'{}' is reserved for the Aerospike configuration that the operator mounts",
@@ -45,8 +45,8 @@ final class VolumeMountRules {
               input ->
                   mounts(input)
                       .filter(VolumeMountRules::isReserved)
-                      .map(mount -> mount.at("path").spot())),
-          ValidationRule.refusing(
+                      .map(mount -> mount.at("path").invalid())),
+          ValidationRule.error(
               "mount-sub-path-ambiguous",
               MOUNT + ".subPathExpr",
               "'{}' cannot be combined with subPath",
@@ -56,24 +56,24 @@ final class VolumeMountRules {
                       input ->
                           mounts(input).filter(mount -> mount.at("subPath").text().isPresent()),
                       "subPathExpr")),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "mount-sub-path-malformed",
               MOUNT + ".subPath*",
               "'{}' points outside the volume",
               "use a relative path without '..'",
-              ifText(KubernetesNameFormat.SUB_PATH::isBrokenBy)
+              ifText(KubernetesNameFormat.SUB_PATH::rejects)
                   .in(VolumeMountRules::mounts, "subPath", "subPathExpr")),
-          ValidationRule.refusing(
+          ValidationRule.error(
               "mount-container-missing",
               MOUNT + "[*].containerName",
               "is not set",
               "set the name of the container that mounts the volume",
               ifMissing()
                   .in(
-                      StorageRules::maps,
+                      StorageRules::volumes,
                       "sidecars[*].containerName",
                       "initContainers[*].containerName")),
-          ValidationRule.telling(
+          ValidationRule.warning(
               "mount-container-unknown",
               MOUNT + "[*].containerName",
               "container '{}' does not exist, so the mount is ignored",
@@ -83,7 +83,7 @@ final class VolumeMountRules {
   private VolumeMountRules() {}
 
   private static Stream<SpecField> mounts(ValidationInput input) {
-    return StorageRules.maps(input).flatMap(VolumeMountRules::mountsOf);
+    return StorageRules.volumes(input).flatMap(VolumeMountRules::mountsOf);
   }
 
   private static Stream<SpecField> mountsOf(SpecField volume) {
@@ -113,12 +113,12 @@ final class VolumeMountRules {
                     mount ->
                         mount.at("path").text().stream()
                             .map(path -> List.of(container(mount), path))))
-        .map(mount -> mount.at("path").spot());
+        .map(mount -> mount.at("path").invalid());
   }
 
   private static Stream<RuleMatch> unknown(ValidationInput input) {
     PodSettings pod = input.cluster().pod();
-    return StorageRules.maps(input)
+    return StorageRules.volumes(input)
         .flatMap(
             volume ->
                 Stream.concat(
@@ -126,7 +126,7 @@ final class VolumeMountRules {
                     undefined(
                             volume.select("initContainers[*].containerName"), pod.initContainers())
                         .filter(name -> !name.is(ObjectNames.INIT_CONTAINER))))
-        .map(SpecField::spot);
+        .map(SpecField::invalid);
   }
 
   private static Stream<SpecField> undefined(Stream<SpecField> names, List<JsonObject> containers) {

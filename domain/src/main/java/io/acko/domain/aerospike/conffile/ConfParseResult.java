@@ -4,8 +4,8 @@ package io.acko.domain.aerospike.conffile;
 public sealed interface ConfParseResult {
 
   /** The file was parsed. */
-  record Read(ConfFile conf) implements ConfParseResult {}
+  record Parsed(ConfFile conf) implements ConfParseResult {}
 
   /** A syntax error at a 1-based line number. */
-  record Unreadable(int line, String why) implements ConfParseResult {}
+  record SyntaxError(int line, String why) implements ConfParseResult {}
 }

@@ -30,12 +30,12 @@ public final class ConfParser {
       number++;
       String why = parser.read(line);
       if (!why.isEmpty()) {
-        return new ConfParseResult.Unreadable(number, why);
+        return new ConfParseResult.SyntaxError(number, why);
       }
     }
     return parser.open.size() == 1
-        ? new ConfParseResult.Read(new ConfFile(parser.open.element().items()))
-        : new ConfParseResult.Unreadable(number, "parsing - final context missing '}'?");
+        ? new ConfParseResult.Parsed(new ConfFile(parser.open.element().items()))
+        : new ConfParseResult.SyntaxError(number, "parsing - final context missing '}'?");
   }
 
   /** Parses one line and returns its error, or the empty string. */
@@ -51,10 +51,10 @@ public final class ConfParser {
     boolean opens = bare.endsWith("{");
     String[] words = BLANKS.split((opens ? bare.substring(0, bare.length() - 1) : bare).strip());
     List<String> rest = List.of(words).subList(1, words.length);
-    if (!ConfTokens.isWord(words[0]) || !rest.stream().allMatch(ConfTokens::isWord)) {
+    if (!ConfTokens.isToken(words[0]) || !rest.stream().allMatch(ConfTokens::isToken)) {
       return "unknown config parameter name '" + BLANKS.split(bare, 2)[0] + "'";
     }
-    List<String> values = rest.subList(0, Math.min(rest.size(), ConfTokens.MOST_VALUES));
+    List<String> values = rest.subList(0, Math.min(rest.size(), ConfTokens.MAX_VALUES));
     if (opens) {
       open.push(new Open(words[0], values, new ArrayList<>()));
     } else {

@@ -9,23 +9,23 @@ import java.util.List;
  */
 public final class ConfTokens {
   /** The maximum line length, in bytes. */
-  public static final int LONGEST_LINE = 1023;
+  public static final int MAX_LINE_BYTES = 1023;
 
   /** DEL; all characters between the space and it are printable. */
   private static final int ASCII_END = 0x7f;
 
   /** The maximum number of values in a line. The server ignores further values. */
-  public static final int MOST_VALUES = 3;
+  public static final int MAX_VALUES = 3;
 
   private ConfTokens() {}
 
   /** Returns whether the text is a single valid token. */
-  public static boolean isWord(String text) {
-    return !text.isEmpty() && text.indexOf(' ') < 0 && staysInLine(text);
+  public static boolean isToken(String text) {
+    return !text.isEmpty() && text.indexOf(' ') < 0 && hasOnlyValidCharacters(text);
   }
 
   /** Returns whether the text contains only spaces and characters that are valid in a token. */
-  public static boolean staysInLine(String text) {
+  public static boolean hasOnlyValidCharacters(String text) {
     for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
       int c = text.codePointAt(i);
       if (c != ' ' && !isTokenCharacter(c)) {
@@ -69,9 +69,9 @@ public final class ConfTokens {
   }
 
   static void require(String name, List<String> values) {
-    if (!isWord(name)
-        || !values.stream().allMatch(ConfTokens::isWord)
-        || values.size() > MOST_VALUES) {
+    if (!isToken(name)
+        || !values.stream().allMatch(ConfTokens::isToken)
+        || values.size() > MAX_VALUES) {
       throw new IllegalArgumentException("invalid name or values for a line of aerospike.conf");
     }
   }

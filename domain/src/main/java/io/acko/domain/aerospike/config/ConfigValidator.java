@@ -1,34 +1,34 @@
 package io.acko.domain.aerospike.config;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import io.acko.domain.aerospike.validation.ConfigValidationResult;
-import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.FieldPath;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.IntStream;
 
 /**
  * Validates the Aerospike configuration of every rack against the parameter table for the image's
  * version.
  *
- * @param reviews one result per rack, in rack order, up to {@link #MOST_RACKS}
+ * @param results one result per rack, in rack order, up to {@link #MAX_RACKS}
  */
-public record ConfigValidator(ClusterSpec spec, List<ConfigValidationResult> reviews) {
+public record ConfigValidator(ClusterSpec spec, List<ConfigValidationResult> results) {
   /**
    * The maximum number of racks that are validated. Each rack's configuration is merged with the
    * cluster's, so without a limit a 1 MB resource could take hours to validate.
    */
-  public static final int MOST_RACKS = 64;
+  public static final int MAX_RACKS = 64;
 
   private static final String CLUSTER = "spec.aerospikeConfig";
 
   public ConfigValidator {
-    reviews = List.copyOf(reviews);
+    results = List.copyOf(results);
   }
 
   /** Parses and validates the configuration of each rack. */
@@ -38,24 +38,24 @@ public record ConfigValidator(ClusterSpec spec, List<ConfigValidationResult> rev
     return new ConfigValidator(
         spec,
         spec.racks().stream()
-            .limit(MOST_RACKS)
+            .limit(MAX_RACKS)
             .map(rack -> ServerConfig.of(spec, rack))
-            .map(config -> known.computeIfAbsent(config, one -> one.review(names, spec)))
+            .map(config -> known.computeIfAbsent(config, one -> one.validate(names, spec)))
             .toList());
   }
 
   /** Returns the distinct findings of all racks, with their paths in the resource. */
-  public static List<Finding> findings(ClusterSpec spec, ObjectNames names) {
+  public static List<ValidationFinding> findings(ClusterSpec spec, ObjectNames names) {
     return of(spec, names).findings();
   }
 
   /** Returns the distinct findings of all racks, with their paths in the resource. */
-  public List<Finding> findings() {
-    return IntStream.range(0, reviews.size())
+  public List<ValidationFinding> findings() {
+    return IntStream.range(0, results.size())
         .boxed()
         .flatMap(
             rack ->
-                reviews.get(rack).findings().stream()
+                results.get(rack).findings().stream()
                     .map(finding -> finding.withPath(path(rack, finding.path()))))
         .distinct()
         .toList();
@@ -76,7 +76,7 @@ public record ConfigValidator(ClusterSpec spec, List<ConfigValidationResult> rev
    */
   private static boolean isSetByRack(JsonObject rack, JsonObject cluster, String path) {
     FieldPath at = FieldPath.parse(path);
-    int inRack = at.reach(rack);
-    return inRack > 0 && inRack >= at.reach(cluster);
+    int inRack = at.existingSteps(rack);
+    return inRack > 0 && inRack >= at.existingSteps(cluster);
   }
 }

@@ -102,7 +102,7 @@ public record ServerConfig(Optional<JsonObject> document) {
   }
 
   /** Parses and validates this configuration for the image's server version. */
-  public ConfigValidationResult review(ObjectNames names, ClusterSpec spec) {
+  public ConfigValidationResult validate(ObjectNames names, ClusterSpec spec) {
     ParameterTable table = table(spec);
     return ConfigValidationResult.of(effective(names, table), spec.size(), table);
   }
@@ -164,7 +164,7 @@ public record ServerConfig(Optional<JsonObject> document) {
   }
 
   /** Returns the configured {@code min-cluster-size}, or 1. */
-  public int leastServers() {
+  public int minClusterSize() {
     return document
         .flatMap(config -> config.at("service", "min-cluster-size"))
         .flatMap(JsonValue::asInteger)
@@ -197,9 +197,9 @@ public record ServerConfig(Optional<JsonObject> document) {
    * Returns the access addresses that the operator must pass to the pods, because they cannot
    * determine them.
    */
-  public List<AccessAddressSource> told(ClusterSpec spec) {
+  public List<AccessAddressSource> injectedAddresses(ClusterSpec spec) {
     return advertised(service(document.orElse(JsonObject.EMPTY)), spec)
-        .filter(AccessAddressSource::isTold)
+        .filter(AccessAddressSource::isInjected)
         .toList();
   }
 
@@ -214,7 +214,7 @@ public record ServerConfig(Optional<JsonObject> document) {
         .filter(
             one ->
                 service
-                    .filter(has -> has.get(one.channel().addressSetting()).isEmpty())
+                    .filter(has -> has.get(one.type().addressSetting()).isEmpty())
                     .isPresent());
   }
 
@@ -222,7 +222,7 @@ public record ServerConfig(Optional<JsonObject> document) {
     Optional<JsonObject> service = service(config);
     JsonObject advertising = service.orElse(JsonObject.EMPTY);
     for (AccessAddressSource one : advertised(service, spec).toList()) {
-      AccessAddressType channel = one.channel();
+      AccessAddressType channel = one.type();
       advertising = advertising.with(channel.addressSetting(), JsonValue.of(one.address()));
       if (one.nodePort()) {
         advertising =

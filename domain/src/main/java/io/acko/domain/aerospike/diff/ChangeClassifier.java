@@ -21,7 +21,7 @@ final class ChangeClassifier {
 
   /** Classifies a changed parameter; empty if the change has no effect on the server. */
   Optional<ParameterChange> of(ParameterKey key) {
-    Optional<ConfigParameter> known = table.parameter(key.spot().context(), key.name());
+    Optional<ConfigParameter> known = table.parameter(key.section().context(), key.name());
     if (known.isEmpty()) {
       return Optional.of(change(key, ChangeImpact.RESTART, "the parameter is unknown"));
     }
@@ -30,7 +30,7 @@ final class ChangeClassifier {
     if (newValue.equals(effective(before, key, parameter))) {
       return Optional.empty();
     }
-    return switch (ChangeImpact.of(parameter, isBacked(key.spot()))) {
+    return switch (ChangeImpact.of(parameter, isBacked(key.section()))) {
       case NONE -> Optional.empty();
       case FORBIDDEN ->
           Optional.of(
@@ -57,7 +57,7 @@ final class ChangeClassifier {
 
   private ParameterChange dynamicOrRestart(
       ParameterKey key, ConfigParameter parameter, Optional<String> newValue) {
-    if (!parameter.isLive(isBacked(key.spot()))) {
+    if (!parameter.isDynamic(isBacked(key.section()))) {
       return change(key, ChangeImpact.RESTART, "the parameter is static");
     }
     Optional<String> restriction = DynamicChangeLimits.of(key.name(), newValue, before, after);
@@ -75,15 +75,15 @@ final class ChangeClassifier {
               : "the value or a name cannot be used in a set-config command");
     }
     return new ParameterChange(
-        key.words(),
+        key.description(),
         before.value(key),
         after.value(key),
         ChangeImpact.DYNAMIC,
-        parameter.is(ParameterFlag.TOGETHER)
+        parameter.is(ParameterFlag.UNANIMOUS)
             ? "the parameter is dynamic, and must change on all Aerospike nodes together"
             : "the parameter is dynamic",
         List.of(command.get()),
-        parameter.is(ParameterFlag.TOGETHER));
+        parameter.is(ParameterFlag.UNANIMOUS));
   }
 
   /** Returns the configured value, or else the default. */
@@ -94,9 +94,9 @@ final class ChangeClassifier {
         .or(
             () ->
                 parameter
-                    .fallback()
+                    .defaultValue()
                     .literal()
-                    .map(text -> String.join(" ", parameter.form().canonical(List.of(text)))));
+                    .map(text -> String.join(" ", parameter.type().canonical(List.of(text)))));
   }
 
   private boolean isBacked(SectionPath spot) {
@@ -118,6 +118,6 @@ final class ChangeClassifier {
 
   ParameterChange change(ParameterKey key, ChangeImpact kind, String why) {
     return new ParameterChange(
-        key.words(), before.value(key), after.value(key), kind, why, List.of(), false);
+        key.description(), before.value(key), after.value(key), kind, why, List.of(), false);
   }
 }

@@ -25,20 +25,20 @@ public enum ChangeImpact {
    * @param backed whether the namespace's memory is backed by files or devices
    */
   public static ChangeImpact of(ConfigParameter parameter, boolean backed) {
-    if (parameter.is(ParameterFlag.SEED) || parameter.is(ParameterFlag.IDENTITY)) {
+    if (parameter.is(ParameterFlag.SEED) || parameter.is(ParameterFlag.PER_NODE)) {
       return NONE;
     }
-    if (parameter.is(ParameterFlag.PARTS)) {
+    if (parameter.is(ParameterFlag.SPLITS_CLUSTER)) {
       return FORBIDDEN;
     }
-    if (parameter.is(ParameterFlag.WIPES)) {
+    if (parameter.is(ParameterFlag.LOSES_DATA)) {
       return NEW_VOLUME_OR_WIPE;
     }
-    return parameter.isLive(backed) ? DYNAMIC : RESTART;
+    return parameter.isDynamic(backed) ? DYNAMIC : RESTART;
   }
 
   /** Returns the more disruptive of the two. */
-  public ChangeImpact or(ChangeImpact other) {
+  public ChangeImpact max(ChangeImpact other) {
     return compareTo(other) >= 0 ? this : other;
   }
 }

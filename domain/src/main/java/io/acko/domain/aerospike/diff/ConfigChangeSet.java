@@ -17,13 +17,13 @@ public record ConfigChangeSet(List<ParameterChange> changes, List<SetConfigComma
   }
 
   /** Returns the highest impact of any change. */
-  public ChangeImpact kind() {
-    return changes.stream().map(ParameterChange::kind).reduce(ChangeImpact.NONE, ChangeImpact::or);
+  public ChangeImpact impact() {
+    return changes.stream().map(ParameterChange::impact).reduce(ChangeImpact.NONE, ChangeImpact::max);
   }
 
   /** Returns the commands to send to the principal after every server has applied the changes. */
-  public List<SetConfigCommand> afterwards() {
-    return together() ? List.of(RECLUSTER) : List.of();
+  public List<SetConfigCommand> followUpCommands() {
+    return requiresAllNodes() ? List.of(RECLUSTER) : List.of();
   }
 
   /** Returns the commands for a subset of the changes, in the order in which they must be sent. */
@@ -37,7 +37,7 @@ public record ConfigChangeSet(List<ParameterChange> changes, List<SetConfigComma
    * Returns whether all running servers need the commands before any server starts with the new
    * file.
    */
-  public boolean together() {
-    return changes.stream().anyMatch(ParameterChange::together);
+  public boolean requiresAllNodes() {
+    return changes.stream().anyMatch(ParameterChange::requiresAllNodes);
   }
 }

@@ -47,7 +47,7 @@ public final class ConfigDiff {
   private List<SetConfigCommand> commands(List<Ranked> lines) {
     List<SetConfigCommand> commands = new ArrayList<>();
     changes.stream()
-        .filter(change -> change.where().startsWith("logging"))
+        .filter(change -> change.path().startsWith("logging"))
         .forEach(change -> commands.addAll(change.commands()));
     lines.stream()
         .sorted(Comparator.comparing(Ranked::order))
@@ -60,11 +60,11 @@ public final class ConfigDiff {
     Set<SectionPath> reported = new HashSet<>();
     for (SectionPath spot : allSections()) {
       if (spot.context().equals("namespace") && isAddedOrRemoved(spot)) {
-        boolean removed = before.spots().contains(spot);
+        boolean removed = before.sections().contains(spot);
         boolean device = has(spot, "device");
         changes.add(
             new ParameterChange(
-                spot.words(),
+                spot.description(),
                 removed ? Optional.of(ParameterChange.SECTION) : Optional.empty(),
                 removed ? Optional.empty() : Optional.of(ParameterChange.SECTION),
                 removed || device ? ChangeImpact.NEW_VOLUME_OR_WIPE : ChangeImpact.RESTART,
@@ -86,7 +86,7 @@ public final class ConfigDiff {
   private boolean has(SectionPath namespace, String parameter) {
     return after.values().keySet().stream()
         .filter(key -> key.name().equals(parameter))
-        .anyMatch(key -> key.spot().label("namespace").equals(namespace.label("namespace")));
+        .anyMatch(key -> key.section().label("namespace").equals(namespace.label("namespace")));
   }
 
   /** Reports storage engines whose type changed, and returns their sections. */
@@ -115,7 +115,7 @@ public final class ConfigDiff {
   }
 
   private static Optional<String> engine(FlattenedConfig lines, String namespace) {
-    return lines.spots().stream()
+    return lines.sections().stream()
         .filter(spot -> spot.context().startsWith(ENGINE))
         .filter(spot -> spot.label("namespace").equals(namespace))
         .map(spot -> spot.label("storage-engine"))
@@ -143,7 +143,7 @@ public final class ConfigDiff {
     List<Ranked> ranked = new ArrayList<>();
     for (ParameterKey key : lines) {
       boolean differs = !before.value(key).equals(after.value(key));
-      if (differs && !key.spot().isWithin("logging") && !reported.contains(key.spot())) {
+      if (differs && !key.section().isWithin("logging") && !reported.contains(key.section())) {
         classifier.of(key).map(change -> new Ranked(change, order(key))).ifPresent(ranked::add);
       }
     }
@@ -155,12 +155,12 @@ public final class ConfigDiff {
   }
 
   private boolean isAddedOrRemoved(SectionPath spot) {
-    return before.spots().contains(spot) != after.spots().contains(spot);
+    return before.sections().contains(spot) != after.sections().contains(spot);
   }
 
   private Set<SectionPath> allSections() {
-    Set<SectionPath> allSections = new LinkedHashSet<>(before.spots());
-    allSections.addAll(after.spots());
+    Set<SectionPath> allSections = new LinkedHashSet<>(before.sections());
+    allSections.addAll(after.sections());
     return allSections;
   }
 }

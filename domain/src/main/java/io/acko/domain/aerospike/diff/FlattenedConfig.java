@@ -19,7 +19,7 @@ import java.util.Set;
  *
  * @param values all values of a repeatable parameter, or the last value of any other
  */
-record FlattenedConfig(Map<ParameterKey, List<String>> values, Set<SectionPath> spots) {
+record FlattenedConfig(Map<ParameterKey, List<String>> values, Set<SectionPath> sections) {
 
   static FlattenedConfig of(ConfFile conf, ParameterTable table) {
     FlattenedConfig config = new FlattenedConfig(new LinkedHashMap<>(), new LinkedHashSet<>());
@@ -45,14 +45,14 @@ record FlattenedConfig(Map<ParameterKey, List<String>> values, Set<SectionPath> 
 
   private void open(SectionPath spot, ConfBlock block, ParameterTable table) {
     SectionPath inner = spot.inside(block, table);
-    spots.add(inner);
+    sections.add(inner);
     add(inner, block.items(), table);
   }
 
   private void put(ParameterKey key, Optional<ConfigParameter> parameter, List<String> words) {
     String value =
         String.join(
-            " ", parameter.map(known -> known.form().canonical(words)).orElse(List.copyOf(words)));
+            " ", parameter.map(known -> known.type().canonical(words)).orElse(List.copyOf(words)));
     boolean all = parameter.filter(ConfigParameter::isRepeatable).isPresent();
     List<String> merged = new ArrayList<>();
     if (all) {

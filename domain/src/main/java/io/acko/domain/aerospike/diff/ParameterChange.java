@@ -6,21 +6,21 @@ import java.util.Optional;
 /**
  * One difference between two configurations.
  *
- * @param where the sections and the parameter, such as {@code namespace test > default-ttl}
+ * @param path the sections and the parameter, such as {@code namespace test > default-ttl}
  * @param before the old value in canonical form; empty if it was not set
  * @param after the new value in canonical form; empty if it is not set
- * @param why the reason for the impact, as a clause for messages
+ * @param reason the reason for the impact, as a clause for messages
  * @param commands the commands for each server, in order; empty unless the change is dynamic
- * @param together whether all servers need the change before any starts with the new file
+ * @param requiresAllNodes whether all servers need the change before any starts with the new file
  */
 public record ParameterChange(
-    String where,
+    String path,
     Optional<String> before,
     Optional<String> after,
-    ChangeImpact kind,
-    String why,
+    ChangeImpact impact,
+    String reason,
     List<SetConfigCommand> commands,
-    boolean together) {
+    boolean requiresAllNodes) {
   /** The value of an added or removed section. */
   public static final String SECTION = "(a section)";
 

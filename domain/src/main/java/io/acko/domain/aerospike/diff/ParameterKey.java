@@ -1,9 +1,9 @@
 package io.acko.domain.aerospike.diff;
 
 /** Identifies a parameter by its section and name. */
-record ParameterKey(SectionPath spot, String name) {
+record ParameterKey(SectionPath section, String name) {
 
-  String words() {
-    return spot.labels().isEmpty() ? name : spot.words() + " > " + name;
+  String description() {
+    return section.labels().isEmpty() ? name : section.description() + " > " + name;
   }
 }

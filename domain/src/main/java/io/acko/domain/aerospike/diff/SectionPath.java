@@ -45,7 +45,7 @@ record SectionPath(String context, List<List<String>> labels) {
     return context.equals(outer) || context.startsWith(outer + "/");
   }
 
-  String words() {
+  String description() {
     return String.join(" > ", labels.stream().map(step -> String.join(" ", step)).toList());
   }
 }

@@ -14,7 +14,7 @@ final class SetConfigFormatter {
    * Returns the command; empty if the value or a name contains a separator of the info protocol.
    */
   static Optional<SetConfigCommand> of(ParameterKey key, String value) {
-    return prefix(key.spot())
+    return prefix(key.section())
         .map(prefix -> "set-config:context=" + prefix + key.name() + "=" + value)
         .filter(text -> isOneCommand(key, value))
         .map(SetConfigCommand::new);
@@ -37,7 +37,7 @@ final class SetConfigFormatter {
   }
 
   private static boolean isOneCommand(ParameterKey key, String value) {
-    String words = value + key.spot().label(NAMESPACE) + key.spot().label("set");
+    String words = value + key.section().label(NAMESPACE) + key.section().label("set");
     return !value.isEmpty() && words.chars().noneMatch(c -> ";:=\n\t ".indexOf(c) >= 0);
   }
 }

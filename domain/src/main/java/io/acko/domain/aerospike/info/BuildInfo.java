@@ -12,13 +12,13 @@ public record BuildInfo(
     String edition, String version, String system, String architecture, String revision) {
 
   static Reading<BuildInfo> read(String text) {
-    return InfoFields.read(text, ';').then(BuildInfo::of);
+    return InfoFields.read(text, ';').flatMap(BuildInfo::of);
   }
 
   private static Reading<BuildInfo> of(InfoFields fields) {
     return fields
         .text("edition")
-        .then(
+        .flatMap(
             edition ->
                 fields
                     .text("version")

@@ -25,7 +25,7 @@ public record HostAndPort(String host, int port) {
   static Reading<HostAndPort> read(String text) {
     Matcher form = FORM.matcher(text);
     if (!form.matches() || Integer.parseInt(form.group(3)) > MAX_PORT) {
-      return new Reading.Unknown<>("is not a valid host:port: " + InfoValueParser.shown(text));
+      return new Reading.Unknown<>("is not a valid host:port: " + InfoValueParser.abbreviate(text));
     }
     String bare = form.group(2);
     return new Reading.Known<>(

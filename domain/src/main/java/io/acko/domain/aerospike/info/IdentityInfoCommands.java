@@ -9,7 +9,7 @@ public final class IdentityInfoCommands {
 
   /** Deprecated since 8.1.1, but still supported by 8.1.2. */
   public static final InfoCommand<String> EDITION =
-      new InfoCommand<>("edition", InfoValueParser::word);
+      new InfoCommand<>("edition", InfoValueParser::nonBlank);
 
   /** Available since 8.1.1. */
   public static final InfoCommand<BuildInfo> RELEASE =
@@ -19,13 +19,13 @@ public final class IdentityInfoCommands {
   public static final InfoCommand<String> NODE = new InfoCommand<>("node", InfoValueParser::hex);
 
   public static final InfoCommand<String> CLUSTER_NAME =
-      new InfoCommand<>("cluster-name", InfoValueParser::word);
+      new InfoCommand<>("cluster-name", InfoValueParser::nonBlank);
 
   /** The namespace names, in configuration order. */
   public static final InfoCommand<List<String>> NAMESPACES =
       new InfoCommand<>(
           "namespaces",
-          text -> InfoValueParser.word(text).then(names -> InfoValueParser.list(names, ';')));
+          text -> InfoValueParser.nonBlank(text).flatMap(names -> InfoValueParser.list(names, ';')));
 
   /**
    * Shows only that the port is open. An Aerospike node outside any cluster also responds {@code

@@ -45,7 +45,7 @@ public final class InfoCommand<T> {
   }
 
   /** Returns whether the text is a single command. A line break would inject a second one. */
-  boolean isOne() {
+  boolean isSingleCommand() {
     return single;
   }
 

@@ -9,7 +9,7 @@ public sealed interface InfoCommandOutcome {
   record Done() implements InfoCommandOutcome {}
 
   /** The server rejected the command. */
-  record Refused(InfoErrorCode code, String text) implements InfoCommandOutcome {}
+  record Rejected(InfoErrorCode code, String text) implements InfoCommandOutcome {}
 
   /** There was no usable response. The command may have run, or may still run. */
   record Unknown(String why) implements InfoCommandOutcome {}
@@ -25,8 +25,8 @@ public sealed interface InfoCommandOutcome {
   private static InfoCommandOutcome of(InfoResponse<OkResponse> answer) {
     return switch (answer) {
       case InfoResponse.Value<OkResponse> _ -> new Done();
-      case InfoResponse.Refused<OkResponse>(InfoErrorCode code, String text) ->
-          new Refused(code, text);
+      case InfoResponse.Rejected<OkResponse>(InfoErrorCode code, String text) ->
+          new Rejected(code, text);
       case InfoResponse.Unparsable<OkResponse>(String _, String why) -> new Unknown(why);
     };
   }

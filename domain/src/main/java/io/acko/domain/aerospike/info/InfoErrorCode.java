@@ -30,7 +30,7 @@ public record InfoErrorCode(int number) {
   public static final InfoErrorCode ENTERPRISE_ONLY = new InfoErrorCode(25);
 
   /** Formats an error text with this code, as the server does. */
-  String inFrontOf(String text) {
+  String format(String text) {
     if (equals(NOT_PRINCIPAL)) {
       return text;
     }

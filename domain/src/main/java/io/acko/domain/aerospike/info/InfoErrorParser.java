@@ -1,6 +1,6 @@
 package io.acko.domain.aerospike.info;
 
-import io.acko.domain.aerospike.info.InfoResponse.Refused;
+import io.acko.domain.aerospike.info.InfoResponse.Rejected;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,18 +15,18 @@ final class InfoErrorParser {
 
   private InfoErrorParser() {}
 
-  static <T> Optional<Refused<T>> read(String raw) {
+  static <T> Optional<Rejected<T>> read(String raw) {
     if (!raw.regionMatches(true, 0, "ERROR", 0, 5) && !raw.regionMatches(true, 0, "FAIL", 0, 4)) {
-      return unmarked(raw).map(code -> new Refused<>(code, raw));
+      return unmarked(raw).map(code -> new Rejected<>(code, raw));
     }
     Matcher numbered = NUMBERED.matcher(raw);
     if (numbered.matches()) {
       return Optional.of(
-          new Refused<>(code(numbered.group(1)), withoutRepetition(numbered.group(2))));
+          new Rejected<>(code(numbered.group(1)), withoutRepetition(numbered.group(2))));
     }
     InfoErrorCode code =
         raw.equals("error=not_found") ? InfoErrorCode.NOT_FOUND : InfoErrorCode.UNSPECIFIC;
-    return ERROR.matcher(raw).matches() ? Optional.of(new Refused<>(code, raw)) : Optional.empty();
+    return ERROR.matcher(raw).matches() ? Optional.of(new Rejected<>(code, raw)) : Optional.empty();
   }
 
   private static InfoErrorCode code(String digits) {

@@ -58,7 +58,7 @@ public final class InfoFields {
       int end = end(text, separator, from);
       if (equals <= from || equals >= end) {
         return new Reading.Unknown<>(
-            "is not a key=value pair: " + InfoValueParser.shown(text.substring(from, end)));
+            "is not a key=value pair: " + InfoValueParser.abbreviate(text.substring(from, end)));
       }
       if (count == offsets.length) {
         offsets = Arrays.copyOf(offsets, 2 * count);
@@ -132,18 +132,18 @@ public final class InfoFields {
 
   /** Returns a non-negative long. */
   public Reading<Long> count(String key) {
-    return text(key).then(value -> InfoValueParser.count(value).because(key));
+    return text(key).flatMap(value -> InfoValueParser.count(value).withSubject(key));
   }
 
   /** Returns a non-negative int. */
   public Reading<Integer> number(String key) {
-    return text(key).then(value -> InfoValueParser.number(value).because(key));
+    return text(key).flatMap(value -> InfoValueParser.number(value).withSubject(key));
   }
 
   /** Returns a percentage from 0 to 100. */
   public Reading<Integer> percent(String key) {
     return number(key)
-        .then(
+        .flatMap(
             number ->
                 number <= 100
                     ? new Reading.Known<>(number)
@@ -151,13 +151,13 @@ public final class InfoFields {
   }
 
   /** Returns a boolean, which must be in lowercase. */
-  public Reading<Boolean> truth(String key) {
-    return text(key).then(value -> InfoValueParser.truth(value).because(key));
+  public Reading<Boolean> bool(String key) {
+    return text(key).flatMap(value -> InfoValueParser.bool(value).withSubject(key));
   }
 
   /** Returns a hex value, such as a node id or a cluster key. */
   public Reading<String> hex(String key) {
-    return text(key).then(value -> InfoValueParser.hex(value).because(key));
+    return text(key).flatMap(value -> InfoValueParser.hex(value).withSubject(key));
   }
 
   @Override

@@ -53,10 +53,10 @@ public record InfoRequest(List<InfoCommand<?>> commands) {
   }
 
   /** Runs the commands against an in-process server. */
-  public InfoResponses answeredBy(UnaryOperator<String> server) {
+  public InfoResponses runAgainst(UnaryOperator<String> server) {
     Map<String, String> responses = new LinkedHashMap<>();
     for (InfoCommand<?> command : commands) {
-      if (command.isOne()) {
+      if (command.isSingleCommand()) {
         responses.computeIfAbsent(command.text(), server);
       }
     }
@@ -64,6 +64,6 @@ public record InfoRequest(List<InfoCommand<?>> commands) {
   }
 
   private List<String> sent() {
-    return commands.stream().filter(InfoCommand::isOne).map(InfoCommand::text).distinct().toList();
+    return commands.stream().filter(InfoCommand::isSingleCommand).map(InfoCommand::text).distinct().toList();
   }
 }

@@ -9,7 +9,7 @@ public sealed interface InfoResponse<T> {
   record Value<T>(T value) implements InfoResponse<T> {}
 
   /** The server returned an error. */
-  record Refused<T>(InfoErrorCode code, String text) implements InfoResponse<T> {}
+  record Rejected<T>(InfoErrorCode code, String text) implements InfoResponse<T> {}
 
   /**
    * The response is missing or malformed.
@@ -22,8 +22,8 @@ public sealed interface InfoResponse<T> {
   default Reading<T> reading() {
     return switch (this) {
       case Value<T>(T value) -> new Reading.Known<>(value);
-      case Refused<T>(InfoErrorCode code, String text) ->
-          new Reading.Unknown<>("returned " + code.inFrontOf(text));
+      case Rejected<T>(InfoErrorCode code, String text) ->
+          new Reading.Unknown<>("returned " + code.format(text));
       case Unparsable<T>(String _, String why) -> new Reading.Unknown<>(why);
     };
   }

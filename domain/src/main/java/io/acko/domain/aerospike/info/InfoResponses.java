@@ -21,7 +21,7 @@ public final class InfoResponses {
 
   /** Returns the response to a command; unparsable if there is none. */
   public <T> InfoResponse<T> to(InfoCommand<T> command) {
-    if (!command.isOne()) {
+    if (!command.isSingleCommand()) {
       return new Unparsable<>(
           "", "was not sent, because it is empty or contains control characters");
     }
@@ -32,6 +32,6 @@ public final class InfoResponses {
 
   /** Returns the value for a command, or a reason that starts with the command's text. */
   public <T> Reading<T> reading(InfoCommand<T> command) {
-    return to(command).reading().because(command.text());
+    return to(command).reading().withSubject(command.text());
   }
 }

@@ -19,19 +19,19 @@ final class InfoValueParser {
   static Reading<OkResponse> ok(String text) {
     return text.equals("ok")
         ? new Reading.Known<>(OkResponse.OK)
-        : new Reading.Unknown<>("neither ok nor an error: " + shown(text));
+        : new Reading.Unknown<>("neither ok nor an error: " + abbreviate(text));
   }
 
   static Reading<Long> count(String text) {
     return isDigits(text, MAX_LONG_DIGITS)
         ? new Reading.Known<>(Long.parseLong(text))
-        : new Reading.Unknown<>("is not a number: " + shown(text));
+        : new Reading.Unknown<>("is not a number: " + abbreviate(text));
   }
 
   static Reading<Integer> number(String text) {
     return isDigits(text, MAX_INT_DIGITS)
         ? new Reading.Known<>(Integer.parseInt(text))
-        : new Reading.Unknown<>("is not a number: " + shown(text));
+        : new Reading.Unknown<>("is not a number: " + abbreviate(text));
   }
 
   private static boolean isDigits(String text, int maxDigits) {
@@ -46,14 +46,14 @@ final class InfoValueParser {
   static Reading<Long> generation(String text) {
     return GENERATION.matcher(text).matches()
         ? new Reading.Known<>(Long.parseLong(text))
-        : new Reading.Unknown<>("is not a number: " + shown(text));
+        : new Reading.Unknown<>("is not a number: " + abbreviate(text));
   }
 
-  static Reading<Boolean> truth(String text) {
+  static Reading<Boolean> bool(String text) {
     return switch (text) {
       case "true" -> new Reading.Known<>(true);
       case "false" -> new Reading.Known<>(false);
-      default -> new Reading.Unknown<>("is neither true nor false: " + shown(text));
+      default -> new Reading.Unknown<>("is neither true nor false: " + abbreviate(text));
     };
   }
 
@@ -61,18 +61,18 @@ final class InfoValueParser {
   static Reading<String> hex(String text) {
     return HEX.matcher(text).matches()
         ? new Reading.Known<>(text)
-        : new Reading.Unknown<>("is not hexadecimal: " + shown(text));
+        : new Reading.Unknown<>("is not hexadecimal: " + abbreviate(text));
   }
 
   /** Parses a version such as {@code 8.1.2.0}. */
   static Reading<String> version(String text) {
     return VERSION.matcher(text).matches()
         ? new Reading.Known<>(text)
-        : new Reading.Unknown<>("is not a version: " + shown(text));
+        : new Reading.Unknown<>("is not a version: " + abbreviate(text));
   }
 
   /** Accepts any text that is not blank. */
-  static Reading<String> word(String text) {
+  static Reading<String> nonBlank(String text) {
     return text.isBlank() ? new Reading.Unknown<>("is empty") : new Reading.Known<>(text);
   }
 
@@ -94,7 +94,7 @@ final class InfoValueParser {
   }
 
   /** Truncates a text for a message. */
-  static String shown(String text) {
+  static String abbreviate(String text) {
     return text.length() <= MAX_SHOWN_LENGTH ? text : text.substring(0, MAX_SHOWN_LENGTH) + "…";
   }
 }

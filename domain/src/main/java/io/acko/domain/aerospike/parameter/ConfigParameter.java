@@ -8,28 +8,28 @@ import java.util.Set;
  *
  * @param context the enclosing sections, such as {@code network/heartbeat}
  * @param unit the unit of a bare number; empty for a count
- * @param most how often the parameter may occur in one section
+ * @param maxOccurrences how often the parameter may occur in one section
  * @param since the first server version that supports it; empty if all versions of the table do
  */
 public record ConfigParameter(
     String context,
     String name,
-    ValueType form,
+    ValueType type,
     String unit,
-    ParameterDefault fallback,
-    ParameterMutability setConfig,
+    ParameterDefault defaultValue,
+    ParameterMutability mutability,
     Edition edition,
-    Set<ParameterFlag> traits,
-    int most,
+    Set<ParameterFlag> flags,
+    int maxOccurrences,
     Optional<ServerVersion> since) {
 
   public ConfigParameter {
-    traits = Set.copyOf(traits);
+    flags = Set.copyOf(flags);
   }
 
   /** Returns whether the parameter has this flag. */
   public boolean is(ParameterFlag flag) {
-    return traits.contains(flag);
+    return flags.contains(flag);
   }
 
   public boolean isEnterpriseOnly() {
@@ -37,7 +37,7 @@ public record ConfigParameter(
   }
 
   public boolean isRepeatable() {
-    return most > 1;
+    return maxOccurrences > 1;
   }
 
   /**
@@ -45,11 +45,11 @@ public record ConfigParameter(
    *
    * @param backed whether the namespace's memory is backed by files or devices
    */
-  public boolean isLive(boolean backed) {
-    return switch (setConfig) {
-      case LIVE, LIVE_UNCHECKED -> true;
-      case LIVE_WITH_BACKING -> backed;
-      case ENTERPRISE_LIVE, STATIC -> false;
+  public boolean isDynamic(boolean backed) {
+    return switch (mutability) {
+      case DYNAMIC, DYNAMIC_UNCHECKED -> true;
+      case DYNAMIC_WITH_BACKING -> backed;
+      case ENTERPRISE_DYNAMIC, STATIC -> false;
     };
   }
 }

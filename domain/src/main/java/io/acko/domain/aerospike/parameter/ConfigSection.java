@@ -25,7 +25,7 @@ public record ConfigSection(
   public record Plain() implements Kind {}
 
   /** A user-defined name with a length in this range. */
-  public record Named(int shortest, int longest) implements Kind {}
+  public record Named(int minLength, int maxLength) implements Kind {}
 
   /** One of several types, which determines the allowed parameters. */
   public record Typed(List<String> types) implements Kind {
@@ -38,13 +38,13 @@ public record ConfigSection(
   public record Ignored() implements Kind {}
 
   /** Returns the context of the section's contents. */
-  public String inside() {
+  public String innerContext() {
     return context.isEmpty() ? name : context + "/" + name;
   }
 
   /** Returns the context of the contents for one type of this section. */
-  public String inside(String type) {
-    return inside() + "-" + type;
+  public String innerContext(String type) {
+    return innerContext() + "-" + type;
   }
 
   public boolean isEnterpriseOnly() {

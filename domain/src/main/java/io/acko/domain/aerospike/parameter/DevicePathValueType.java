@@ -6,7 +6,7 @@ import java.util.Optional;
 /** The path of a device or file, optionally followed by the path of its shadow device. */
 public record DevicePathValueType() implements ValueType {
   @Override
-  public Optional<String> fault(List<String> words) {
+  public Optional<String> validate(List<String> words) {
     return switch (words.size()) {
       case 0 -> Optional.of("must have a value specified");
       case 1, 2 -> Optional.empty();
@@ -16,7 +16,7 @@ public record DevicePathValueType() implements ValueType {
   }
 
   @Override
-  public String advice() {
+  public String fix() {
     return "use one path, optionally followed by a space and its shadow path, and a list"
         + " for several devices";
   }

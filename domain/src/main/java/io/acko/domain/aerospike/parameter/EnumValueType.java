@@ -10,8 +10,8 @@ public record EnumValueType(List<String> values) implements ValueType {
   }
 
   @Override
-  public Optional<String> fault(List<String> words) {
-    return SingleTokenCheck.fault(
+  public Optional<String> validate(List<String> words) {
+    return SingleTokenCheck.validate(
         words,
         word ->
             values.contains(word)
@@ -20,7 +20,7 @@ public record EnumValueType(List<String> values) implements ValueType {
   }
 
   @Override
-  public String advice() {
+  public String fix() {
     return "use one of " + String.join(", ", values);
   }
 }

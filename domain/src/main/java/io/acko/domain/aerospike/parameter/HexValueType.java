@@ -8,8 +8,8 @@ import java.util.function.Function;
 /** A 64-bit hexadecimal number. */
 public record HexValueType() implements ValueType {
   @Override
-  public Optional<String> fault(List<String> words) {
-    return SingleTokenCheck.fault(
+  public Optional<String> validate(List<String> words) {
+    return SingleTokenCheck.validate(
         words,
         word ->
             word.matches("(0[xX])?[0-9a-fA-F]{1,16}") && !word.matches("(0[xX])?0+")
@@ -18,7 +18,7 @@ public record HexValueType() implements ValueType {
   }
 
   @Override
-  public String advice() {
+  public String fix() {
     return "use 1 to 16 hex digits";
   }
 

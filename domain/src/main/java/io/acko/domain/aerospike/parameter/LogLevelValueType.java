@@ -15,7 +15,7 @@ public record LogLevelValueType(List<String> levels, List<String> contexts) impl
   }
 
   @Override
-  public Optional<String> fault(List<String> words) {
+  public Optional<String> validate(List<String> words) {
     if (words.size() != 2) {
       return Optional.of("must be a context and a level, not '" + String.join(" ", words) + "'");
     }
@@ -38,7 +38,7 @@ public record LogLevelValueType(List<String> levels, List<String> contexts) impl
   }
 
   @Override
-  public String advice() {
+  public String fix() {
     return "use a context such as 'any', a space and one of " + String.join(", ", levels);
   }
 

@@ -11,7 +11,7 @@ import java.util.function.Function;
  *
  * @param written the range for messages, with the units of the parameter table
  */
-public record NumberRange(BigInteger least, BigInteger most, String written) {
+public record NumberRange(BigInteger min, BigInteger max, String written) {
   private static final BigInteger UNSIGNED_64 = BigInteger.TWO.pow(64).subtract(BigInteger.ONE);
   private static final BigInteger SPECIAL = BigInteger.ONE.negate();
 
@@ -27,17 +27,17 @@ public record NumberRange(BigInteger least, BigInteger most, String written) {
   }
 
   Optional<BigInteger> read(String word, Function<String, Optional<BigInteger>> reading) {
-    return word.equals("-1") && least.equals(SPECIAL) ? Optional.of(SPECIAL) : reading.apply(word);
+    return word.equals("-1") && min.equals(SPECIAL) ? Optional.of(SPECIAL) : reading.apply(word);
   }
 
-  Optional<String> fault(BigInteger number, String word) {
-    if (number.compareTo(least) >= 0 && number.compareTo(most) <= 0) {
+  Optional<String> validate(BigInteger number, String word) {
+    if (number.compareTo(min) >= 0 && number.compareTo(max) <= 0) {
       return Optional.empty();
     }
     return Optional.of(
-        least.signum() == 0
-            ? "must be <= " + most + ", not " + word
-            : "must be >= " + least + " and <= " + most + ", not " + word);
+        min.signum() == 0
+            ? "must be <= " + max + ", not " + word
+            : "must be >= " + min + " and <= " + max + ", not " + word);
   }
 
   String range() {

@@ -9,7 +9,7 @@ public sealed interface ParameterDefault {
   default Optional<String> literal() {
     return switch (this) {
       case Literal(String text) -> Optional.of(text);
-      case Computed _, Nothing _ -> Optional.empty();
+      case Computed _, None _ -> Optional.empty();
     };
   }
 
@@ -20,5 +20,5 @@ public sealed interface ParameterDefault {
   record Computed(String description) implements ParameterDefault {}
 
   /** The parameter has no default. */
-  record Nothing() implements ParameterDefault {}
+  record None() implements ParameterDefault {}
 }

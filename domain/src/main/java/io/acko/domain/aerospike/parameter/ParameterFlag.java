@@ -11,18 +11,18 @@ public enum ParameterFlag {
   /**
    * Different values stall migrations, so a change is first applied to all running Aerospike nodes.
    */
-  TOGETHER("together"),
+  UNANIMOUS("together"),
   /**
    * Aerospike nodes with different values form separate clusters, so a rolling change splits the
    * cluster.
    */
-  PARTS("parts"),
+  SPLITS_CLUSTER("parts"),
   /** After a change, the Aerospike node no longer reads its existing data. */
-  WIPES("wipes"),
+  LOSES_DATA("wipes"),
   /** A seed address, which is used only at startup. */
   SEED("seed"),
   /** The value is unique to each Aerospike node. */
-  IDENTITY("identity");
+  PER_NODE("identity");
 
   private final String text;
 

@@ -3,13 +3,13 @@ package io.acko.domain.aerospike.parameter;
 /** Whether {@code set-config} can change a parameter on a running server. */
 public enum ParameterMutability {
   /** Dynamic, with the same range check as at startup. */
-  LIVE("live"),
+  DYNAMIC("live"),
   /** Dynamic, but without a range check: it accepts values that fail at startup. */
-  LIVE_UNCHECKED("live-unchecked"),
+  DYNAMIC_UNCHECKED("live-unchecked"),
   /** Dynamic if the namespace's memory is backed by files or devices. */
-  LIVE_WITH_BACKING("live-with-backing"),
+  DYNAMIC_WITH_BACKING("live-with-backing"),
   /** Dynamic in Enterprise Edition only. */
-  ENTERPRISE_LIVE("ee-live"),
+  ENTERPRISE_DYNAMIC("ee-live"),
   /** A change requires a restart. */
   STATIC("static");
 

@@ -49,7 +49,7 @@ record ParameterRowParser(String context, String name, List<String> cells) {
   }
 
   private static ConfigSection.Named named(NumberRange bounds) {
-    return new ConfigSection.Named(bounds.least().intValueExact(), bounds.most().intValueExact());
+    return new ConfigSection.Named(bounds.min().intValueExact(), bounds.max().intValueExact());
   }
 
   ConfigParameter parameter() {
@@ -94,7 +94,7 @@ record ParameterRowParser(String context, String name, List<String> cells) {
       return new StringValueType("word", 1, 1000);
     }
     ConfigSection.Named lengths = named(NumberRange.parse(bounds));
-    return new StringValueType("word", lengths.shortest(), lengths.longest());
+    return new StringValueType("word", lengths.minLength(), lengths.maxLength());
   }
 
   private static ValueType logLevel(String of) {
@@ -104,7 +104,7 @@ record ParameterRowParser(String context, String name, List<String> cells) {
 
   private static ParameterDefault fallback(String cell) {
     if (cell.equals("-")) {
-      return new ParameterDefault.Nothing();
+      return new ParameterDefault.None();
     }
     return cell.startsWith("~")
         ? new ParameterDefault.Computed(cell.substring(1))

@@ -115,7 +115,7 @@ public final class ParameterTable {
   }
 
   /** Returns whether this server version is at least {@code since}. */
-  public boolean knows(Optional<ServerVersion> since) {
+  public boolean supports(Optional<ServerVersion> since) {
     return since.isEmpty() || since.get().compareTo(version) <= 0;
   }
 
@@ -150,7 +150,7 @@ public final class ParameterTable {
         .filter(
             other ->
                 other.kind() instanceof ConfigSection.Typed(List<String> types)
-                    && types.stream().map(other::inside).anyMatch(section.inside()::equals))
+                    && types.stream().map(other::innerContext).anyMatch(section.innerContext()::equals))
         .findFirst();
   }
 
@@ -158,7 +158,7 @@ public final class ParameterTable {
     SortedSet<String> here = new TreeSet<>();
     List<String> elsewhere = new ArrayList<>();
     for (ConfigParameter one : parameters.values()) {
-      if (one.isEnterpriseOnly() || !knows(one.since())) {
+      if (one.isEnterpriseOnly() || !supports(one.since())) {
         continue;
       }
       if (one.context().equals(context)) {
@@ -168,7 +168,7 @@ public final class ParameterTable {
       }
     }
     for (ConfigSection one : sections.values()) {
-      if (one.isEnterpriseOnly() || !knows(one.since()) || typed(one).isPresent()) {
+      if (one.isEnterpriseOnly() || !supports(one.since()) || typed(one).isPresent()) {
         continue;
       }
       if (one.context().equals(context)) {

@@ -8,7 +8,7 @@ import java.util.function.Function;
 final class SingleTokenCheck {
   private SingleTokenCheck() {}
 
-  static Optional<String> fault(List<String> words, Function<String, Optional<String>> check) {
+  static Optional<String> validate(List<String> words, Function<String, Optional<String>> check) {
     return switch (words.size()) {
       case 0 -> Optional.of("must have a value specified");
       case 1 -> check.apply(words.getFirst());

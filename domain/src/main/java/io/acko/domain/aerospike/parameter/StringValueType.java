@@ -5,22 +5,22 @@ import java.util.List;
 import java.util.Optional;
 
 /** A single token of limited length, such as a name, a path or an address. */
-public record StringValueType(String what, int shortest, int longest) implements ValueType {
+public record StringValueType(String description, int minLength, int maxLength) implements ValueType {
   @Override
-  public Optional<String> fault(List<String> words) {
-    return SingleTokenCheck.fault(
+  public Optional<String> validate(List<String> words) {
+    return SingleTokenCheck.validate(
         words,
         word ->
-            bytes(word) >= shortest && bytes(word) <= longest
+            bytes(word) >= minLength && bytes(word) <= maxLength
                 ? Optional.empty()
                 : Optional.of(
                     "has %d characters, but must have %d to %d: %s"
-                        .formatted(bytes(word), shortest, longest, word)));
+                        .formatted(bytes(word), minLength, maxLength, word)));
   }
 
   @Override
-  public String advice() {
-    return "use one " + what + " without spaces, of at most " + longest + " characters";
+  public String fix() {
+    return "use one " + description + " without spaces, of at most " + maxLength + " characters";
   }
 
   /** The server measures the length in bytes. */

@@ -19,14 +19,14 @@ public sealed interface ValueType
         DevicePathValueType {
 
   /** Returns why the tokens are invalid, without the parameter name; empty if they are valid. */
-  Optional<String> fault(List<String> words);
+  Optional<String> validate(List<String> words);
 
   /** Describes the valid values, as the fix of a finding. */
-  String advice();
+  String fix();
 
   /** Returns the fix for these specific tokens. */
-  default String advice(List<String> words) {
-    return advice();
+  default String fix(List<String> words) {
+    return fix();
   }
 
   /** Returns the tokens in the canonical form used for {@code set-config} and for comparisons. */
@@ -40,8 +40,8 @@ public sealed interface ValueType
     private static final Pattern WORDS = Pattern.compile("(?i)true|false");
 
     @Override
-    public Optional<String> fault(List<String> words) {
-      return SingleTokenCheck.fault(
+    public Optional<String> validate(List<String> words) {
+      return SingleTokenCheck.validate(
           words,
           word ->
               WORDS.matcher(word).matches()
@@ -50,7 +50,7 @@ public sealed interface ValueType
     }
 
     @Override
-    public String advice() {
+    public String fix() {
       return "use true or false";
     }
 
@@ -65,26 +65,26 @@ public sealed interface ValueType
     private static final Pattern KUBERNETES_QUANTITY = Pattern.compile("[0-9]{1,40}[KMGTP]i");
 
     @Override
-    public Optional<String> fault(List<String> words) {
-      return SingleTokenCheck.fault(
+    public Optional<String> validate(List<String> words) {
+      return SingleTokenCheck.validate(
           words,
           word ->
               bounds
                   .read(word, ConfNumberParser::size)
-                  .map(number -> bounds.fault(number, word).or(() -> notPowerOfTwo(number, word)))
+                  .map(number -> bounds.validate(number, word).or(() -> notPowerOfTwo(number, word)))
                   .orElse(Optional.of("must be an unsigned number, not " + word)));
     }
 
     /** Suggests the Aerospike spelling of a Kubernetes quantity such as {@code 4Gi}. */
     @Override
-    public String advice(List<String> words) {
+    public String fix(List<String> words) {
       String word = words.size() == 1 ? words.getFirst() : "";
       return KUBERNETES_QUANTITY.matcher(word).matches()
           ? "use "
               + word.substring(0, word.length() - 1)
               + ", which in Aerospike means the same as "
               + word
-          : advice();
+          : fix();
     }
 
     private Optional<String> notPowerOfTwo(BigInteger number, String word) {
@@ -94,7 +94,7 @@ public sealed interface ValueType
     }
 
     @Override
-    public String advice() {
+    public String fix() {
       return "use " + (powerOfTwo ? "a power of 2 " : "an integer ") + bounds.range();
     }
 
@@ -107,13 +107,13 @@ public sealed interface ValueType
   /** A duration in seconds, with an optional time unit. */
   record Seconds(NumberRange bounds) implements ValueType {
     @Override
-    public Optional<String> fault(List<String> words) {
-      return SingleTokenCheck.fault(
+    public Optional<String> validate(List<String> words) {
+      return SingleTokenCheck.validate(
           words,
           word ->
               bounds
                   .read(word, ConfNumberParser::seconds)
-                  .map(number -> bounds.fault(number, word))
+                  .map(number -> bounds.validate(number, word))
                   .orElse(
                       Optional.of(
                           "must be an unsigned number with time unit (s, m, h, or d), not "
@@ -121,7 +121,7 @@ public sealed interface ValueType
     }
 
     @Override
-    public String advice() {
+    public String fix() {
       return "use a number of seconds " + bounds.range() + ", or a value with a unit such as 30d";
     }
 

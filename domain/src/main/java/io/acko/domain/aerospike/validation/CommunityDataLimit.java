@@ -20,7 +20,7 @@ final class CommunityDataLimit {
     this.context = context;
   }
 
-  void judge() {
+  void validate() {
     BigInteger shares = BigInteger.ZERO;
     for (ConfigStanza namespace : context.namespaces()) {
       int factor = namespace.number("replication-factor", defaultFactor()).intValue();
@@ -41,7 +41,7 @@ final class CommunityDataLimit {
     return context
         .table()
         .parameter("namespace", "replication-factor")
-        .map(ConfigParameter::fallback)
+        .map(ConfigParameter::defaultValue)
         .flatMap(ParameterDefault::literal)
         .map(Long::parseLong)
         .orElseThrow();

@@ -19,7 +19,7 @@ record ConfigLocation(String context, String path, int depth) {
   }
 
   /** Describes the enclosing section for a message. */
-  String words() {
+  String description() {
     return describe(context);
   }
   /** Converts a context of the parameter table to the section that the user writes in the spec. */

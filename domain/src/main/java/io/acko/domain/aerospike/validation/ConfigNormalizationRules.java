@@ -1,6 +1,6 @@
 package io.acko.domain.aerospike.validation;
 
-import static io.acko.domain.failure.RuleMessage.telling;
+import static io.acko.domain.failure.RuleMessage.warning;
 
 import io.acko.domain.failure.RuleMessage;
 import java.util.List;
@@ -11,59 +11,59 @@ import java.util.List;
  */
 final class ConfigNormalizationRules {
   static final RuleMessage SECURITY =
-      telling(
+      warning(
           "config-security-left-out",
           "security",
           "is ignored, because Community Edition has no security features",
           "remove it");
 
   static final RuleMessage INFO =
-      telling("config-info-left-out", "network.info", "is obsolete and ignored", "remove it");
+      warning("config-info-left-out", "network.info", "is obsolete and ignored", "remove it");
 
   static final RuleMessage SEEDS =
-      telling(
+      warning(
           "config-seeds-left-out",
           "network.heartbeat.*",
           "is ignored, because the operator uses the cluster's pods as mesh seeds",
           "remove it");
 
   static final RuleMessage DEVICES =
-      telling(
+      warning(
           "config-devices-translated",
           "namespaces[*].storage-engine.devices",
           "'devices' is not an Aerospike parameter and is treated as 'device'",
           "rename it to device");
 
   static final RuleMessage IN_MEMORY =
-      telling(
+      warning(
           "config-data-in-memory-translated",
           "namespaces[*].storage-engine.data-in-memory",
           "is obsolete and treated as type: memory, backed by the same file or device",
           "remove it and set type: memory");
 
   static final RuleMessage NOT_IN_MEMORY =
-      telling(
+      warning(
           "config-data-in-memory-left-out",
           "namespaces[*].storage-engine.data-in-memory",
           "is obsolete and ignored",
           "remove it");
 
   static final RuleMessage DATA_SIZE_MOVED =
-      telling(
+      warning(
           "config-data-size-moved",
           "namespaces[*].data-size",
           "is not a namespace parameter and is treated as storage-engine.data-size",
           "move it to storage-engine");
 
   static final RuleMessage DATA_SIZE_LEFT_OUT =
-      telling(
+      warning(
           "config-data-size-left-out",
           "namespaces[*].data-size",
           "is not a namespace parameter and is ignored",
           "remove it");
 
   static final RuleMessage DATA_SIZE_SMALLEST =
-      telling(
+      warning(
           "config-data-size-smallest",
           "namespaces[*].storage-engine.data-size",
           "is not set, so the minimum of {} bytes is used",

@@ -18,20 +18,20 @@ import java.util.regex.Pattern;
  * @param label the tokens between the name and the opening brace
  */
 public record ConfigStanza(
-    String context, String name, List<String> label, String path, List<ConfigElement> nodes)
+    String context, String name, List<String> label, String path, List<ConfigElement> elements)
     implements ConfigElement {
 
   private static final Pattern DIGITS = Pattern.compile("\\d+");
 
   public ConfigStanza {
     label = List.copyOf(label);
-    nodes = List.copyOf(nodes);
+    elements = List.copyOf(elements);
   }
 
   /** Returns the subsections with this name. */
   public List<ConfigStanza> stanzas(String key) {
     List<ConfigStanza> found = new ArrayList<>();
-    for (ConfigElement node : nodes) {
+    for (ConfigElement node : elements) {
       if (node instanceof ConfigStanza stanza && stanza.name().equals(key)) {
         found.add(stanza);
       }
@@ -47,7 +47,7 @@ public record ConfigStanza(
   /** Returns all values of a parameter. */
   public List<ConfigValue> entries(String key) {
     List<ConfigValue> found = new ArrayList<>();
-    for (ConfigElement node : nodes) {
+    for (ConfigElement node : elements) {
       if (node instanceof ConfigValue entry && entry.parameter().name().equals(key)) {
         found.add(entry);
       }
@@ -96,12 +96,12 @@ public record ConfigStanza(
   /** A storage engine without parameters is written without braces. */
   @Override
   public ConfItem item() {
-    return nodes.isEmpty() && name.equals(StorageEngine.SECTION)
+    return elements.isEmpty() && name.equals(StorageEngine.SECTION)
         ? new ConfSetting(name, label)
         : new ConfBlock(name, label, items());
   }
 
   private List<ConfItem> items() {
-    return nodes.stream().map(ConfigElement::item).toList();
+    return elements.stream().map(ConfigElement::item).toList();
   }
 }

@@ -1,17 +1,17 @@
 package io.acko.domain.aerospike.validation;
 
-import io.acko.domain.aerospike.conffile.ConfTokens;
-import io.acko.domain.aerospike.parameter.ConfigSection;
-import io.acko.domain.aerospike.parameter.ParameterLookup;
-import io.acko.domain.aerospike.parameter.ParameterTable;
-import io.acko.domain.failure.Finding;
-import io.acko.domain.json.JsonNull;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import io.acko.domain.aerospike.conffile.ConfTokens;
+import io.acko.domain.aerospike.parameter.ConfigSection;
+import io.acko.domain.aerospike.parameter.ParameterLookup;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 
 /**
  * Parses {@code aerospikeConfig} into the sections and parameters of the parameter table.
@@ -21,12 +21,12 @@ import java.util.Optional;
  */
 final class ConfigStanzaReader {
   private final ParameterTable table;
-  private final List<Finding> findings;
+  private final List<ValidationFinding> findings;
   private final ConfigValueReader entries;
   private final SectionReader sections;
   private final UnknownParameterHints unknown;
 
-  ConfigStanzaReader(ParameterTable table, List<Finding> findings) {
+  ConfigStanzaReader(ParameterTable table, List<ValidationFinding> findings) {
     this.table = table;
     this.findings = findings;
     this.entries = new ConfigValueReader(table, findings);
@@ -48,7 +48,7 @@ final class ConfigStanzaReader {
       ConfigLocation location, JsonObject map, String key, JsonValue value) {
     String path = location.path(key);
     List<String> words = ConfTokens.of(key);
-    if (!ConfTokens.staysInLine(key) || words.isEmpty()) {
+    if (!ConfTokens.hasOnlyValidCharacters(key) || words.isEmpty()) {
       String printable = ConfigValueReader.printable(key);
       findings.add(ConfigSyntaxRules.NAME_BREAKS_LINE.finding(location.path(printable), printable));
       return List.of();
@@ -58,7 +58,7 @@ final class ConfigStanzaReader {
     }
     Optional<String> corrected = corrected(location, map, key, words);
     if (corrected.isPresent()) {
-      unknown.tell(location, key, corrected.stream().toList(), List.of());
+      unknown.report(location, key, corrected.stream().toList(), List.of());
       return List.of();
     }
     List<String> label = words.subList(1, words.size());
@@ -68,7 +68,7 @@ final class ConfigStanzaReader {
       case ParameterLookup.Found(var parameter) -> {
         findings.add(
             ConfigSyntaxRules.UNKNOWN_NAME.finding(
-                path, key, location.words(), "use " + parameter.name()));
+                path, key, location.description(), "use " + parameter.name()));
         yield List.of();
       }
       case ParameterLookup.Block(ConfigSection section) ->
@@ -78,7 +78,7 @@ final class ConfigStanzaReader {
         yield List.of();
       }
       case ParameterLookup.Unknown(var similar, var elsewhere) -> {
-        unknown.tell(location, key, similar, elsewhere);
+        unknown.report(location, key, similar, elsewhere);
         yield List.of();
       }
     };

@@ -1,7 +1,7 @@
 package io.acko.domain.aerospike.validation;
 
-import static io.acko.domain.failure.RuleMessage.refusing;
-import static io.acko.domain.failure.RuleMessage.telling;
+import static io.acko.domain.failure.RuleMessage.error;
+import static io.acko.domain.failure.RuleMessage.warning;
 
 import io.acko.domain.failure.RuleMessage;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.List;
 /** Messages about a single name or value that the Aerospike server would reject. */
 final class ConfigSyntaxRules {
   static final RuleMessage ENTERPRISE_PARAMETER =
-      refusing(
+      error(
           "config-enterprise-parameter",
           "**",
           "'{}' is Enterprise-only, and a Community Edition server fails to start with "
@@ -17,112 +17,112 @@ final class ConfigSyntaxRules {
           "remove it");
 
   static final RuleMessage ENTERPRISE_SECTION =
-      refusing(
+      error(
           "config-enterprise-section",
           "**",
           "'{}' is Enterprise-only, and a Community Edition server fails to start with it",
           "remove it");
 
-  static final RuleMessage NOT_YET_KNOWN =
-      refusing(
+  static final RuleMessage REQUIRES_NEWER_SERVER =
+      error(
           "config-not-yet-known",
           "**",
           "'{}' is not supported by Aerospike {}",
           "remove it, or use version {} or later");
 
   static final RuleMessage DEPRECATED =
-      telling("config-deprecated", "**", "'{}' is deprecated but still works", "plan to remove it");
+      warning("config-deprecated", "**", "'{}' is deprecated but still works", "plan to remove it");
 
   static final RuleMessage REPEATED_VALUE =
-      refusing(
+      error(
           "config-repeated-value",
           "**",
           "has {} values, but the server uses only the last value of '{}'",
           "use a single value");
 
   static final RuleMessage TOO_MANY_VALUES =
-      refusing(
+      error(
           "config-too-many-values",
           "**",
           "has {} values, more than the limit of {}",
           "use at most {}");
 
-  static final RuleMessage NO_SINGLE_VALUE =
-      refusing(
+  static final RuleMessage NOT_A_SCALAR =
+      error(
           "config-no-single-value",
           "**",
           "'{}' must be a single value, not a map or nested list",
           "{}");
 
   static final RuleMessage BARE_OFF =
-      refusing(
+      error(
           "config-bare-off",
           "**",
           "{} has unknown value 'false', because YAML reads an unquoted off as false",
           "use \"off\" in quotes");
 
   static final RuleMessage VALUE_BREAKS_LINE =
-      refusing(
+      error(
           "config-value-breaks-line",
           "**",
           "value '{}' contains a character that aerospike.conf does not allow",
           "remove line breaks, control characters, '#', '{' and '}'");
 
   static final RuleMessage NAME_BREAKS_LINE =
-      refusing(
+      error(
           "config-name-breaks-line",
           "**",
           "name '{}' contains a character that aerospike.conf does not allow",
           "remove line breaks, control characters, '#', '{' and '}'");
 
-  static final RuleMessage VALUE_REFUSED = refusing("config-value-refused", "**", "{} {}", "{}");
+  static final RuleMessage INVALID_VALUE = error("config-value-refused", "**", "{} {}", "{}");
 
   static final RuleMessage LINE_TOO_LONG =
-      refusing(
+      error(
           "config-line-too-long",
           "**",
           "produces a line of {} characters in aerospike.conf, but the limit is {}",
           "use a shorter value");
 
   static final RuleMessage OBSOLETE_NAME =
-      refusing(
+      error(
           "config-obsolete-name",
           "**",
           "'{}' is obsolete, and the server fails to start with it",
           "remove it (Aerospike's advice: {})");
 
   static final RuleMessage UNKNOWN_NAME =
-      refusing("config-unknown-name", "**", "unknown config parameter name '{}' in {}", "{}");
+      error("config-unknown-name", "**", "unknown config parameter name '{}' in {}", "{}");
 
   static final RuleMessage SECTION_TYPE =
-      refusing("config-section-type", "**.type", "{}", "use {}");
+      error("config-section-type", "**.type", "{}", "use {}");
 
-  static final RuleMessage NO_LIST =
-      refusing(
+  static final RuleMessage NOT_A_LIST =
+      error(
           "config-no-list",
           "**",
           "must be a list of {}",
           "use one list item with a name for each {}");
 
   static final RuleMessage SECTION_NAME =
-      refusing(
+      error(
           "config-section-name",
           "**.name",
           "{}",
           "use {} to {} characters without spaces, '#', '{' or '}'");
 
-  static final RuleMessage NO_MAP =
-      refusing("config-no-map", "**", "'{}' must be a map", "nest its parameters under it");
+  static final RuleMessage NOT_A_MAP =
+      error("config-no-map", "**", "'{}' must be a map", "nest its parameters under it");
 
-  static final RuleMessage NO_SINKS =
-      refusing(
+  static final RuleMessage LOGGING_NOT_A_LIST =
+      error(
           "config-logging-no-list",
           "logging",
           "must be a list of log sinks",
           "use one list item with a name (console, syslog or a file path) for each sink");
 
   static final RuleMessage SINK_NAME =
-      refusing(
+      error(
           "config-logging-sink-name",
           "logging[*].name",
           "{}",
@@ -132,23 +132,23 @@ final class ConfigSyntaxRules {
       List.of(
           ENTERPRISE_PARAMETER,
           ENTERPRISE_SECTION,
-          NOT_YET_KNOWN,
+          REQUIRES_NEWER_SERVER,
           DEPRECATED,
           REPEATED_VALUE,
           TOO_MANY_VALUES,
-          NO_SINGLE_VALUE,
+          NOT_A_SCALAR,
           BARE_OFF,
           VALUE_BREAKS_LINE,
           NAME_BREAKS_LINE,
-          VALUE_REFUSED,
+          INVALID_VALUE,
           LINE_TOO_LONG,
           OBSOLETE_NAME,
           UNKNOWN_NAME,
           SECTION_TYPE,
-          NO_LIST,
+          NOT_A_LIST,
           SECTION_NAME,
-          NO_MAP,
-          NO_SINKS,
+          NOT_A_MAP,
+          LOGGING_NOT_A_LIST,
           SINK_NAME);
 
   private ConfigSyntaxRules() {}

@@ -1,19 +1,19 @@
 package io.acko.domain.aerospike.validation;
 
-import io.acko.domain.aerospike.conffile.ConfFile;
-import io.acko.domain.aerospike.parameter.ParameterTable;
-import io.acko.domain.failure.Finding;
-import io.acko.domain.failure.RuleMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.failure.RuleMessage;
+import io.acko.domain.failure.ValidationFinding;
 
 /**
  * A parsed and validated Aerospike configuration.
  *
  * @param stanza the root section, without the elements that cannot be rendered
  */
-public record ConfigValidationResult(ConfigStanza stanza, List<Finding> findings) {
+public record ConfigValidationResult(ConfigStanza stanza, List<ValidationFinding> findings) {
   public ConfigValidationResult {
     findings = List.copyOf(findings);
   }
@@ -42,12 +42,12 @@ public record ConfigValidationResult(ConfigStanza stanza, List<Finding> findings
    * @param size the number of pods in the cluster; 0 if unknown
    */
   public static ConfigValidationResult of(EffectiveConfig config, int size, ParameterTable table) {
-    List<Finding> draft = new ArrayList<>();
+    List<ValidationFinding> draft = new ArrayList<>();
     ConfigStanza root = new ConfigStanzaReader(table, draft).read(config.document());
-    List<Finding> syntaxErrors = Finding.errors(draft);
+    List<ValidationFinding> syntaxErrors = ValidationFinding.errors(draft);
     ConfigRuleContext context = new ConfigRuleContext(config.document(), root, size, table, draft);
-    new ServiceNetworkRules(context).judge();
-    new NamespaceConfigRules(context).judge();
+    new ServiceNetworkRules(context).validate();
+    new NamespaceConfigRules(context).validate();
     return new ConfigValidationResult(
         root,
         Stream.concat(config.findings().stream(), draft.stream())
@@ -57,7 +57,7 @@ public record ConfigValidationResult(ConfigStanza stanza, List<Finding> findings
   }
 
   /** A setting that has a syntax error or a misspelled name is not also reported as missing. */
-  private static boolean causes(Finding error, Finding finding) {
+  private static boolean causes(ValidationFinding error, ValidationFinding finding) {
     if (MISSING_SETTING.stream().noneMatch(rule -> rule.id().equals(finding.rule()))) {
       return false;
     }

@@ -6,25 +6,25 @@ import io.acko.domain.aerospike.parameter.ConfigParameter;
 import java.util.List;
 
 /** One value of a configuration parameter. A repeated parameter has one instance per value. */
-public record ConfigValue(ConfigParameter parameter, String path, List<String> words)
+public record ConfigValue(ConfigParameter parameter, String path, List<String> tokens)
     implements ConfigElement {
 
   public ConfigValue {
-    words = List.copyOf(words);
+    tokens = List.copyOf(tokens);
   }
 
   /** Returns the value in canonical form. */
   public String canonical() {
-    return String.join(" ", parameter.form().canonical(words));
+    return String.join(" ", parameter.type().canonical(tokens));
   }
 
   /** Returns the value as the user wrote it. */
   public String text() {
-    return String.join(" ", words);
+    return String.join(" ", tokens);
   }
 
   @Override
   public ConfItem item() {
-    return new ConfSetting(parameter.name(), words);
+    return new ConfSetting(parameter.name(), tokens);
   }
 }

@@ -1,11 +1,14 @@
 package io.acko.domain.aerospike.validation;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import io.acko.domain.aerospike.conffile.ConfTokens;
 import io.acko.domain.aerospike.parameter.ConfigParameter;
 import io.acko.domain.aerospike.parameter.EnumValueType;
 import io.acko.domain.aerospike.parameter.ParameterFlag;
 import io.acko.domain.aerospike.parameter.ParameterTable;
-import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonBoolean;
 import io.acko.domain.json.JsonNull;
@@ -13,18 +16,15 @@ import io.acko.domain.json.JsonNumber;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonString;
 import io.acko.domain.json.JsonValue;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 
 /** Parses and validates the values of one parameter. */
 final class ConfigValueReader {
   private static final int MAX_SHOWN_LENGTH = 100;
 
   private final ParameterTable table;
-  private final List<Finding> findings;
+  private final List<ValidationFinding> findings;
 
-  ConfigValueReader(ParameterTable table, List<Finding> findings) {
+  ConfigValueReader(ParameterTable table, List<ValidationFinding> findings) {
     this.table = table;
     this.findings = findings;
   }
@@ -36,9 +36,9 @@ final class ConfigValueReader {
       findings.add(ConfigSyntaxRules.ENTERPRISE_PARAMETER.finding(path, parameter.name()));
       return List.of();
     }
-    if (!table.knows(parameter.since())) {
+    if (!table.supports(parameter.since())) {
       findings.add(
-          ConfigSyntaxRules.NOT_YET_KNOWN.finding(
+          ConfigSyntaxRules.REQUIRES_NEWER_SERVER.finding(
               path,
               parameter.name(),
               table.version().text(),
@@ -59,10 +59,10 @@ final class ConfigValueReader {
     if (!parameter.isRepeatable() && items.size() > 1) {
       findings.add(ConfigSyntaxRules.REPEATED_VALUE.finding(path, items.size(), parameter.name()));
     }
-    if (items.size() > parameter.most() && parameter.isRepeatable()) {
+    if (items.size() > parameter.maxOccurrences() && parameter.isRepeatable()) {
       findings.add(
           ConfigSyntaxRules.TOO_MANY_VALUES.finding(
-              path, items.size(), parameter.most(), parameter.most()));
+              path, items.size(), parameter.maxOccurrences(), parameter.maxOccurrences()));
     }
     List<ConfigValue> entries = new ArrayList<>();
     for (int i = 0; i < items.size(); i++) {
@@ -82,8 +82,8 @@ final class ConfigValueReader {
       }
       case JsonObject _, JsonArray _ -> {
         findings.add(
-            ConfigSyntaxRules.NO_SINGLE_VALUE.finding(
-                path, parameter.name(), parameter.form().advice()));
+            ConfigSyntaxRules.NOT_A_SCALAR.finding(
+                path, parameter.name(), parameter.type().fix()));
         yield List.of();
       }
       case JsonNull _ -> List.of();
@@ -93,7 +93,7 @@ final class ConfigValueReader {
   /** YAML reads an unquoted {@code off} as false. */
   private boolean unquoted(String path, ConfigParameter parameter, boolean flag) {
     boolean off =
-        !flag && parameter.form() instanceof EnumValueType(var values) && values.contains("off");
+        !flag && parameter.type() instanceof EnumValueType(var values) && values.contains("off");
     if (off) {
       findings.add(ConfigSyntaxRules.BARE_OFF.finding(path, parameter.name()));
     }
@@ -102,26 +102,26 @@ final class ConfigValueReader {
 
   private List<ConfigValue> text(
       ConfigLocation location, String path, ConfigParameter parameter, String text) {
-    if (!ConfTokens.staysInLine(text)) {
+    if (!ConfTokens.hasOnlyValidCharacters(text)) {
       findings.add(ConfigSyntaxRules.VALUE_BREAKS_LINE.finding(path, printable(text)));
       return List.of();
     }
     List<String> words = ConfTokens.of(text);
     parameter
-        .form()
-        .fault(words)
+        .type()
+        .validate(words)
         .or(() -> any(parameter, words))
         .ifPresent(
             fault ->
                 findings.add(
-                    ConfigSyntaxRules.VALUE_REFUSED.finding(
-                        path, parameter.name(), shortened(fault), parameter.form().advice(words))));
+                    ConfigSyntaxRules.INVALID_VALUE.finding(
+                        path, parameter.name(), shortened(fault), parameter.type().fix(words))));
     int length = ConfTokens.length(location.depth(), parameter.name(), words);
-    if (length > ConfTokens.LONGEST_LINE) {
-      findings.add(ConfigSyntaxRules.LINE_TOO_LONG.finding(path, length, ConfTokens.LONGEST_LINE));
+    if (length > ConfTokens.MAX_LINE_BYTES) {
+      findings.add(ConfigSyntaxRules.LINE_TOO_LONG.finding(path, length, ConfTokens.MAX_LINE_BYTES));
       return List.of();
     }
-    return words.size() > ConfTokens.MOST_VALUES
+    return words.size() > ConfTokens.MAX_VALUES
         ? List.of()
         : List.of(new ConfigValue(parameter, path, words));
   }

@@ -1,6 +1,6 @@
 package io.acko.domain.aerospike.validation;
 
-import static io.acko.domain.failure.RuleMessage.refusing;
+import static io.acko.domain.failure.RuleMessage.error;
 
 import io.acko.domain.failure.RuleMessage;
 import java.util.List;
@@ -11,28 +11,28 @@ import java.util.List;
  */
 final class CrossFieldRules {
   static final RuleMessage TWO_NODE_IDS =
-      refusing(
+      error(
           "config-two-node-ids",
           "service.node-id",
           "may not configure both 'node-id' and 'node-id-interface'",
           "remove one or both (the operator assigns a node id to each pod)");
 
   static final RuleMessage SHARED_NODE_ID =
-      refusing(
+      error(
           "config-shared-node-id",
           "service.node-id",
           "'{}' would be the id of all {} Aerospike nodes, so they could not form a cluster",
           "remove it (the operator assigns a node id to each pod)");
 
   static final RuleMessage MIN_CLUSTER_SIZE =
-      refusing(
+      error(
           "config-min-cluster-size",
           "service.min-cluster-size",
           "{} exceeds the cluster size of {}, so the cluster would never form",
           "use at most {}, or raise spec.size");
 
-  static final RuleMessage NO_NODE_TO_SPARE =
-      RuleMessage.telling(
+  static final RuleMessage MIN_CLUSTER_SIZE_EQUALS_SIZE =
+      RuleMessage.warning(
           "config-min-cluster-size-of-all",
           "service.min-cluster-size",
           "{} equals the cluster size, so the whole cluster is unavailable while one "
@@ -40,7 +40,7 @@ final class CrossFieldRules {
           "use at most {}, or raise spec.size");
 
   static final RuleMessage ADMIN_ENFORCED =
-      refusing(
+      error(
           "config-admin-enforced",
           "service.enforce-best-practices",
           "is true, so without a network.admin section the server exits with 'failed "
@@ -48,63 +48,63 @@ final class CrossFieldRules {
           "set network.admin.port (such as 3008), or remove enforce-best-practices");
 
   static final RuleMessage HEARTBEAT_TIMES =
-      refusing(
+      error(
           "config-heartbeat-times",
           "network.heartbeat.connect-timeout-ms",
           "'connect-timeout-ms' must be <= 'interval' * 'timeout' / 3, which is {}, not {}",
           "set connect-timeout-ms to at most {}, or raise interval or timeout");
 
   static final RuleMessage MULTICAST =
-      refusing(
+      error(
           "config-multicast",
           "network.heartbeat.mode",
           "multicast is not supported, because pods discover each other through mesh seeds",
           "use mesh");
 
   static final RuleMessage FABRIC_RECEIVERS =
-      refusing(
+      error(
           "config-fabric-receivers",
           "network.fabric.channel-rw-recv-threads",
           "{} is not a multiple of channel-rw-recv-pools ({})",
           "use a multiple of {}");
 
   static final RuleMessage PORT_TAKEN =
-      refusing(
+      error(
           "config-port-taken",
           "network.*.port",
           "{} is already used as the {} port",
           "use a different port");
 
   static final RuleMessage NAMESPACE_COUNT =
-      refusing(
+      error(
           "config-namespace-count",
           "namespaces",
           "has {} namespaces, but Community Edition allows only {}",
           "use at most two namespaces");
 
   static final RuleMessage NO_NAMESPACE =
-      refusing(
+      error(
           "config-no-namespace",
           "namespaces",
           "must configure at least one namespace",
           "add a namespace with a name and a storage-engine");
 
   static final RuleMessage NAMESPACE_REPEATED =
-      refusing(
+      error(
           "config-namespace-repeated",
           "namespaces[*].name",
           "{{}} duplicate namespace",
           "give each namespace a unique name");
 
   static final RuleMessage REPLICATION_FACTOR =
-      refusing(
+      error(
           "config-replication-factor",
           "namespaces[*].replication-factor",
           "{} exceeds the cluster size of {}",
           "use at most {}, or raise spec.size");
 
   static final RuleMessage TTL_WITHOUT_NSUP =
-      refusing(
+      error(
           "config-ttl-without-nsup",
           "namespaces[*].**default-ttl",
           "requires nsup-period (the interval in seconds for removing expired records) "
@@ -112,63 +112,63 @@ final class CrossFieldRules {
           "set nsup-period: 120 in the namespace, or default-ttl: 0 to keep records forever");
 
   static final RuleMessage NO_STORAGE_ENGINE =
-      refusing(
+      error(
           "config-no-storage-engine",
           "namespaces[*].storage-engine",
           "{{}} must configure 'storage-engine'",
           "add a storage-engine with type memory or device");
 
   static final RuleMessage NO_DATA_SIZE =
-      refusing(
+      error(
           "config-no-data-size",
           "namespaces[*].storage-engine.data-size",
           "{{}} must configure 'data-size' if not using storage backing",
           "set data-size to at least 512M");
 
   static final RuleMessage DATA_SIZE_WITH_BACKING =
-      refusing(
+      error(
           "config-data-size-with-backing",
           "namespaces[*].storage-engine.data-size",
           "{{}} can't configure 'data-size' if using storage backing",
           "remove it (the file or device determines the size)");
 
   static final RuleMessage FLUSH_SIZE_WITHOUT_BACKING =
-      refusing(
+      error(
           "config-flush-size-without-backing",
           "namespaces[*].storage-engine.flush-size",
           "{{}} can't configure 'flush-size' if not using storage backing",
           "remove it");
 
   static final RuleMessage NO_BACKING =
-      refusing(
+      error(
           "config-no-backing",
           "namespaces[*].storage-engine",
           "{{}} has no devices or files",
           "set file and filesize, or set device");
 
   static final RuleMessage NO_FILESIZE =
-      refusing(
+      error(
           "config-no-filesize",
           "namespaces[*].storage-engine.filesize",
           "{{}} must configure 'filesize' if using storage files",
           "set filesize to a value from 128M to 2T");
 
   static final RuleMessage FILESIZE_WITHOUT_FILE =
-      refusing(
+      error(
           "config-filesize-without-file",
           "namespaces[*].storage-engine.filesize",
           "namespace '{}' has a filesize but no file",
           "set file, or remove filesize");
 
   static final RuleMessage PATH_USED_TWICE =
-      refusing(
+      error(
           "config-path-used-twice",
           "namespaces[*].storage-engine.*",
           "'{}' is used more than once",
           "use a unique path for each file and device");
 
   static final RuleMessage DATA_LIMIT =
-      refusing(
+      error(
           "config-data-limit",
           "namespaces",
           "Community Edition limit exceeded: the namespaces are sized for {} GiB of "
@@ -180,7 +180,7 @@ final class CrossFieldRules {
           TWO_NODE_IDS,
           SHARED_NODE_ID,
           MIN_CLUSTER_SIZE,
-          NO_NODE_TO_SPARE,
+          MIN_CLUSTER_SIZE_EQUALS_SIZE,
           ADMIN_ENFORCED,
           HEARTBEAT_TIMES,
           MULTICAST,

@@ -1,14 +1,14 @@
 package io.acko.domain.aerospike.validation;
 
-import io.acko.domain.aerospike.parameter.ParameterTable;
-import io.acko.domain.failure.Finding;
-import io.acko.domain.json.JsonNull;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 
 /**
  * A configuration with ACKO's defaults applied and legacy settings translated.
@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
  *
  * @param findings a warning for each translated or omitted setting
  */
-public record EffectiveConfig(JsonObject document, List<Finding> findings) {
+public record EffectiveConfig(JsonObject document, List<ValidationFinding> findings) {
   private static final List<String> ENDPOINTS = List.of("service", "fabric", "heartbeat");
   private static final List<Integer> PORTS = List.of(3000, 3001, 3002);
   private static final List<String> SEEDS =
@@ -31,7 +31,7 @@ public record EffectiveConfig(JsonObject document, List<Finding> findings) {
   /** Applies defaults and translations. An absent configuration becomes ACKO's minimal one. */
   public static EffectiveConfig of(
       Optional<JsonObject> written, String clusterName, ParameterTable table) {
-    List<Finding> findings = new ArrayList<>();
+    List<ValidationFinding> findings = new ArrayList<>();
     JsonObject document = written.orElseGet(EffectiveConfig::minimum);
     document = withoutSecurity(document, findings);
     document = withService(document, clusterName);
@@ -47,7 +47,7 @@ public record EffectiveConfig(JsonObject document, List<Finding> findings) {
         .build();
   }
 
-  private static JsonObject withoutSecurity(JsonObject document, List<Finding> findings) {
+  private static JsonObject withoutSecurity(JsonObject document, List<ValidationFinding> findings) {
     if (document.get("security").isEmpty()) {
       return document;
     }
@@ -60,11 +60,11 @@ public record EffectiveConfig(JsonObject document, List<Finding> findings) {
         document, "service", section -> or(section, "cluster-name", JsonValue.of(clusterName)));
   }
 
-  private static JsonObject withNetwork(JsonObject document, List<Finding> findings) {
+  private static JsonObject withNetwork(JsonObject document, List<ValidationFinding> findings) {
     return defaulted(document, "network", network -> network(network, findings));
   }
 
-  private static JsonObject network(JsonObject given, List<Finding> findings) {
+  private static JsonObject network(JsonObject given, List<ValidationFinding> findings) {
     JsonObject network = given;
     if (network.get("info").isPresent()) {
       findings.add(ConfigNormalizationRules.INFO.finding("network.info"));
@@ -80,7 +80,7 @@ public record EffectiveConfig(JsonObject document, List<Finding> findings) {
         heartbeat -> withoutSeeds(or(heartbeat, "mode", JsonValue.of("mesh")), findings));
   }
 
-  private static JsonObject withoutSeeds(JsonObject given, List<Finding> findings) {
+  private static JsonObject withoutSeeds(JsonObject given, List<ValidationFinding> findings) {
     JsonObject heartbeat = given;
     for (String seeds : SEEDS) {
       if (heartbeat.get(seeds).isPresent()) {

@@ -1,17 +1,17 @@
 package io.acko.domain.aerospike.validation;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import io.acko.domain.aerospike.parameter.ConfigParameter;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.ValueType;
-import io.acko.domain.failure.Finding;
 import io.acko.domain.failure.RuleMessage;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonBoolean;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * Translates the legacy namespace settings that ACKO's samples and templates use.
@@ -24,9 +24,9 @@ final class LegacyNamespaceNormalizer {
   private static final String IN_MEMORY = "data-in-memory";
 
   private final ParameterTable table;
-  private final List<Finding> findings;
+  private final List<ValidationFinding> findings;
 
-  LegacyNamespaceNormalizer(ParameterTable table, List<Finding> findings) {
+  LegacyNamespaceNormalizer(ParameterTable table, List<ValidationFinding> findings) {
     this.table = table;
     this.findings = findings;
   }
@@ -113,9 +113,9 @@ final class LegacyNamespaceNormalizer {
   private String smallest() {
     return table
         .parameter("namespace/storage-engine-memory", DATA_SIZE)
-        .map(ConfigParameter::form)
+        .map(ConfigParameter::type)
         .filter(ValueType.Int.class::isInstance)
-        .map(form -> ((ValueType.Int) form).bounds().least().toString())
+        .map(form -> ((ValueType.Int) form).bounds().min().toString())
         .orElseThrow();
   }
 }

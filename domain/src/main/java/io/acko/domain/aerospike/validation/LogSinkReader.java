@@ -1,14 +1,14 @@
 package io.acko.domain.aerospike.validation;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.acko.domain.aerospike.conffile.ConfTokens;
 import io.acko.domain.aerospike.parameter.ConfigSection;
 import io.acko.domain.aerospike.parameter.ParameterTable;
-import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Parses {@code logging}: a list of sinks, each named console, syslog or by a file path. */
 final class LogSinkReader {
@@ -16,9 +16,9 @@ final class LogSinkReader {
 
   private final ConfigStanzaReader reader;
   private final ParameterTable table;
-  private final List<Finding> findings;
+  private final List<ValidationFinding> findings;
 
-  LogSinkReader(ConfigStanzaReader reader, ParameterTable table, List<Finding> findings) {
+  LogSinkReader(ConfigStanzaReader reader, ParameterTable table, List<ValidationFinding> findings) {
     this.reader = reader;
     this.table = table;
     this.findings = findings;
@@ -27,20 +27,20 @@ final class LogSinkReader {
   List<ConfigStanza> read(
       ConfigLocation location, String path, ConfigSection logging, JsonValue value) {
     if (!(value instanceof JsonArray(List<JsonValue> items))) {
-      findings.add(ConfigSyntaxRules.NO_SINKS.finding(path));
+      findings.add(ConfigSyntaxRules.LOGGING_NOT_A_LIST.finding(path));
       return List.of();
     }
-    ConfigLocation inside = location.inside(logging.inside(), path);
+    ConfigLocation inside = location.inside(logging.innerContext(), path);
     List<ConfigElement> sinks = new ArrayList<>();
     for (int i = 0; i < items.size(); i++) {
       sinks.addAll(sink(inside, path + "[" + i + "]", items.get(i).asMap()));
     }
-    return List.of(new ConfigStanza(logging.inside(), logging.name(), List.of(), path, sinks));
+    return List.of(new ConfigStanza(logging.innerContext(), logging.name(), List.of(), path, sinks));
   }
 
   private List<ConfigStanza> sink(ConfigLocation location, String path, JsonObject sink) {
     String name = sink.text("name").orElse("");
-    if (!ConfTokens.isWord(name) || ConfTokens.bytes(name) > MAX_PATH_LENGTH) {
+    if (!ConfTokens.isToken(name) || ConfTokens.bytes(name) > MAX_PATH_LENGTH) {
       findings.add(
           ConfigSyntaxRules.SINK_NAME.finding(
               path + ".name",
@@ -59,7 +59,7 @@ final class LogSinkReader {
     return table.section(location.context(), kind).stream()
         .map(
             section ->
-                reader.block(location, path, section.inside(), kind, label, sink.without("name")))
+                reader.block(location, path, section.innerContext(), kind, label, sink.without("name")))
         .toList();
   }
 }

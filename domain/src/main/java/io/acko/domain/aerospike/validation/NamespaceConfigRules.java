@@ -17,7 +17,7 @@ final class NamespaceConfigRules {
     this.context = context;
   }
 
-  void judge() {
+  void validate() {
     count();
     names();
     Set<String> used = new HashSet<>();
@@ -32,7 +32,7 @@ final class NamespaceConfigRules {
       }
       namespace.stanzas(StorageEngine.SECTION).forEach(engine -> backing(namespace, engine, used));
     }
-    new CommunityDataLimit(context).judge();
+    new CommunityDataLimit(context).validate();
   }
 
   private void count() {
@@ -123,7 +123,7 @@ final class NamespaceConfigRules {
   private void usedOnce(ConfigStanza engine, Set<String> used) {
     for (String kind : List.of("file", StorageEngine.DEVICE)) {
       for (ConfigValue entry : engine.entries(kind)) {
-        for (String word : entry.words()) {
+        for (String word : entry.tokens()) {
           if (!used.add(word)) {
             report(CrossFieldRules.PATH_USED_TWICE, entry.path(), word);
           }

@@ -1,14 +1,14 @@
 package io.acko.domain.aerospike.validation;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.acko.domain.aerospike.conffile.ConfTokens;
 import io.acko.domain.aerospike.parameter.ConfigSection;
 import io.acko.domain.aerospike.parameter.ParameterTable;
-import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Parses configuration sections. A plain section is a map, and a typed section is a map with {@code
@@ -19,9 +19,9 @@ final class SectionReader {
 
   private final ConfigStanzaReader reader;
   private final ParameterTable table;
-  private final List<Finding> findings;
+  private final List<ValidationFinding> findings;
 
-  SectionReader(ConfigStanzaReader reader, ParameterTable table, List<Finding> findings) {
+  SectionReader(ConfigStanzaReader reader, ParameterTable table, List<ValidationFinding> findings) {
     this.reader = reader;
     this.table = table;
     this.findings = findings;
@@ -37,9 +37,9 @@ final class SectionReader {
       findings.add(ConfigSyntaxRules.ENTERPRISE_SECTION.finding(path, section.name()));
       return List.of();
     }
-    if (!table.knows(section.since())) {
+    if (!table.supports(section.since())) {
       findings.add(
-          ConfigSyntaxRules.NOT_YET_KNOWN.finding(
+          ConfigSyntaxRules.REQUIRES_NEWER_SERVER.finding(
               path, section.name(), table.version().text(), section.since().orElseThrow().text()));
       return List.of();
     }
@@ -74,7 +74,7 @@ final class SectionReader {
   private List<ConfigStanza> plain(
       ConfigLocation location, String path, ConfigSection section, JsonValue value) {
     return value instanceof JsonObject map
-        ? List.of(reader.block(location, path, section.inside(), section.name(), List.of(), map))
+        ? List.of(reader.block(location, path, section.innerContext(), section.name(), List.of(), map))
         : notAMap(path, section.name());
   }
 
@@ -100,7 +100,7 @@ final class SectionReader {
       return List.of();
     }
     return List.of(
-        reader.block(location, path, section.inside(type), section.name(), List.of(type), map));
+        reader.block(location, path, section.innerContext(type), section.name(), List.of(type), map));
   }
 
   private boolean isEnterprise(ConfigSection section, String type) {
@@ -116,7 +116,7 @@ final class SectionReader {
       JsonValue value) {
     if (!(value instanceof JsonArray(List<JsonValue> items))) {
       findings.add(
-          ConfigSyntaxRules.NO_LIST.finding(
+          ConfigSyntaxRules.NOT_A_LIST.finding(
               path, section.plural().orElse(section.name() + " sections"), section.name()));
       return List.of();
     }
@@ -141,8 +141,8 @@ final class SectionReader {
       String name,
       JsonObject map) {
     int length = ConfTokens.bytes(name);
-    boolean fits = length >= named.shortest() && length <= named.longest();
-    if (!fits || !ConfTokens.isWord(name)) {
+    boolean fits = length >= named.minLength() && length <= named.maxLength();
+    if (!fits || !ConfTokens.isToken(name)) {
       findings.add(
           ConfigSyntaxRules.SECTION_NAME.finding(
               path + "." + NAME,
@@ -150,16 +150,16 @@ final class SectionReader {
                   ? section.name() + " has no name"
                   : "'%s' is not a valid %s name"
                       .formatted(ConfigValueReader.printable(name), section.name()),
-              named.shortest(),
-              named.longest()));
+              named.minLength(),
+              named.maxLength()));
       return List.of();
     }
     return List.of(
-        reader.block(location, path, section.inside(), section.name(), List.of(name), map));
+        reader.block(location, path, section.innerContext(), section.name(), List.of(name), map));
   }
 
   private List<ConfigStanza> notAMap(String path, String name) {
-    findings.add(ConfigSyntaxRules.NO_MAP.finding(path, name));
+    findings.add(ConfigSyntaxRules.NOT_A_MAP.finding(path, name));
     return List.of();
   }
 }

@@ -18,7 +18,7 @@ final class ServiceNetworkRules {
     this.context = context;
   }
 
-  void judge() {
+  void validate() {
     context.root().stanzas("service").forEach(this::identity);
     context.root().stanzas("service").forEach(this::smallestCluster);
     context.root().stanzas("service").forEach(this::bestPractices);
@@ -48,7 +48,7 @@ final class ServiceNetworkRules {
           context.size());
     } else if (context.size() > 1 && minSize.equals(BigInteger.valueOf(context.size()))) {
       report(
-          CrossFieldRules.NO_NODE_TO_SPARE,
+          CrossFieldRules.MIN_CLUSTER_SIZE_EQUALS_SIZE,
           "service.min-cluster-size",
           minSize,
           context.size() - 1);
@@ -117,7 +117,7 @@ final class ServiceNetworkRules {
                 context
                     .table()
                     .parameter(stanza.context(), name)
-                    .flatMap(parameter -> parameter.fallback().literal())
+                    .flatMap(parameter -> parameter.defaultValue().literal())
                     .map(BigInteger::new))
         .orElse(BigInteger.ZERO);
   }

@@ -1,10 +1,10 @@
 package io.acko.domain.aerospike.validation;
 
-import io.acko.domain.aerospike.parameter.LogLevelValueType;
-import io.acko.domain.aerospike.parameter.ParameterTable;
-import io.acko.domain.failure.Finding;
 import java.util.List;
 import java.util.regex.Pattern;
+import io.acko.domain.aerospike.parameter.LogLevelValueType;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.failure.ValidationFinding;
 
 /** Reports an unknown parameter name with a suggestion for the fix. */
 final class UnknownParameterHints {
@@ -14,14 +14,14 @@ final class UnknownParameterHints {
   private static final Pattern CAMEL_CASE = Pattern.compile("[a-z][A-Za-z]+");
 
   private final ParameterTable table;
-  private final List<Finding> findings;
+  private final List<ValidationFinding> findings;
 
-  UnknownParameterHints(ParameterTable table, List<Finding> findings) {
+  UnknownParameterHints(ParameterTable table, List<ValidationFinding> findings) {
     this.table = table;
     this.findings = findings;
   }
 
-  void tell(ConfigLocation location, String name, List<String> similar, List<String> elsewhere) {
+  void report(ConfigLocation location, String name, List<String> similar, List<String> elsewhere) {
     String key = ConfigValueReader.printable(name);
     String fix = "remove it";
     if (isLoggingContext(location, key)) {
@@ -34,11 +34,11 @@ final class UnknownParameterHints {
       fix = "remove it, or move it out of aerospikeConfig if it is a field of the cluster spec";
     }
     findings.add(
-        ConfigSyntaxRules.UNKNOWN_NAME.finding(location.path(key), key, location.words(), fix));
+        ConfigSyntaxRules.UNKNOWN_NAME.finding(location.path(key), key, location.description(), fix));
   }
 
   /** Returns whether a finding reports a misspelled name. */
-  static boolean isMisspelling(Finding finding) {
+  static boolean isMisspelling(ValidationFinding finding) {
     return finding.fix().startsWith(DID_YOU_MEAN);
   }
 
@@ -47,14 +47,14 @@ final class UnknownParameterHints {
         .parameter(location.context(), "context")
         .filter(
             parameter ->
-                parameter.form() instanceof LogLevelValueType(_, var all) && all.contains(key))
+                parameter.type() instanceof LogLevelValueType(_, var all) && all.contains(key))
         .isPresent();
   }
 
   /** A parameter of another engine or sink type is already in the right section of the spec. */
   private static String misplaced(ConfigLocation location, List<String> contexts) {
     List<String> sections = contexts.stream().map(ConfigLocation::describe).distinct().toList();
-    if (!sections.contains(location.words())) {
+    if (!sections.contains(location.description())) {
       return "move it to " + String.join(" or ", sections);
     }
     String type = location.context().replaceFirst(".*[/-]", "");

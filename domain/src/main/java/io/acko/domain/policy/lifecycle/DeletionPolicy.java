@@ -36,7 +36,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
           + "you set it to false";
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     ClusterResource resource = context.resource();
     boolean hasFinalizer = resource.finalizers().contains(ObjectNames.FINALIZER);
     if (!resource.deleting()) {
@@ -62,10 +62,10 @@ public final class DeletionPolicy implements ReconcilePolicy {
   private static boolean isNeeded(ReconcileContext context) {
     ClusterSpec spec = context.spec();
     return spec.racks().stream()
-            .flatMap(rack -> spec.storageOf(rack).claims().stream())
+            .flatMap(rack -> spec.storageOf(rack).pvcVolumes().stream())
             .anyMatch(Volume::cascadeDelete)
         || ClusterPvcs.of(context.observed()).all().stream()
-            .anyMatch(pvc -> pvc.goesWithItsPod(spec));
+            .anyMatch(pvc -> pvc.isCascadeDeleted(spec));
   }
 
   /**
@@ -75,7 +75,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
   private static Optional<PolicyResult> cleanup(ReconcileContext context) {
     List<Pvc> toDelete =
         ClusterPvcs.of(context.observed()).all().stream()
-            .filter(pvc -> pvc.goesWithItsPod(context.spec()))
+            .filter(pvc -> pvc.isCascadeDeleted(context.spec()))
             .filter(pvc -> isOurs(context, pvc))
             .toList();
     return toDelete.isEmpty()
@@ -106,7 +106,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
   }
 
   private static Optional<PolicyResult> deleteStatefulSets(ReconcileContext context) {
-    List<RackStatefulSet> sets = RackTopology.of(context.observed()).sets();
+    List<RackStatefulSet> sets = RackTopology.of(context.observed()).statefulSets();
     List<Step> steps =
         sets.stream()
             .map(RackStatefulSet::object)

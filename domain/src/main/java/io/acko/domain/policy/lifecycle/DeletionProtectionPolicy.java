@@ -14,7 +14,7 @@ import java.util.List;
 public final class DeletionProtectionPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     ClusterResource resource = context.resource();
     if (!resource.lifecycle().isProtected()
         || resource.finalizers().contains(ObjectNames.FINALIZER)) {

@@ -40,22 +40,22 @@ public final class HibernationPolicy implements ReconcilePolicy {
    * has no safety checks.
    */
   @Override
-  public PolicyResult examine(ReconcileContext context) {
-    if (context.isAsleep()) {
+  public PolicyResult evaluate(ReconcileContext context) {
+    if (context.isHibernating()) {
       return follow(context);
     }
     boolean requested = context.resource().lifecycle().isHibernated();
     return context
-        .ledger()
+        .operatorState()
         .hibernation()
         .filter(hibernation -> !requested || hasStopped(context, hibernation))
-        .map(hibernation -> new ResumeFromHibernation(context, hibernation).examine())
+        .map(hibernation -> new ResumeFromHibernation(context, hibernation).evaluate())
         .orElseGet(() -> requested ? begin(context) : new PolicyResult.InSync());
   }
 
   /** Returns whether any of the recorded pods has been deleted or replaced. */
   private static boolean hasStopped(ReconcileContext context, HibernationState hibernation) {
-    return !hibernation.served().entrySet().stream()
+    return !hibernation.memberPods().entrySet().stream()
         .allMatch(
             one ->
                 context
@@ -73,9 +73,9 @@ public final class HibernationPolicy implements ReconcilePolicy {
     HibernationState hibernation = snapshot(context);
     boolean written =
         context
-            .ledger()
+            .operatorState()
             .hibernation()
-            .filter(one -> one.served().equals(hibernation.served()))
+            .filter(one -> one.memberPods().equals(hibernation.memberPods()))
             .isPresent();
     DisruptionRequest request =
         DisruptionRequest.hibernate(RackTopology.of(context.observed()).pods());
@@ -84,7 +84,7 @@ public final class HibernationPolicy implements ReconcilePolicy {
       case PolicyResult.Apply _ ->
           new PolicyResult.Wait(
               hibernating("All pods are about to stop", Optional.of(SOON)),
-              Optional.of(context.ledger().withHibernation(Optional.of(hibernation))));
+              Optional.of(context.operatorState().withHibernation(Optional.of(hibernation))));
       case PolicyResult.Wait hold -> hold;
       case PolicyResult.InSync satisfied -> satisfied;
       case PolicyResult.Fail reject -> reject;
@@ -94,7 +94,7 @@ public final class HibernationPolicy implements ReconcilePolicy {
   private static HibernationState snapshot(ReconcileContext context) {
     RackTopology topology = RackTopology.of(context.observed());
     TreeMap<String, Integer> replicas = new TreeMap<>();
-    topology.sets().forEach(set -> replicas.put(set.name(), set.held()));
+    topology.statefulSets().forEach(set -> replicas.put(set.name(), set.replicasIncludingHibernated()));
     TreeMap<String, Uid> served = new TreeMap<>();
     context.observed().pods().stream()
         .filter(pod -> pod.isServerReady() && topology.pods().contains(pod.name()))
@@ -110,7 +110,7 @@ public final class HibernationPolicy implements ReconcilePolicy {
     List<AerospikeEndpoint> servers = context.observed().servers();
     List<Step> steps = new ArrayList<>();
     if (servers.size() > 1) {
-      steps.add(ResumeFromHibernation.quorum(context, servers, servers.size()));
+      steps.add(ResumeFromHibernation.setMinClusterSize(context, servers, servers.size()));
     }
     steps.addAll(toZero(context));
     return steps;
@@ -120,7 +120,7 @@ public final class HibernationPolicy implements ReconcilePolicy {
   private static PolicyResult follow(ReconcileContext context) {
     List<Step> steps = toZero(context);
     if (!steps.isEmpty()) {
-      Optional<OperatorState> same = Optional.of(context.ledger());
+      Optional<OperatorState> same = Optional.of(context.operatorState());
       return new PolicyResult.Apply(steps, same, same);
     }
     List<String> left = context.observed().pods().stream().map(ObservedPod::name).toList();
@@ -132,7 +132,7 @@ public final class HibernationPolicy implements ReconcilePolicy {
   }
 
   private static List<Step> toZero(ReconcileContext context) {
-    return RackTopology.of(context.observed()).sets().stream()
+    return RackTopology.of(context.observed()).statefulSets().stream()
         .filter(set -> set.replicas() > 0)
         .map(HibernationPolicy::toZero)
         .toList();

@@ -28,19 +28,19 @@ public final class HibernationRecoveryPolicy implements ReconcilePolicy {
   private static final Uid GONE = new Uid("gone");
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     List<RackStatefulSet> asleep =
-        RackTopology.of(context.observed()).sets().stream()
-            .filter(set -> set.asleep() > 0)
+        RackTopology.of(context.observed()).statefulSets().stream()
+            .filter(set -> set.hibernatedReplicas() > 0)
             .toList();
-    return asleep.isEmpty() || context.ledger().hibernation().isPresent()
+    return asleep.isEmpty() || context.operatorState().hibernation().isPresent()
         ? new PolicyResult.InSync()
         : new PolicyResult.Wait(
             new WaitReason(
                 "Resuming",
                 "Restoring the hibernation state in the status from the StatefulSet annotations",
                 Optional.of(SOON)),
-            Optional.of(context.ledger().withHibernation(Optional.of(recovered(context, asleep)))));
+            Optional.of(context.operatorState().withHibernation(Optional.of(recovered(context, asleep)))));
   }
 
   private static HibernationState recovered(
@@ -48,8 +48,8 @@ public final class HibernationRecoveryPolicy implements ReconcilePolicy {
     TreeMap<String, Integer> replicas = new TreeMap<>();
     TreeMap<String, Uid> served = new TreeMap<>();
     for (RackStatefulSet set : asleep) {
-      replicas.put(set.name(), set.asleep());
-      set.heldPods().forEach(pod -> served.put(pod, GONE));
+      replicas.put(set.name(), set.hibernatedReplicas());
+      set.podsIncludingHibernated().forEach(pod -> served.put(pod, GONE));
     }
     return new HibernationState(replicas, served, context.now().truncatedTo(ChronoUnit.MILLIS));
   }

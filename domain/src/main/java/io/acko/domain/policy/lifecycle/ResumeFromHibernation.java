@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Tracks a resuming cluster until all its Aerospike nodes form one stable cluster. */
-record ResumeFromHibernation(ReconcileContext situation, HibernationState sleep) {
+record ResumeFromHibernation(ReconcileContext context, HibernationState hibernation) {
   /** How long a pod without a reported problem is awaited, even with a data loss override. */
   private static final Duration STARTING = Duration.ofMinutes(10);
 
@@ -38,19 +38,19 @@ record ResumeFromHibernation(ReconcileContext situation, HibernationState sleep)
    */
   private static final String NO_RUN = "none";
 
-  PolicyResult examine() {
-    List<String> missing = MinClusterSize.missing(situation.observed(), sleep);
+  PolicyResult evaluate() {
+    List<String> missing = MinClusterSize.missing(context.observed(), hibernation);
     boolean back =
-        RackTopology.of(situation.observed()).sets().stream()
+        RackTopology.of(context.observed()).statefulSets().stream()
             .allMatch(ResumeFromHibernation::isScaledUp);
-    return back && (sleep.served().isEmpty() || isStable(missing) || mayGoWithout(missing))
+    return back && (hibernation.memberPods().isEmpty() || isStable(missing) || mayGoWithout(missing))
         ? done()
         : waiting(missing);
   }
 
   private boolean isStable(List<String> missing) {
     return missing.isEmpty()
-        && DisruptionGuard.rest(situation.observed(), situation.ledger(), situation.now())
+        && DisruptionGuard.checkStable(context.observed(), context.operatorState(), context.now())
             instanceof SafetyResult.Safe;
   }
 
@@ -59,11 +59,11 @@ record ResumeFromHibernation(ReconcileContext situation, HibernationState sleep)
   }
 
   private boolean mayLoseAll() {
-    return DisruptionGuard.mayLoseAll(situation.observed(), situation.ledger(), situation.now());
+    return DisruptionGuard.allowsTotalDataLoss(context.observed(), context.operatorState(), context.now());
   }
 
   private boolean isStarting(String name) {
-    return situation
+    return context
         .observed()
         .pod(name)
         .map(pod -> !pod.terminating() && pod.problem().isEmpty() && isNew(pod))
@@ -73,19 +73,19 @@ record ResumeFromHibernation(ReconcileContext situation, HibernationState sleep)
   private boolean isNew(ObservedPod pod) {
     return pod.readiness()
         .notReadySince()
-        .filter(since -> !since.plus(STARTING).isAfter(situation.now()))
+        .filter(since -> !since.plus(STARTING).isAfter(context.now()))
         .isEmpty();
   }
 
   private boolean isAboutToBeCreated(String name) {
-    return RackTopology.of(situation.observed())
-        .setOf(name)
-        .filter(set -> !set.isSettled())
+    return RackTopology.of(context.observed())
+        .forPod(name)
+        .filter(set -> !set.isObserved())
         .isPresent();
   }
 
   private static boolean isScaledUp(RackStatefulSet set) {
-    return set.replicas() >= set.held();
+    return set.replicas() >= set.replicasIncludingHibernated();
   }
 
   private PolicyResult waiting(List<String> missing) {
@@ -99,7 +99,7 @@ record ResumeFromHibernation(ReconcileContext situation, HibernationState sleep)
   }
 
   private String describe(String name) {
-    return situation
+    return context
         .observed()
         .pod(name)
         .flatMap(ObservedPod::problem)
@@ -113,20 +113,20 @@ record ResumeFromHibernation(ReconcileContext situation, HibernationState sleep)
    * cannot receive the command, so it is marked as outdated and recreated later.
    */
   private PolicyResult done() {
-    List<AerospikeEndpoint> servers = situation.observed().servers();
+    List<AerospikeEndpoint> servers = context.observed().servers();
     List<Step> steps = new ArrayList<>();
-    if (sleep.served().size() > 1) {
+    if (hibernation.memberPods().size() > 1) {
       if (!servers.isEmpty()) {
-        steps.add(quorum(situation, servers, least()));
+        steps.add(setMinClusterSize(context, servers, least()));
       }
-      situation.observed().pods().stream()
+      context.observed().pods().stream()
           .filter(pod -> !pod.terminating())
-          .filter(pod -> !pod.isServerReady() || !pod.uid().equals(sleep.served().get(pod.name())))
+          .filter(pod -> !pod.isServerReady() || !pod.uid().equals(hibernation.memberPods().get(pod.name())))
           .map(ResumeFromHibernation::mark)
           .forEach(steps::add);
     }
-    OperatorState awake = situation.ledger().withHibernation(Optional.empty());
-    return new PolicyResult.Apply(steps, Optional.of(situation.ledger()), Optional.of(awake));
+    OperatorState awake = context.operatorState().withHibernation(Optional.empty());
+    return new PolicyResult.Apply(steps, Optional.of(context.operatorState()), Optional.of(awake));
   }
 
   private static Step mark(ObservedPod pod) {
@@ -138,18 +138,18 @@ record ResumeFromHibernation(ReconcileContext situation, HibernationState sleep)
             pod.containers().containerRunId().orElse(""),
             seen)
         : new Step.Annotate(
-            new ObjectRef(ObjectKind.POD, pod.name()), ObjectNames.CHANGED_IN, NO_RUN, seen);
+            new ObjectRef(ObjectKind.POD, pod.name()), ObjectNames.DYNAMIC_CONFIG_RUN_ID, NO_RUN, seen);
   }
 
   private int least() {
-    return situation.spec().racks().stream()
-        .mapToInt(rack -> ServerConfig.of(situation.spec(), rack).leastServers())
+    return context.spec().racks().stream()
+        .mapToInt(rack -> ServerConfig.of(context.spec(), rack).minClusterSize())
         .max()
         .orElse(1);
   }
 
   /** Returns the step that sets min-cluster-size on running nodes. */
-  static Step quorum(ReconcileContext situation, List<AerospikeEndpoint> servers, int least) {
+  static Step setMinClusterSize(ReconcileContext situation, List<AerospikeEndpoint> servers, int least) {
     SetConfigCommand command =
         new SetConfigCommand("set-config:context=service;" + MinClusterSize.SETTING + "=" + least);
     return new Step.SendInfoCommands(

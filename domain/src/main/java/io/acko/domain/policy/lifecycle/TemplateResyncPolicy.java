@@ -23,7 +23,7 @@ public final class TemplateResyncPolicy implements ReconcilePolicy {
   private static final Duration RECHECK = Duration.ofMinutes(1);
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     ClusterResource resource = context.resource();
     // The template may add storage, and a StatefulSet cannot get more PVC templates later.
     if (resource.template() instanceof TemplateResolution.Unavailable(String name, String reason)) {
@@ -38,7 +38,7 @@ public final class TemplateResyncPolicy implements ReconcilePolicy {
                   + " values into the spec and remove spec.templateRef",
               Optional.of(RECHECK)));
     }
-    boolean asked = resource.templateChoice().asked();
+    boolean asked = resource.templateResolver().resyncRequested();
     return asked && isFulfilled(resource)
         ? new PolicyResult.Apply(List.of(removeAnnotation(resource)))
         : new PolicyResult.InSync();

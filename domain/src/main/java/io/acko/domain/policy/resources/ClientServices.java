@@ -18,7 +18,7 @@ final class ClientServices {
    * Returns the steps that apply a Service. Allocated node ports are kept, because the operator
    * does not own that field.
    */
-  static List<Step> keep(ReconcileContext context, Manifest desired) {
+  static List<Step> apply(ReconcileContext context, Manifest desired) {
     Optional<ObservedObject> headless =
         context.owned(desired.ref()).filter(ClientServices::isHeadless);
     return headless

@@ -19,7 +19,7 @@ import java.util.Optional;
 /** Keeps each rack's ConfigMap in sync with the spec. */
 public final class ConfigMapPolicy implements ReconcilePolicy {
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     ClusterSpec spec = context.spec();
     List<String> surplusPods = surplusPods(context);
     int quorum = MinClusterSize.of(context.observed());
@@ -39,8 +39,8 @@ public final class ConfigMapPolicy implements ReconcilePolicy {
    * the remaining pods would, while those are down, form its own cluster and accept writes.
    */
   private static List<String> surplusPods(ReconcileContext context) {
-    return RackTopology.of(context.observed()).sets().stream()
-        .flatMap(set -> set.heldPods().stream().skip(set.target()))
+    return RackTopology.of(context.observed()).statefulSets().stream()
+        .flatMap(set -> set.podsIncludingHibernated().stream().skip(set.target()))
         .toList();
   }
 }

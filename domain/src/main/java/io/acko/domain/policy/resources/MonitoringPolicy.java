@@ -27,7 +27,7 @@ import java.util.Optional;
 public final class MonitoringPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     // The desired state is unknown without the template.
     return context.resource().template() instanceof TemplateResolution.Unavailable
         ? new PolicyResult.InSync()
@@ -55,13 +55,13 @@ public final class MonitoringPolicy implements ReconcilePolicy {
 
   /** Applies the object only if the lookup succeeded and it is absent or owned by this cluster. */
   private static List<Step> applyIfOwned(ReconcileContext context, Manifest desired) {
-    return switch (context.observed().kubernetes().surroundings().of(desired.ref())) {
+    return switch (context.observed().kubernetes().unwatched().of(desired.ref())) {
       case ObjectLookup.Absent _ -> context.apply(desired);
       case ObjectLookup.Found _ ->
           context.owned(desired.ref()).filter(one -> !one.terminating()).isPresent()
               ? context.apply(desired)
               : List.of();
-      case ObjectLookup.KindUnknown _, ObjectLookup.Unclear _ -> List.of();
+      case ObjectLookup.KindUnknown _, ObjectLookup.Failed _ -> List.of();
     };
   }
 

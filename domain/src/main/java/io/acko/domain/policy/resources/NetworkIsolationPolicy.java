@@ -23,7 +23,7 @@ public final class NetworkIsolationPolicy implements ReconcilePolicy {
       List.of(ObjectKind.NETWORK_POLICY, ObjectKind.CILIUM_NETWORK_POLICY);
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     Optional<ObjectKind> desiredKind = context.spec().networking().policyKind();
     if (desiredKind.isEmpty()) {
       return PolicyResult.of(delete(context, KINDS, "spec.networkPolicyConfig is disabled"));

@@ -37,7 +37,7 @@ final class PendingPvcDeletions {
 
   private static SortedMap<String, Uid> restarted(ReconcileContext context) {
     return context
-        .ledger()
+        .operatorState()
         .disruption()
         .current()
         .filter(one -> one.type() instanceof DisruptionType.Restart)

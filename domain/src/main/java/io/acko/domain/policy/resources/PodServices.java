@@ -41,7 +41,7 @@ final class PodServices {
             ports.forEach(
                 (pod, port) ->
                     steps.addAll(
-                        ClientServices.keep(
+                        ClientServices.apply(
                             context,
                             ServiceManifests.forPod(context.resource(), how, pod, port)))));
     context.observed().objects().values().stream()
@@ -75,9 +75,9 @@ final class PodServices {
     for (ObservedPod pod : context.observed().pods()) {
       ports.put(pod.name(), byRack.getOrDefault(pod.rack(), pod.network().servicePort()));
     }
-    for (RackStatefulSet set : RackTopology.of(context.observed()).sets()) {
+    for (RackStatefulSet set : RackTopology.of(context.observed()).statefulSets()) {
       Optional<Integer> port = Optional.ofNullable(byRack.get(set.id()));
-      set.heldPods().forEach(pod -> port.ifPresent(known -> ports.put(pod, known)));
+      set.podsIncludingHibernated().forEach(pod -> port.ifPresent(known -> ports.put(pod, known)));
     }
     List<Integer> replicas = ScaleUpCalculator.replicas(context.observed());
     for (int i = 0; i < spec.racks().size(); i++) {

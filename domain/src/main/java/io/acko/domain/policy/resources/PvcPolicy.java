@@ -39,7 +39,7 @@ public final class PvcPolicy implements ReconcilePolicy {
   private static final String WHY = "its pod was scaled down and cascadeDelete is true";
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     ClusterPvcs pvcs = ClusterPvcs.of(context.observed());
     RackTopology topology = RackTopology.of(context.observed());
     List<Step> kept = keep(context.observed());
@@ -63,20 +63,20 @@ public final class PvcPolicy implements ReconcilePolicy {
 
   /** Marks the stale PVCs that the user allows to be reused for wiping. */
   private static List<Step> discard(ReconcileContext context, RackTopology topology) {
-    return topology.sets().stream()
-        .filter(set -> set.isSettled() && set.held() < set.target())
+    return topology.statefulSets().stream()
+        .filter(set -> set.isObserved() && set.replicasIncludingHibernated() < set.target())
         .flatMap(
             set ->
-                IntStream.range(set.held(), set.target())
+                IntStream.range(set.replicasIncludingHibernated(), set.target())
                     .filter(i -> context.observed().pod(set.name() + "-" + i).isEmpty())
-                    .mapToObj(i -> StalePvcCheck.discards(context.observed(), rack(set), i)))
+                    .mapToObj(i -> StalePvcCheck.pvcsToWipe(context.observed(), rack(set), i)))
         .flatMap(discards -> discards.entrySet().stream())
         .map(discard -> discard(discard.getKey(), discard.getValue()))
         .toList();
   }
 
   private static Rack rack(RackStatefulSet set) {
-    return set.wanted().orElse(Rack.IMPLICIT);
+    return set.rack().orElse(Rack.IMPLICIT);
   }
 
   private static Step discard(ObservedObject pvc, VolumeInitState state) {
@@ -89,7 +89,7 @@ public final class PvcPolicy implements ReconcilePolicy {
 
   private static Optional<Step> keep(ClusterResource resource, Pvc pvc) {
     Manifest desired = PvcManifest.of(resource, pvc);
-    return desired.isHeldBy(pvc.object())
+    return desired.matches(pvc.object())
         ? Optional.empty()
         : Optional.of(new Step.Apply(desired, Optional.of(pvc.object().uid())));
   }
@@ -109,9 +109,9 @@ public final class PvcPolicy implements ReconcilePolicy {
    * stable.
    */
   private static boolean isSafeToDelete(ReconcileContext context) {
-    return context.ledger().disruption().scaleDown().isEmpty()
-        && context.ledger().disruption().scaleDownRollback().isEmpty()
-        && DisruptionGuard.rest(context.observed(), context.ledger(), context.now())
+    return context.operatorState().disruption().scaleDown().isEmpty()
+        && context.operatorState().disruption().scaleDownRollback().isEmpty()
+        && DisruptionGuard.checkStable(context.observed(), context.operatorState(), context.now())
             instanceof SafetyResult.Safe;
   }
 
@@ -120,14 +120,14 @@ public final class PvcPolicy implements ReconcilePolicy {
     return !pvc.object().terminating()
         && pvc.isMarkedBy(context.resource().uid())
         && !hasPod(context.observed(), pvc)
-        && pvc.goesWithItsPod(spec)
+        && pvc.isCascadeDeleted(spec)
         && isScaledDown(spec, topology, pvc);
   }
 
   /** Returns whether the pod was scaled down or its rack removed. Hibernated pods do not count. */
   private static boolean isScaledDown(ClusterSpec spec, RackTopology topology, Pvc pvc) {
-    Optional<RackStatefulSet> set = topology.set(pvc.rack());
-    return set.map(one -> one.isSettled() && pvc.ordinal() >= one.held())
+    Optional<RackStatefulSet> set = topology.forRack(pvc.rack());
+    return set.map(one -> one.isObserved() && pvc.ordinal() >= one.replicasIncludingHibernated())
         .orElseGet(() -> spec.rack(pvc.rack()).isEmpty());
   }
 

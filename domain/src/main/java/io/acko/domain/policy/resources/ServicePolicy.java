@@ -17,7 +17,7 @@ import java.util.Optional;
 public final class ServicePolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     List<Step> steps =
         new ArrayList<>(context.apply(ServiceManifests.headless(context.resource())));
     steps.addAll(PodServices.of(context));
@@ -29,7 +29,7 @@ public final class ServicePolicy implements ReconcilePolicy {
     Optional<NetworkSettings.SeedLoadBalancer> desired =
         context.spec().networking().seedLoadBalancer();
     if (desired.isPresent()) {
-      return ClientServices.keep(context, ServiceManifests.seed(context.resource(), desired.get()));
+      return ClientServices.apply(context, ServiceManifests.seed(context.resource(), desired.get()));
     }
     String reason = "spec.seedsFinderServices.loadBalancer was removed";
     return context

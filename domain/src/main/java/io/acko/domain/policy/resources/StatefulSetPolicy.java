@@ -29,7 +29,7 @@ import java.util.Optional;
 public final class StatefulSetPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     List<Step> steps = new ArrayList<>();
     List<Rack> racks = context.spec().racks();
     // Only scales up. ScaleDownPolicy removes pods, after the safety checks.
@@ -49,13 +49,13 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
    */
   private static List<Step> removedRack(ReconcileContext context, Rack rack) {
     ObjectRef ref = context.names().statefulSet(rack.id());
-    Optional<RackStatefulSet> set = RackTopology.of(context.observed()).set(rack.id());
+    Optional<RackStatefulSet> set = RackTopology.of(context.observed()).forRack(rack.id());
     JsonArray pvcs =
         StatefulSetManifest.claimTemplates(
             context.resource(), rack, set.map(RackStatefulSet::object));
     JsonObject spec = JsonObject.build().putUnlessEmpty("volumeClaimTemplates", pvcs).build();
     Manifest known = new Manifest(ref, JsonObject.of("spec", spec));
-    return set.filter(one -> known.isHeldBy(one.object()))
+    return set.filter(one -> known.matches(one.object()))
         .filter(one -> claims(one.object()) == pvcs.items().size())
         .map(
             one ->
@@ -80,11 +80,11 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
 
   /** The hibernated replica count is removed in the same write that restores the replicas. */
   private static JsonObject annotations(ReconcileContext context, Rack rack, int size) {
-    Optional<RackStatefulSet> set = RackTopology.of(context.observed()).set(rack.id());
+    Optional<RackStatefulSet> set = RackTopology.of(context.observed()).forRack(rack.id());
     JsonObject adopted =
         LegacyHashAlias.annotations(context.resource(), rack, set.map(RackStatefulSet::object));
-    return set.filter(one -> size == 0 && one.asleep() > 0)
-        .map(one -> adopted.with(ObjectNames.ASLEEP, JsonValue.of(String.valueOf(one.asleep()))))
+    return set.filter(one -> size == 0 && one.hibernatedReplicas() > 0)
+        .map(one -> adopted.with(ObjectNames.HIBERNATED_REPLICAS, JsonValue.of(String.valueOf(one.hibernatedReplicas()))))
         .orElse(adopted);
   }
 }

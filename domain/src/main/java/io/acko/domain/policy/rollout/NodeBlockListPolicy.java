@@ -30,7 +30,7 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
   private static final Duration RECHECK = Duration.ofMinutes(1);
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     List<ObservedPod> blockedPods = blockedPods(context);
     if (blockedPods.isEmpty()) {
       return new PolicyResult.InSync();
@@ -46,9 +46,9 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
    * Returns the pods on blocked nodes, highest ordinal first, or only a pod whose server is down.
    */
   private static List<ObservedPod> blockedPods(ReconcileContext context) {
-    Set<String> blocked = context.spec().blockedMachines();
+    Set<String> blocked = context.spec().blockedNodes();
     List<ObservedPod> all =
-        RackTopology.of(context.observed()).sets().stream()
+        RackTopology.of(context.observed()).statefulSets().stream()
             .flatMap(set -> set.pods().reversed().stream())
             .flatMap(name -> context.observed().pod(name).stream())
             .filter(pod -> !pod.terminating() && pod.isOnAnyNodeOf(blocked))
@@ -61,10 +61,10 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
   private static Optional<String> obstacle(ReconcileContext context, ObservedPod pod) {
     Rack rack =
         RackTopology.of(context.observed())
-            .setOf(pod.name())
-            .flatMap(RackStatefulSet::wanted)
+            .forPod(pod.name())
+            .flatMap(RackStatefulSet::rack)
             .orElse(Rack.IMPLICIT);
-    return ReschedulingCheck.obstacle(context.observed(), pod, rack);
+    return ReschedulingCheck.blocker(context.observed(), pod, rack);
   }
 
   private static PolicyResult move(ReconcileContext context, ObservedPod pod) {

@@ -28,11 +28,11 @@ import java.util.stream.Collectors;
 public final class OperationPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     return context
-        .ledger()
+        .operatorState()
         .operation()
-        .filter(OperationState::isUnderWay)
+        .filter(OperationState::isInProgress)
         .map(run -> advance(context, run))
         .orElseGet(PolicyResult.InSync::new);
   }
@@ -40,7 +40,7 @@ public final class OperationPolicy implements ReconcilePolicy {
   /** Waits for the previously restarted pod, even if maxIgnorablePods would ignore it. */
   private static PolicyResult advance(ReconcileContext context, OperationState run) {
     List<ObservedPod> remaining = remaining(context, run);
-    if (remaining.size() < run.due().size()) {
+    if (remaining.size() < run.pendingPods().size()) {
       return awaitOthers(context, run, remaining);
     }
     return remaining.stream()
@@ -52,10 +52,10 @@ public final class OperationPolicy implements ReconcilePolicy {
 
   /** Returns the pods that still have the UID recorded at the start of the operation. */
   private static List<ObservedPod> remaining(ReconcileContext context, OperationState run) {
-    return RackTopology.of(context.observed()).sets().stream()
+    return RackTopology.of(context.observed()).statefulSets().stream()
         .flatMap(set -> set.pods().reversed().stream())
         .flatMap(name -> context.observed().pod(name).stream())
-        .filter(pod -> !pod.terminating() && run.isDue(pod.name(), pod.uid()))
+        .filter(pod -> !pod.terminating() && run.isPending(pod.name(), pod.uid()))
         .toList();
   }
 
@@ -88,7 +88,7 @@ public final class OperationPolicy implements ReconcilePolicy {
       ReconcileContext context, OperationState run, List<ObservedPod> remaining) {
     List<String> names = remaining.stream().map(ObservedPod::name).toList();
     String others =
-        run.due().keySet().stream()
+        run.pendingPods().keySet().stream()
             .filter(name -> !names.contains(name))
             .map(name -> name + problem(context, name))
             .collect(Collectors.joining(", "));

@@ -19,8 +19,8 @@ final class RemovedRackCleanup {
 
   static List<Step> of(ReconcileContext context, RackTopology topology) {
     return Stream.concat(
-            topology.sets().stream()
-                .filter(set -> set.wanted().isEmpty() && isEmpty(context, set))
+            topology.statefulSets().stream()
+                .filter(set -> set.rack().isEmpty() && isEmpty(context, set))
                 .map(RackStatefulSet::object),
             context.observed().objects().values().stream()
                 .filter(object -> isOrphanedConfigMap(context, topology, object)))
@@ -31,8 +31,8 @@ final class RemovedRackCleanup {
 
   /** The StatefulSet has 0 replicas, its controller has observed that, and no pod is left. */
   private static boolean isEmpty(ReconcileContext context, RackStatefulSet set) {
-    return set.held() == 0
-        && set.isSettled()
+    return set.replicasIncludingHibernated() == 0
+        && set.isObserved()
         && context.observed().pods().stream()
             .noneMatch(pod -> pod.name().startsWith(set.name() + "-"));
   }
@@ -47,7 +47,7 @@ final class RemovedRackCleanup {
     boolean ours = object.owner().equals(Optional.of(context.resource().uid()));
     return ours
         && rack.filter(id -> context.spec().rack(id).isEmpty())
-            .filter(id -> topology.set(id).isEmpty())
+            .filter(id -> topology.forRack(id).isEmpty())
             .isPresent();
   }
 

@@ -27,8 +27,8 @@ import java.util.function.Predicate;
  */
 record RollingRestartPlan(
     ObservedCluster observed,
-    OperatorState ledger,
-    RackTopology formation,
+    OperatorState operatorState,
+    RackTopology topology,
     PodRevisions revisions,
     List<ObservedPod> outdated) {
 
@@ -36,7 +36,7 @@ record RollingRestartPlan(
     RackTopology formation = RackTopology.of(observed);
     PodRevisions revisions = PodRevisions.of(observed);
     List<ObservedPod> outdated = new ArrayList<>();
-    for (RackStatefulSet set : formation.sets()) {
+    for (RackStatefulSet set : formation.statefulSets()) {
       for (String name : set.pods().reversed()) {
         observed
             .pod(name)
@@ -51,7 +51,7 @@ record RollingRestartPlan(
    * Returns the first pod to repair: one that is down, then one that is unready, then one in a
    * separate cluster, then one with a lost volume.
    */
-  Optional<ObservedPod> broken() {
+  Optional<ObservedPod> nextRepair() {
     return first(pod -> pod.server().isKnownToBeDown())
         .or(() -> first(pod -> pod.server() != ServerContainerState.READY))
         .or(() -> first(this::isStray))
@@ -63,7 +63,7 @@ record RollingRestartPlan(
    * node.
    */
   private Optional<ObservedPod> withLostVolume() {
-    return observed.pods().stream().filter(pod -> LostLocalPvcs.hold(observed, pod)).findFirst();
+    return observed.pods().stream().filter(pod -> LostLocalPvcs.block(observed, pod)).findFirst();
   }
 
   private Optional<ObservedPod> first(Predicate<ObservedPod> test) {
@@ -74,8 +74,8 @@ record RollingRestartPlan(
    * Requires a recorded node loss. In a cluster of two, the pod that stayed also looks isolated.
    */
   private boolean isStray(ObservedPod pod) {
-    return ledger.disruption().lostNodes().containsKey(pod.name())
-        && SplitBrainNodes.isStray(observed, pod.name());
+    return operatorState.disruption().lostNodes().containsKey(pod.name())
+        && SplitBrainNodes.isIsolated(observed, pod.name());
   }
 
   /**
@@ -91,9 +91,9 @@ record RollingRestartPlan(
     if (staying.isEmpty()) {
       return List.of();
     }
-    Optional<RackStatefulSet> set = formation.setOf(staying.getFirst().name());
+    Optional<RackStatefulSet> set = topology.forPod(staying.getFirst().name());
     return staying.stream()
-        .filter(pod -> formation.setOf(pod.name()).equals(set))
+        .filter(pod -> topology.forPod(pod.name()).equals(set))
         .limit(set.map(this::batch).orElse(1))
         .toList();
   }
@@ -103,9 +103,9 @@ record RollingRestartPlan(
   }
 
   RestartReason reason(ObservedPod pod) {
-    return Optional.ofNullable(revisions.superseded().get(pod.name()))
+    return Optional.ofNullable(revisions.outdated().get(pod.name()))
         .orElse(
-            LostLocalPvcs.hold(observed, pod)
+            LostLocalPvcs.block(observed, pod)
                 ? RestartReason.NODE_GONE
                 : RestartReason.MANUAL_RESTART);
   }
@@ -117,7 +117,7 @@ record RollingRestartPlan(
   private int batch(RackStatefulSet set) {
     int asked =
         observed.resource().spec().restartBatch().map(share -> share.of(set.replicas())).orElse(1);
-    return hasCanary(set) ? Math.max(1, Math.min(asked, ReplicaTolerance.spare(observed))) : 1;
+    return hasCanary(set) ? Math.max(1, Math.min(asked, ReplicaTolerance.maxNodesDown(observed))) : 1;
   }
 
   /** Checks this rack only, because a change may affect a single rack. */
@@ -134,12 +134,12 @@ record RollingRestartPlan(
   private boolean wouldFallBelowMinClusterSize() {
     return observed.resource().status().appliedSpec().map(ClusterSpec::read).stream()
         .flatMap(spec -> spec.racks().stream().map(rack -> ServerConfig.of(spec, rack)))
-        .anyMatch(config -> config.leastServers() > observed.resource().spec().size());
+        .anyMatch(config -> config.minClusterSize() > observed.resource().spec().size());
   }
 
   private boolean isSurplus(ObservedPod pod) {
-    return formation
-        .setOf(pod.name())
+    return topology
+        .forPod(pod.name())
         .filter(set -> set.pods().indexOf(pod.name()) >= set.target())
         .isPresent();
   }

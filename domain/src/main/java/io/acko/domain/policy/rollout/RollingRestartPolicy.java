@@ -27,14 +27,14 @@ import java.util.stream.Stream;
 public final class RollingRestartPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
-    RollingRestartPlan rollout = RollingRestartPlan.of(context.observed(), context.ledger());
-    Optional<ObservedPod> broken = rollout.broken().filter(pod -> needsRepair(context, pod));
+  public PolicyResult evaluate(ReconcileContext context) {
+    RollingRestartPlan rollout = RollingRestartPlan.of(context.observed(), context.operatorState());
+    Optional<ObservedPod> broken = rollout.nextRepair().filter(pod -> needsRepair(context, pod));
     if (broken.isPresent()) {
       return repair(context, rollout, broken.get());
     }
     // Hibernated pods get the new revision when they resume.
-    List<ObservedPod> next = context.resource().rests() ? List.of() : rollout.next();
+    List<ObservedPod> next = context.resource().isHibernatedOrResuming() ? List.of() : rollout.next();
     return next.isEmpty() ? new PolicyResult.InSync() : restart(context, rollout, next);
   }
 
@@ -42,7 +42,7 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
    * During a resume, only pods that are down are repaired. The unready ones are waiting for them.
    */
   private static boolean needsRepair(ReconcileContext context, ObservedPod pod) {
-    return context.ledger().hibernation().isEmpty() || pod.server().isKnownToBeDown();
+    return context.operatorState().hibernation().isEmpty() || pod.server().isKnownToBeDown();
   }
 
   private static PolicyResult restart(
@@ -65,7 +65,7 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
     // repair forever.
     boolean guarded =
         !pod.server().isKnownToBeDown()
-            && context.hasEverComeTogether()
+            && context.hasEverFormed()
             && rollout.hasOthersThan(pod);
     return DisruptionPlanner.plan(
         context,

@@ -23,7 +23,7 @@ import java.util.Optional;
 public final class ScaleDownPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     RackTopology topology = RackTopology.of(context.observed());
     return cleanup(context, topology)
         .or(() -> removal(context, topology))
@@ -33,20 +33,20 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
   /** An empty StatefulSet is kept while its last pod may still be restored by a rollback. */
   private static Optional<PolicyResult> cleanup(ReconcileContext context, RackTopology topology) {
     List<Step> steps =
-        context.ledger().disruption().scaleDown().isPresent()
+        context.operatorState().disruption().scaleDown().isPresent()
             ? List.of()
             : RemovedRackCleanup.of(context, topology);
     return steps.isEmpty() ? Optional.empty() : Optional.of(new PolicyResult.Apply(steps));
   }
 
   private static Optional<PolicyResult> removal(ReconcileContext context, RackTopology topology) {
-    return topology.sets().stream()
+    return topology.statefulSets().stream()
         .filter(set -> set.surplus() > 0)
         .max(Comparator.comparingInt(RackStatefulSet::surplus))
         .map(
             set ->
                 context
-                    .ledger()
+                    .operatorState()
                     .disruption()
                     .scaleDownRollback()
                     .map(ScaleDownPolicy::rolledBack)

@@ -32,12 +32,12 @@ import java.util.stream.Stream;
 public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     return restore(context)
         .or(
             () ->
                 context
-                    .ledger()
+                    .operatorState()
                     .disruption()
                     .scaleDown()
                     .flatMap(scaleDown -> follow(context, scaleDown)))
@@ -48,14 +48,14 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
   private static Optional<PolicyResult> restore(ReconcileContext context) {
     RackTopology topology = RackTopology.of(context.observed());
     return context
-        .ledger()
+        .operatorState()
         .disruption()
         .scaleDownRollback()
         .flatMap(
             rollback ->
                 topology
                     .named(rollback.statefulSet())
-                    .filter(set -> set.held() < rollback.replicas())
+                    .filter(set -> set.replicasIncludingHibernated() < rollback.replicas())
                     .map(set -> new PolicyResult.Apply(List.of(scaleBack(set, rollback)))));
   }
 
@@ -71,7 +71,7 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
   /** Does not block while the cluster is unstable, because pods may need a repair first. */
   private static Optional<PolicyResult> follow(
       ReconcileContext context, ScaleDownProgress scaleDown) {
-    return switch (DisruptionGuard.rest(context.observed(), context.ledger(), context.now())) {
+    return switch (DisruptionGuard.checkStable(context.observed(), context.operatorState(), context.now())) {
       case SafetyResult.Unsafe _ -> Optional.empty();
       case SafetyResult.Safe _ ->
           Optional.of(
@@ -83,9 +83,9 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
 
   /** Removing a pod that was not ready cannot change the record counts. */
   private static Optional<String> missing(ReconcileContext context, ScaleDownProgress scaleDown) {
-    return scaleDown.served()
+    return scaleDown.wasReady()
         ? RecordCountCheck.missing(
-            scaleDown.removal().records(), context.observed(), context.ledger(), context.now())
+            scaleDown.scaleDown().recordCounts(), context.observed(), context.operatorState(), context.now())
         : Optional.empty();
   }
 
@@ -93,8 +93,8 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
       ReconcileContext context, ScaleDownProgress scaleDown, String missing) {
     ScaleDownRollback rollback =
         new ScaleDownRollback(
-            scaleDown.removal().statefulSet(),
-            scaleDown.removal().replicas(),
+            scaleDown.scaleDown().statefulSet(),
+            scaleDown.scaleDown().replicas(),
             missing,
             context.resource().generation());
     return new PolicyResult.Wait(
@@ -106,7 +106,7 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
             Optional.empty()),
         Optional.of(
             context
-                .ledger()
+                .operatorState()
                 .withDisruption(
                     state ->
                         state.withoutScaleDown().withScaleDownRollback(Optional.of(rollback)))));
@@ -123,15 +123,15 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
     return new PolicyResult.Apply(
         List.of(clearSeeds),
         Optional.empty(),
-        Optional.of(context.ledger().withDisruption(state -> state.withoutScaleDown())));
+        Optional.of(context.operatorState().withDisruption(state -> state.withoutScaleDown())));
   }
 
   private static Stream<HostAndPort> seeds(
       ReconcileContext context, ScaleDownProgress scaleDown, String pod) {
     Rack rack =
         RackTopology.of(context.observed())
-            .named(scaleDown.removal().statefulSet())
-            .flatMap(RackStatefulSet::wanted)
+            .named(scaleDown.scaleDown().statefulSet())
+            .flatMap(RackStatefulSet::rack)
             .orElse(Rack.IMPLICIT);
     int port = ServerConfig.of(context.spec(), rack).heartbeatPort();
     return context.names().podAddresses(pod).stream().map(host -> new HostAndPort(host, port));

@@ -18,12 +18,12 @@ import java.util.stream.IntStream;
 public final class ScaleUpBlockedPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     List<Rack> racks = context.spec().racks();
     List<Integer> replicas = ScaleUpCalculator.replicas(context.observed());
     return IntStream.range(0, racks.size())
         .filter(i -> replicas.get(i) < context.spec().rackSizes().get(i))
-        .mapToObj(i -> StalePvcCheck.obstacle(context.observed(), racks.get(i), replicas.get(i)))
+        .mapToObj(i -> StalePvcCheck.blocker(context.observed(), racks.get(i), replicas.get(i)))
         .flatMap(Optional::stream)
         .findFirst()
         .<PolicyResult>map(

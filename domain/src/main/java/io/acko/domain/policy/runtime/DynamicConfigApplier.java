@@ -21,46 +21,46 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Applies a dynamic configuration change to the running Aerospike nodes. */
-record DynamicConfigApplier(ReconcileContext situation, DynamicConfigPlan plan) {
+record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
 
   /** Records the current values of all nodes before any command is sent. */
   PolicyResult begin() {
-    Optional<PolicyResult> waiting = SetConfigSteps.unknown(situation, plan.targets());
+    Optional<PolicyResult> waiting = SetConfigSteps.unknown(context, plan.targets());
     if (waiting.isPresent()) {
       return waiting.get();
     }
-    if (SetConfigSteps.differing(situation, plan.targets()).isEmpty()) {
+    if (SetConfigSteps.differing(context, plan.targets()).isEmpty()) {
       return PolicyResult.of(recordHashes());
     }
     SortedMap<String, Uid> servers = new TreeMap<>();
     plan.targets().forEach((pod, target) -> servers.put(pod, target.pod().uid()));
     return recordRollout(
         new DynamicConfigRollout(
-            plan.wish(),
+            plan.changeHash(),
             DynamicConfigRollout.Stage.APPLYING,
             0,
             servers,
             hashes(),
             readings(),
             new TreeMap<>(),
-            situation.now().truncatedTo(ChronoUnit.MILLIS)));
+            context.now().truncatedTo(ChronoUnit.MILLIS)));
   }
 
-  PolicyResult goOn(DynamicConfigRollout rollout) {
+  PolicyResult advance(DynamicConfigRollout rollout) {
     if (!coversAllTargets(rollout)) {
       return extend(rollout);
     }
-    SortedMap<String, Target> differing = SetConfigSteps.differing(situation, plan.targets());
-    if (!differing.isEmpty() && rollout.tries() < SetConfigSteps.TRIES) {
+    SortedMap<String, Target> differing = SetConfigSteps.differing(context, plan.targets());
+    if (!differing.isEmpty() && rollout.attempts() < SetConfigSteps.MAX_ATTEMPTS) {
       return send(rollout, differing);
     }
     if (!differing.isEmpty()) {
       return recordRollout(
           rollout
-              .in(DynamicConfigRollout.Stage.RESTORING)
-              .refusedBy(SetConfigSteps.refusals(situation, differing)));
+              .withStage(DynamicConfigRollout.Stage.RESTORING)
+              .withRejected(SetConfigSteps.rejections(context, differing)));
     }
-    return SetConfigSteps.unknown(situation, plan.targets()).orElseGet(this::finish);
+    return SetConfigSteps.unknown(context, plan.targets()).orElseGet(this::finish);
   }
 
   private boolean coversAllTargets(DynamicConfigRollout rollout) {
@@ -68,17 +68,17 @@ record DynamicConfigApplier(ReconcileContext situation, DynamicConfigPlan plan) 
         .allMatch(
             target ->
                 Optional.of(target.pod().uid())
-                    .equals(Optional.ofNullable(rollout.servers().get(target.pod().name()))));
+                    .equals(Optional.ofNullable(rollout.pods().get(target.pod().name()))));
   }
 
   /** Adds the nodes that have restarted meanwhile with the previous configuration file. */
   private PolicyResult extend(DynamicConfigRollout rollout) {
-    Optional<PolicyResult> waiting = SetConfigSteps.unknown(situation, plan.targets());
+    Optional<PolicyResult> waiting = SetConfigSteps.unknown(context, plan.targets());
     if (waiting.isPresent()) {
       return waiting.get();
     }
-    SortedMap<String, Uid> servers = new TreeMap<>(rollout.servers());
-    SortedMap<String, SortedMap<String, String>> before = new TreeMap<>(rollout.before());
+    SortedMap<String, Uid> servers = new TreeMap<>(rollout.pods());
+    SortedMap<String, SortedMap<String, String>> before = new TreeMap<>(rollout.previousValues());
     plan.targets()
         .forEach(
             (pod, target) -> {
@@ -89,14 +89,14 @@ record DynamicConfigApplier(ReconcileContext situation, DynamicConfigPlan plan) 
             });
     return recordRollout(
         new DynamicConfigRollout(
-            rollout.wish(),
+            rollout.configHash(),
             rollout.stage(),
-            rollout.tries(),
+            rollout.attempts(),
             servers,
             hashes(),
             before,
-            rollout.refused(),
-            rollout.since()));
+            rollout.rejected(),
+            rollout.startTime()));
   }
 
   private PolicyResult recordRollout(DynamicConfigRollout rollout) {
@@ -105,7 +105,7 @@ record DynamicConfigApplier(ReconcileContext situation, DynamicConfigPlan plan) 
             SetConfigSteps.REASON,
             "Applying the dynamic configuration to " + String.join(", ", plan.targets().keySet()),
             Optional.of(SetConfigSteps.SOON)),
-        Optional.of(situation.ledger().withDynamicConfig(Optional.of(rollout))));
+        Optional.of(context.operatorState().withDynamicConfig(Optional.of(rollout))));
   }
 
   private PolicyResult send(DynamicConfigRollout rollout, SortedMap<String, Target> differing) {
@@ -114,12 +114,12 @@ record DynamicConfigApplier(ReconcileContext situation, DynamicConfigPlan plan) 
         (pod, target) -> {
           List<AdminCommand> commands =
               target.settings().stream()
-                  .filter(setting -> !SetConfigSteps.has(situation, pod, setting, setting.value()))
-                  .map(setting -> setting.orderFor(setting.value()))
+                  .filter(setting -> !SetConfigSteps.has(context, pod, setting, setting.value()))
+                  .map(setting -> setting.commandFor(setting.value()))
                   .toList();
-          SetConfigSteps.step(situation, pod, commands).ifPresent(steps::add);
+          SetConfigSteps.step(context, pod, commands).ifPresent(steps::add);
         });
-    return SetConfigSteps.acting(situation, steps, rollout.triedAgain());
+    return SetConfigSteps.apply(context, steps, rollout.withNextAttempt());
   }
 
   /**
@@ -127,23 +127,23 @@ record DynamicConfigApplier(ReconcileContext situation, DynamicConfigPlan plan) 
    */
   private PolicyResult finish() {
     List<Step> steps = new ArrayList<>();
-    if (plan.targets().values().stream().anyMatch(Target::together)) {
+    if (plan.targets().values().stream().anyMatch(Target::unanimous)) {
       steps.add(
           new Step.SendInfoCommands(
-              situation.names().self(),
-              situation.observed().servers(),
+              context.names().self(),
+              context.observed().servers(),
               List.of(new AdminCommand.Recluster())));
     }
     steps.addAll(recordHashes());
     return new PolicyResult.Apply(
         steps,
         Optional.empty(),
-        Optional.of(situation.ledger().withDynamicConfig(Optional.empty())));
+        Optional.of(context.operatorState().withDynamicConfig(Optional.empty())));
   }
 
   private List<Step> recordHashes() {
     return plan.targets().values().stream()
-        .filter(Target::whole)
+        .filter(Target::avoidsRestart)
         .<Step>map(
             target ->
                 new Step.RecordConfigHash(
@@ -166,8 +166,8 @@ record DynamicConfigApplier(ReconcileContext situation, DynamicConfigPlan plan) 
       SortedMap<String, String> values = new TreeMap<>();
       for (DynamicSetting setting : target.getValue().settings()) {
         Reading<String> reading =
-            situation.observed().aerospike().settings().of(target.getKey(), setting.beginning());
-        reading.known().ifPresent(value -> values.put(setting.beginning(), value));
+            context.observed().aerospike().settings().of(target.getKey(), setting.commandPrefix());
+        reading.known().ifPresent(value -> values.put(setting.commandPrefix(), value));
       }
       all.put(target.getKey(), values);
     }

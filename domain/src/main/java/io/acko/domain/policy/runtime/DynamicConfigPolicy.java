@@ -17,11 +17,11 @@ import java.util.Optional;
 public final class DynamicConfigPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
-    Optional<DynamicConfigPlan> plan = context.live();
-    Optional<DynamicConfigRollout> rollout = context.ledger().dynamicConfig();
+  public PolicyResult evaluate(ReconcileContext context) {
+    Optional<DynamicConfigPlan> plan = context.dynamicConfigPlan();
+    Optional<DynamicConfigRollout> rollout = context.operatorState().dynamicConfig();
     if (rollout.isPresent() && isSuperseded(plan, rollout.get())) {
-      return new DynamicConfigRollback(context, rollout.get()).thenForget();
+      return new DynamicConfigRollback(context, rollout.get()).rollBackSuperseded();
     }
     if (plan.isEmpty()) {
       return new PolicyResult.InSync();
@@ -31,9 +31,9 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
         .map(
             begun ->
                 switch (begun.stage()) {
-                  case APPLYING -> applier.goOn(begun);
-                  case RESTORING -> new DynamicConfigRollback(context, begun).thenRest();
-                  case RESTORED -> new DynamicConfigRollback(context, begun).rest();
+                  case APPLYING -> applier.advance(begun);
+                  case RESTORING -> new DynamicConfigRollback(context, begun).rollBackRejected();
+                  case RESTORED -> new DynamicConfigRollback(context, begun).blockRestarts();
                 })
         .orElseGet(applier::begin);
   }
@@ -41,6 +41,6 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
   /** A rollout for a different configuration is rolled back before a new one starts. */
   private static boolean isSuperseded(
       Optional<DynamicConfigPlan> plan, DynamicConfigRollout rollout) {
-    return plan.filter(desired -> desired.wish().equals(rollout.wish())).isEmpty();
+    return plan.filter(desired -> desired.changeHash().equals(rollout.configHash())).isEmpty();
   }
 }

@@ -13,30 +13,30 @@ import java.util.List;
 import java.util.Optional;
 
 /** Restores the values that the Aerospike nodes had before a dynamic configuration change. */
-record DynamicConfigRollback(ReconcileContext situation, DynamicConfigRollout trial) {
+record DynamicConfigRollback(ReconcileContext context, DynamicConfigRollout rollout) {
 
   /** Rolls back a superseded change and then discards its state. */
-  PolicyResult thenForget() {
-    return trial.stage() == DynamicConfigRollout.Stage.RESTORED
-        ? store(situation.ledger().withDynamicConfig(Optional.empty()))
-        : restoreThenStore(situation.ledger().withDynamicConfig(Optional.empty()));
+  PolicyResult rollBackSuperseded() {
+    return rollout.stage() == DynamicConfigRollout.Stage.RESTORED
+        ? store(context.operatorState().withDynamicConfig(Optional.empty()))
+        : restoreThenStore(context.operatorState().withDynamicConfig(Optional.empty()));
   }
 
   /** Rolls back a rejected change and records it as rejected. */
-  PolicyResult thenRest() {
+  PolicyResult rollBackRejected() {
     return restoreThenStore(
-        situation
-            .ledger()
-            .withDynamicConfig(Optional.of(trial.in(DynamicConfigRollout.Stage.RESTORED))));
+        context
+            .operatorState()
+            .withDynamicConfig(Optional.of(rollout.withStage(DynamicConfigRollout.Stage.RESTORED))));
   }
 
   /**
    * Blocks restarts, so that a rejected configuration is not tried on a starting node. If a pod is
    * unhealthy, the rolling restart may proceed to repair it.
    */
-  PolicyResult rest() {
+  PolicyResult blockRestarts() {
     boolean broken =
-        situation.observed().pods().stream()
+        context.observed().pods().stream()
             .anyMatch(pod -> pod.server() != ServerContainerState.READY);
     return broken
         ? new PolicyResult.InSync()
@@ -50,8 +50,8 @@ record DynamicConfigRollback(ReconcileContext situation, DynamicConfigRollout tr
   }
 
   private PolicyResult restoreThenStore(OperatorState after) {
-    List<ConfigDrift> drifts = ConfigDrift.of(situation.observed(), trial);
-    List<ConfigDrift> known = drifts.stream().filter(drift -> drift.has().isPresent()).toList();
+    List<ConfigDrift> drifts = ConfigDrift.of(context.observed(), rollout);
+    List<ConfigDrift> known = drifts.stream().filter(drift -> drift.actual().isPresent()).toList();
     if (known.isEmpty()) {
       return drifts.isEmpty()
           ? store(after)
@@ -60,23 +60,23 @@ record DynamicConfigRollback(ReconcileContext situation, DynamicConfigRollout tr
     List<Step> steps = new ArrayList<>();
     for (String pod : known.stream().map(ConfigDrift::pod).distinct().toList()) {
       SetConfigSteps.step(
-              situation,
+              context,
               pod,
               known.stream()
                   .filter(drift -> drift.pod().equals(pod))
-                  .map(drift -> drift.setting().orderFor(drift.setting().value()))
+                  .map(drift -> drift.setting().commandFor(drift.setting().value()))
                   .toList()
                   .reversed())
           .ifPresent(steps::add);
     }
     DynamicConfigRollout restoring =
-        trial.stage() == DynamicConfigRollout.Stage.RESTORING
-            ? trial
-            : trial.in(DynamicConfigRollout.Stage.RESTORING);
-    return SetConfigSteps.acting(
-        situation,
+        rollout.stage() == DynamicConfigRollout.Stage.RESTORING
+            ? rollout
+            : rollout.withStage(DynamicConfigRollout.Stage.RESTORING);
+    return SetConfigSteps.apply(
+        context,
         steps,
-        restoring.tries() < SetConfigSteps.TRIES ? restoring.triedAgain() : restoring);
+        restoring.attempts() < SetConfigSteps.MAX_ATTEMPTS ? restoring.withNextAttempt() : restoring);
   }
 
   private PolicyResult store(OperatorState after) {

@@ -16,44 +16,44 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Compares the desired replication factors with those of the running nodes and the ConfigMaps. */
-record NodeReplicationFactors(ReconcileContext situation, ReplicationFactors wanted) {
+record NodeReplicationFactors(ReconcileContext context, ReplicationFactors desired) {
 
   private ObservedCluster observed() {
-    return situation.observed();
+    return context.observed();
   }
 
   /**
    * Returns whether a ConfigMap would start a node with a replication factor other than the desired
    * one.
    */
-  boolean wouldStartOtherwise() {
+  boolean configMapsDiffer() {
     return observed().objects().values().stream()
         .filter(object -> object.ref().kind() == ObjectKind.CONFIG_MAP)
         .filter(object -> isOfARack(object.ref()))
         .map(object -> ReplicationFactors.inFile(object.body().map("data")))
-        .anyMatch(wanted::differFrom);
+        .anyMatch(desired::differFrom);
   }
 
   private boolean isOfARack(ObjectRef ref) {
-    return situation.owned(ref).isPresent() && situation.names().rackOf(ref).isPresent();
+    return context.owned(ref).isPresent() && context.names().rackOf(ref).isPresent();
   }
 
   /** Returns the nodes that are known to run with a different replication factor. */
-  List<AerospikeEndpoint> others() {
+  List<AerospikeEndpoint> outdatedNodes() {
     return observed().servers().stream()
-        .filter(node -> running(node.pod()).known().filter(wanted::differFrom).isPresent())
+        .filter(node -> running(node.pod()).known().filter(desired::differFrom).isPresent())
         .toList();
   }
 
   Reading<ReplicationFactors> running(String pod) {
-    return observed().node(pod).then(ReplicationFactors::of);
+    return observed().node(pod).flatMap(ReplicationFactors::of);
   }
 
   /**
    * Returns the commands that set the desired factors on a node; none if its factors are unknown.
    */
-  List<AdminCommand> orders(String pod) {
-    return running(pod).known().map(wanted::orders).orElse(List.of());
+  List<AdminCommand> commands(String pod) {
+    return running(pod).known().map(desired::commandsFrom).orElse(List.of());
   }
 
   /**
@@ -73,7 +73,7 @@ record NodeReplicationFactors(ReconcileContext situation, ReplicationFactors wan
             unknown.add(pod.name() + " is terminating");
           } else {
             running(pod.name())
-                .unknown()
+                .unknownReason()
                 .ifPresent(
                     why ->
                         unknown.add(pod.name() + " did not report its replication factor: " + why));
@@ -96,7 +96,7 @@ record NodeReplicationFactors(ReconcileContext situation, ReplicationFactors wan
    * Returns whether the cluster is stable but its effective replication factor lags the configured
    * one.
    */
-  boolean goByOthers() {
+  boolean needsRecluster() {
     return observed().servers().stream()
             .allMatch(
                 node -> observed().node(node.pod()).known().filter(this::isStable).isPresent())
@@ -124,11 +124,11 @@ record NodeReplicationFactors(ReconcileContext situation, ReplicationFactors wan
   private static boolean isLagging(ObservedNamespace namespace) {
     return namespace
         .wantedReplicationFactor()
-        .then(
+        .flatMap(
             factor ->
                 namespace
                     .clusterSize()
-                    .then(
+                    .flatMap(
                         size ->
                             namespace
                                 .replicationFactor()

@@ -39,7 +39,7 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
   private static final Duration SOON = Duration.ofSeconds(5);
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     // The template may set the replication factor, and nothing is applied without it.
     if (context.resource().template() instanceof TemplateResolution.Unavailable) {
       return new PolicyResult.InSync();
@@ -47,8 +47,8 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
     NodeReplicationFactors servers =
         new NodeReplicationFactors(context, ReplicationFactors.of(context.spec()));
     List<String> unknown = servers.unknown();
-    List<AerospikeEndpoint> others = servers.others();
-    boolean changes = servers.wouldStartOtherwise();
+    List<AerospikeEndpoint> others = servers.outdatedNodes();
+    boolean changes = servers.configMapsDiffer();
     if (changes && !unknown.isEmpty()) {
       return waiting(unknown);
     }
@@ -78,10 +78,10 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
             .<Step>map(
                 node ->
                     new Step.SendInfoCommands(
-                        context.names().self(), List.of(node), servers.orders(node.pod())))
+                        context.names().self(), List.of(node), servers.commands(node.pod())))
             .toList();
     Optional<OperatorState> same =
-        Optional.of(DisruptionStateTracker.withoutIdleWord(context.ledger(), context.observed()));
+        Optional.of(DisruptionStateTracker.withoutUnstartedDisruption(context.operatorState(), context.observed()));
     return new PolicyResult.Apply(steps, same, same);
   }
 
@@ -90,7 +90,7 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
     Optional<ObservedPod> orphan =
         context.observed().pods().stream()
             .filter(ObservedPod::isServerReady)
-            .filter(pod -> OrphanNodes.isShutOut(context.observed(), pod.name()))
+            .filter(pod -> OrphanNodes.isOrphan(context.observed(), pod.name()))
             .findFirst();
     if (orphan.isPresent()) {
       return replaceOrphan(context, orphan.get());
@@ -99,7 +99,7 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
     if (resumeMigrations.isPresent()) {
       return resumeMigrations.get();
     }
-    return servers.goByOthers()
+    return servers.needsRecluster()
         ? new PolicyResult.Apply(
             List.of(
                 new Step.SendInfoCommands(
@@ -114,14 +114,14 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
    * the highest node ID.
    */
   private static Optional<PolicyResult> resumeMigrations(ReconcileContext context) {
-    if (!StalledMigrations.isWhole(context.observed(), context.ledger(), context.now())) {
+    if (!StalledMigrations.isStalledWithAllReplicas(context.observed(), context.operatorState(), context.now())) {
       return Optional.empty();
     }
     ObservedPod first = context.observed().pods().getFirst();
     DisruptionRequest request =
         DisruptionRequest.restart(List.of(first.name()), RestartReason.CONFIG_CHANGED);
-    return switch (DisruptionGuard.examine(
-        context.observed(), context.ledger(), request, context.now())) {
+    return switch (DisruptionGuard.check(
+        context.observed(), context.operatorState(), request, context.now())) {
       // The blocker may clear by itself, and other policies must not wait for it.
       case SafetyResult.Unsafe _ -> Optional.empty();
       case SafetyResult.Safe _ ->

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Steps shared by applying and rolling back a dynamic configuration change. */
 final class SetConfigSteps {
   /** How many times the same command is sent. */
-  static final int TRIES = 3;
+  static final int MAX_ATTEMPTS = 3;
 
   static final String REASON = "ApplyingDynamicConfig";
   static final Duration SOON = Duration.ofSeconds(1);
@@ -31,7 +31,7 @@ final class SetConfigSteps {
   private SetConfigSteps() {}
 
   static boolean has(ReconcileContext context, String pod, DynamicSetting setting, String value) {
-    return context.observed().aerospike().settings().of(pod, setting.beginning()).is(value);
+    return context.observed().aerospike().settings().of(pod, setting.commandPrefix()).is(value);
   }
 
   /** Returns the targets that are known to have a value other than the desired one. */
@@ -52,14 +52,14 @@ final class SetConfigSteps {
         .observed()
         .aerospike()
         .settings()
-        .of(pod, setting.beginning())
+        .of(pod, setting.commandPrefix())
         .known()
         .filter(value -> !value.equals(setting.value()))
         .isPresent();
   }
 
   /** Describes the rejected settings of each pod. */
-  static SortedMap<String, String> refusals(
+  static SortedMap<String, String> rejections(
       ReconcileContext context, SortedMap<String, Target> differing) {
     SortedMap<String, String> refusals = new TreeMap<>();
     differing.forEach(
@@ -68,7 +68,7 @@ final class SetConfigSteps {
                 pod,
                 target.settings().stream()
                     .filter(setting -> differs(context, pod, setting))
-                    .map(setting -> setting.words() + " " + setting.value())
+                    .map(setting -> setting.displayName() + " " + setting.value())
                     .collect(Collectors.joining(", "))));
     return refusals;
   }
@@ -92,9 +92,9 @@ final class SetConfigSteps {
                     .observed()
                     .aerospike()
                     .settings()
-                    .of(target.getKey(), setting.beginning())
-                    .unknown()
-                    .map(why -> target.getKey() + " did not report " + setting.words() + ": " + why)
+                    .of(target.getKey(), setting.commandPrefix())
+                    .unknownReason()
+                    .map(why -> target.getKey() + " did not report " + setting.displayName() + ": " + why)
                     .stream())
         .limit(1);
   }
@@ -120,10 +120,10 @@ final class SetConfigSteps {
    * Stores the rollout whatever the outcome of the steps, because only the read-back shows the
    * result.
    */
-  static PolicyResult acting(
+  static PolicyResult apply(
       ReconcileContext context, List<Step> steps, DynamicConfigRollout rollout) {
     Optional<OperatorState> tried =
-        Optional.of(context.ledger().withDynamicConfig(Optional.of(rollout)));
+        Optional.of(context.operatorState().withDynamicConfig(Optional.of(rollout)));
     return steps.isEmpty()
         ? new PolicyResult.Wait(
             new WaitReason(REASON, "The Aerospike nodes are unreachable", Optional.of(LATER)))

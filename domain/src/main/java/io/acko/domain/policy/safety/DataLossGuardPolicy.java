@@ -35,7 +35,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
           + "would take its records with it. Keep the replication factor at 2 or more";
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     if (context.resource().template() instanceof TemplateResolution.Unavailable) {
       return new PolicyResult.InSync();
     }
@@ -57,7 +57,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
     String what = "The spec is not applied: namespace " + namespace + " " + why + " or, ";
     return new PolicyResult.Wait(
         new WaitReason(
-            "SpecWouldLoseData", what + DataLossOverride.how(namespace), Optional.empty()));
+            "SpecWouldLoseData", what + DataLossOverride.hint(namespace), Optional.empty()));
   }
 
   /** Returns the non-empty namespaces that are in a ConfigMap but not in the spec. */
@@ -70,16 +70,16 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
 
   /** The safety checks would catch this too, but only after the second replicas are gone. */
   private static Stream<String> reducedToOneReplica(ReconcileContext context) {
-    return RackTopology.of(context.observed()).sets().stream()
+    return RackTopology.of(context.observed()).statefulSets().stream()
             .allMatch(set -> set.replicas() <= set.target())
         ? Stream.empty()
         : files(context)
-            .flatMap(ReplicationFactors.of(context.spec())::singleUnlike)
+            .flatMap(ReplicationFactors.of(context.spec())::reducedToOneFrom)
             .filter(name -> mayHaveRecords(context, name));
   }
 
   private static Stream<ReplicationFactors> files(ReconcileContext context) {
-    return RackTopology.of(context.observed()).sets().stream()
+    return RackTopology.of(context.observed()).statefulSets().stream()
         .flatMap(set -> context.owned(context.names().configMap(set.id())).stream())
         .map(file -> ReplicationFactors.inFile(file.body().map("data")));
   }
@@ -91,7 +91,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
         observed.servers().stream()
             .map(
                 server ->
-                    observed.node(server.pod()).then(node -> node.masterObjects(name)).known())
+                    observed.node(server.pod()).flatMap(node -> node.masterObjects(name)).known())
             .toList();
     boolean unknown = counts.isEmpty() || counts.stream().anyMatch(Optional::isEmpty);
     return counts.stream().anyMatch(count -> count.orElse(0L) > 0)
@@ -99,7 +99,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
   }
 
   private static Stream<String> moved(ReconcileContext context) {
-    return appliedSpec(context).filter(_ -> context.resource().rests()).stream()
+    return appliedSpec(context).filter(_ -> context.resource().isHibernatedOrResuming()).stream()
         .flatMap(
             before ->
                 runsAThirdConfiguration(context, before)
@@ -114,7 +114,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
         Stream.of(before, context.spec())
             .flatMap(spec -> spec.racks().stream().map(rack -> ServerConfig.of(spec, rack).hash()))
             .toList();
-    return context.ledger().hibernation().isEmpty()
+    return context.operatorState().hibernation().isEmpty()
         && context.observed().pods().stream()
             .anyMatch(pod -> pod.isServerReady() && !known.contains(pod.runningHash()));
   }

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 public final class FencingPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
-    OperatorState ledger = context.ledger();
+  public PolicyResult evaluate(ReconcileContext context) {
+    OperatorState ledger = context.operatorState();
     List<Step> steps =
         ledger.disruption().cancelled().stream()
             .flatMap(one -> named(one, context.observed()))
@@ -54,7 +54,7 @@ public final class FencingPolicy implements ReconcilePolicy {
                     cancelled.type() instanceof DisruptionType.Repair
                         && cancelled.pods().containsKey(pvc.pod()))
             .map(pvc -> pvc.object().ref());
-    return Stream.concat(pvcs, DisruptionProgress.untouched(cancelled, observed).stream());
+    return Stream.concat(pvcs, DisruptionProgress.remainingTargets(cancelled, observed).stream());
   }
 
   private static Optional<WritePrecondition> seen(ReconcileContext context, ObjectRef ref) {
@@ -71,6 +71,6 @@ public final class FencingPolicy implements ReconcilePolicy {
 
   /** The value is the fenced version, so that the write always changes the object. */
   private static Step fence(ObjectRef ref, WritePrecondition seen) {
-    return new Step.Annotate(ref, ObjectNames.REVOKED_VERSION, seen.version().text(), seen);
+    return new Step.Annotate(ref, ObjectNames.FENCED_VERSION, seen.version().text(), seen);
   }
 }

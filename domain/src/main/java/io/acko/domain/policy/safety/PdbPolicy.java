@@ -32,7 +32,7 @@ public final class PdbPolicy implements ReconcilePolicy {
   private static final String MAX = "maxUnavailable";
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     // The desired state is unknown without the template.
     return context.resource().template() instanceof TemplateResolution.Unavailable
         ? new PolicyResult.InSync()
@@ -79,16 +79,16 @@ public final class PdbPolicy implements ReconcilePolicy {
 
   /** Keeps a pending disruption that is awaiting confirmation. */
   private static PolicyResult kept(ReconcileContext context, List<Step> steps) {
-    return steps.isEmpty() || context.ledger().disruption().current().isEmpty()
+    return steps.isEmpty() || context.operatorState().disruption().current().isEmpty()
         ? PolicyResult.of(steps)
-        : new PolicyResult.Apply(steps, Optional.of(context.ledger()), Optional.empty());
+        : new PolicyResult.Apply(steps, Optional.of(context.operatorState()), Optional.empty());
   }
 
   private static boolean isOpen(ReconcileContext context, Optional<ObservedObject> budget) {
     return switch (PdbMode.of(
-        context.observed(), context.ledger(), context.now(), context.delays())) {
+        context.observed(), context.operatorState(), context.now(), context.delays())) {
       case ALLOWED -> true;
-      case HELD -> false;
+      case BLOCKED -> false;
       case UNDECIDED -> budget.filter(PdbPolicy::isClosed).isEmpty();
     };
   }

@@ -1,10 +1,10 @@
 package io.acko.domain.policy.safety;
 
-import io.acko.domain.failure.Finding;
+import java.util.List;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
-import java.util.List;
 
 /**
  * Fails the reconcile permanently if the spec violates a validation rule. It uses the admission
@@ -13,9 +13,9 @@ import java.util.List;
 public final class SpecValidationPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
-    List<Finding> violations =
-        context.judged().violations(isRunning(context)).stream().distinct().toList();
+  public PolicyResult evaluate(ReconcileContext context) {
+    List<ValidationFinding> violations =
+        context.validation().errors(isRunning(context)).stream().distinct().toList();
     return violations.isEmpty() ? new PolicyResult.InSync() : PolicyResult.reject(violations);
   }
 

@@ -24,7 +24,7 @@ import java.util.List;
 public final class AccessAddressPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     // The template may change which addresses are advertised.
     if (context.resource().template() instanceof TemplateResolution.Unavailable) {
       return new PolicyResult.InSync();
@@ -44,7 +44,7 @@ public final class AccessAddressPolicy implements ReconcilePolicy {
   private static Step annotate(ObservedPod pod, String text) {
     return new Step.Annotate(
         new ObjectRef(ObjectKind.POD, pod.name()),
-        ObjectNames.ADVERTISED,
+        ObjectNames.ADVERTISED_ADDRESSES,
         text,
         new WritePrecondition(pod.uid(), pod.version()));
   }

@@ -60,7 +60,7 @@ record MajorityCluster(Optional<String> key, List<ObservedMembership> all) {
    * <p>During a cluster change, nodes report the new cluster at different times. So both clusters
    * must be consistent: the number of nodes with a key equals the size that each of them reports.
    */
-  boolean isSurelyWithout(ObservedMembership one) {
+  boolean excludes(ObservedMembership one) {
     boolean inNone = one.member().is(false);
     boolean inAnother = joined(one).filter(other -> isConsistent(other)).isPresent();
     return key.filter(this::isConsistent).isPresent() && !includes(one) && (inNone || inAnother);

@@ -27,7 +27,7 @@ public final class ReadinessGatePolicy implements ReconcilePolicy {
   private static final String NOT_IN_CLUSTER = "NotInCluster";
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     List<ObservedPod> gated =
         context.observed().pods().stream().filter(pod -> pod.readiness().hasGate()).toList();
     return gated.isEmpty() ? new PolicyResult.InSync() : updateGates(context, gated);
@@ -49,7 +49,7 @@ public final class ReadinessGatePolicy implements ReconcilePolicy {
       ReconcileContext context, MajorityCluster majority, ObservedPod pod) {
     Optional<AerospikeNodeInfo> node = context.observed().node(pod.name()).known();
     return pod.readiness().gateSatisfied()
-        ? node.filter(one -> majority.isSurelyWithout(one.membership()))
+        ? node.filter(one -> majority.excludes(one.membership()))
             .map(_ -> setCondition(context, pod, false))
         : node.filter(one -> majority.includes(one.membership()))
             .filter(one -> hasItsRecords(one.migrations()))

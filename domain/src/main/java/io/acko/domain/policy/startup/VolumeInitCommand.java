@@ -23,7 +23,7 @@ final class VolumeInitCommand {
    * @param threads how many volumes are erased in parallel
    */
   static Optional<String> next(ObservedPod pod, List<VolumeInitProgress> volumes, int threads) {
-    Optional<String> current = pod.volumes().map(ObservedVolumeInit::order);
+    Optional<String> current = pod.volumes().map(ObservedVolumeInit::command);
     boolean mayGoOn = volumes.stream().allMatch(volume -> volume.isFor(pod.uid()));
     return current
         .filter(command -> mayGoOn && !command.equals(START))
@@ -32,14 +32,14 @@ final class VolumeInitCommand {
   }
 
   private static String wanted(List<VolumeInitProgress> volumes, int threads) {
-    return volumes.stream().noneMatch(VolumeInitProgress::isUnderWay)
+    return volumes.stream().noneMatch(VolumeInitProgress::isInProgress)
         ? START
         : PREPARE
             + " "
             + threads
             + volumes.stream()
-                .filter(VolumeInitProgress::isUnderWay)
-                .map(volume -> " " + volume.volume() + "=" + volume.now().text())
+                .filter(VolumeInitProgress::isInProgress)
+                .map(volume -> " " + volume.volume() + "=" + volume.currentMethod().text())
                 .collect(Collectors.joining());
   }
 

@@ -39,14 +39,14 @@ import java.util.stream.Stream;
 public final class VolumeInitPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext context) {
+  public PolicyResult evaluate(ReconcileContext context) {
     ClusterPvcs pvcs = ClusterPvcs.of(context.observed());
     RackTopology topology = RackTopology.of(context.observed());
     List<Step> steps = new ArrayList<>();
     for (ObservedPod pod : context.observed().pods()) {
       if (!pod.terminating()) {
         topology
-            .setOf(pod.name())
+            .forPod(pod.name())
             .ifPresent(set -> steps.addAll(prepare(context.spec(), pvcs, set, pod)));
       }
     }
@@ -88,13 +88,13 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
             order ->
                 new Step.Annotate(
                     new ObjectRef(ObjectKind.POD, pod.name()),
-                    ObjectNames.VOLUME_ORDER,
+                    ObjectNames.VOLUME_INIT_COMMAND,
                     order,
                     new WritePrecondition(pod.uid(), pod.version())));
   }
 
   private static Storage storage(ClusterSpec spec, RackStatefulSet set) {
-    return set.wanted().map((Rack rack) -> spec.storageOf(rack)).orElse(Storage.NONE);
+    return set.rack().map((Rack rack) -> spec.storageOf(rack)).orElse(Storage.NONE);
   }
 
   private static VolumeInitProgress progress(ClusterSpec spec, Pvc pvc) {

@@ -41,8 +41,8 @@ record VolumeInitProgress(
           Optional.of(begun(task, mark, pod, preparation));
       case VolumeInitState.InProgress(VolumeInitState.Task task, String _, Uid _) ->
           method(task) == VolumeInitMethod.NONE
-                  || (preparation.carriedOut()
-                      && VolumeInitCommand.covers(preparation.order(), volume))
+                  || (preparation.completed()
+                      && VolumeInitCommand.covers(preparation.command(), volume))
               ? Optional.of(new VolumeInitState.InUse(pod))
               : Optional.empty();
       case VolumeInitState.InUse(Uid other) ->
@@ -54,7 +54,7 @@ record VolumeInitProgress(
   /** If the markers differ, other pods may have used the volume without recording it. */
   private VolumeInitState begun(
       VolumeInitState.Task task, String mark, Uid pod, ObservedVolumeInit preparation) {
-    return mark.equals(preparation.mark()) && method(task) != VolumeInitMethod.NONE
+    return mark.equals(preparation.marker()) && method(task) != VolumeInitMethod.NONE
         ? new VolumeInitState.InProgress(task, mark, pod)
         : new VolumeInitState.InUse(pod);
   }
@@ -70,14 +70,14 @@ record VolumeInitProgress(
   }
 
   /** Returns the method to run now; {@code NONE} unless erasing is in progress. */
-  VolumeInitMethod now() {
+  VolumeInitMethod currentMethod() {
     return state instanceof VolumeInitState.InProgress(VolumeInitState.Task task, String _, Uid _)
         ? method(task)
         : VolumeInitMethod.NONE;
   }
 
   /** Returns whether erasing has not finished or its completion is not yet recorded. */
-  boolean isUnderWay() {
+  boolean isInProgress() {
     return state instanceof VolumeInitState.InProgress;
   }
 

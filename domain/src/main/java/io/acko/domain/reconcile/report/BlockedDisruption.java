@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 record BlockedDisruption(String reason, String message) {
   /** After this time a wait is reported as overdue. No safety check is skipped. */
-  static final Duration LIMIT = Duration.ofMinutes(30);
+  static final Duration OVERDUE_AFTER = Duration.ofMinutes(30);
 
   /** Waits that are part of normal progress and are not reported as blocked. */
   private static final Set<String> NORMAL_PROGRESS =
@@ -36,10 +36,10 @@ record BlockedDisruption(String reason, String message) {
   static Optional<BlockedDisruption> of(StatusInput input) {
     Optional<PendingDisruption> started =
         input
-            .ledger()
+            .operatorState()
             .disruption()
             .current()
-            .filter(one -> DisruptionProgress.isBegun(one, input.observed()));
+            .filter(one -> DisruptionProgress.hasStarted(one, input.observed()));
     return started.isPresent()
         ? restartFailure(input, started.get())
         : firstWait(input)
@@ -48,7 +48,7 @@ record BlockedDisruption(String reason, String message) {
   }
 
   private static Optional<WaitReason> firstWait(StatusInput input) {
-    return input.course() instanceof ReconcileMode.Active(List<WaitReason> all)
+    return input.mode() instanceof ReconcileMode.Active(List<WaitReason> all)
         ? all.stream().findFirst()
         : Optional.empty();
   }
@@ -78,36 +78,36 @@ record BlockedDisruption(String reason, String message) {
     boolean reported =
         status
             .condition(ConditionType.DISRUPTION_OVERDUE)
-            .filter(condition -> condition.truth() == Status.TRUE)
+            .filter(condition -> condition.status() == Status.TRUE)
             .isPresent();
-    return reported ? Optional.empty() : since(status).map(time -> time.plus(LIMIT));
+    return reported ? Optional.empty() : since(status).map(time -> time.plus(OVERDUE_AFTER));
   }
 
   static Optional<Instant> since(ClusterStatus status) {
     return Stream.concat(
             status
-                .condition(ConditionType.DISRUPTION_HELD)
-                .filter(BlockedDisruption::counts)
-                .map(Condition::since)
+                .condition(ConditionType.DISRUPTION_BLOCKED)
+                .filter(BlockedDisruption::canBecomeOverdue)
+                .map(Condition::lastTransitionTime)
                 .stream(),
-            since(status.ledger()))
+            since(status.operatorState()))
         .min(Instant::compareTo);
   }
 
   /** Returns whether the condition describes a wait that can become overdue. */
-  static boolean counts(Condition blocked) {
-    return blocked.truth() == Status.TRUE && !isPlanned(blocked.reason());
+  static boolean canBecomeOverdue(Condition blocked) {
+    return blocked.status() == Status.TRUE && !isMaintenanceWindowWait(blocked.reason());
   }
 
   /** A wait for a maintenance window is never overdue. The timer starts when the window opens. */
-  static boolean isPlanned(String reason) {
+  static boolean isMaintenanceWindowWait(String reason) {
     return reason.equals(SafetyCheck.IN_MAINTENANCE_WINDOW.reason());
   }
 
   /** Returns the start times of the current disruption and scale-down. */
   static Stream<Instant> since(OperatorState state) {
     return Stream.concat(
-        state.disruption().current().map(PendingDisruption::since).stream(),
-        state.disruption().scaleDown().map(ScaleDownProgress::since).stream());
+        state.disruption().current().map(PendingDisruption::startTime).stream(),
+        state.disruption().scaleDown().map(ScaleDownProgress::startTime).stream());
   }
 }

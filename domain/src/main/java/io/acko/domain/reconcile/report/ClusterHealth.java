@@ -25,33 +25,33 @@ import java.util.stream.Collectors;
 /**
  * Compares the observed cluster with the desired state.
  *
- * @param wanted the desired number of pods
+ * @param desired the desired number of pods
  * @param ready the number of ready pods
- * @param troubles pods whose containers fail to start, each with the cause
+ * @param podProblems pods whose containers fail to start, each with the cause
  * @param outdated pods that need a restart to match the spec
- * @param pending pods that match the spec but were created by an older operator version
- * @param unjudged a StatefulSet whose controller has not observed its latest generation, so its
+ * @param revisionPending pods that match the spec but were created by an older operator version
+ * @param unobservedStatefulSet a StatefulSet whose controller has not observed its latest generation, so its
  *     revision is not reliable
  * @param surplus the number of pods to remove
- * @param remains leftover objects of removed racks
+ * @param removedRackResources leftover objects of removed racks
  * @param configPending pods that do not have the desired configuration hash
  * @param size the cluster size, if the Aerospike nodes of all ready pods agree on it
- * @param disagreement why the Aerospike nodes do not form one cluster; empty if they do
+ * @param membershipProblem why the Aerospike nodes do not form one cluster; empty if they do
  * @param migrations the total of partitions left to migrate; empty unless the Aerospike nodes of
  *     all ready pods responded
  */
 record ClusterHealth(
-    int wanted,
+    int desired,
     int ready,
-    List<String> troubles,
+    List<String> podProblems,
     List<String> outdated,
-    List<String> pending,
-    Optional<String> unjudged,
+    List<String> revisionPending,
+    Optional<String> unobservedStatefulSet,
     int surplus,
-    List<String> remains,
+    List<String> removedRackResources,
     List<String> configPending,
     Optional<Integer> size,
-    Optional<String> disagreement,
+    Optional<String> membershipProblem,
     Optional<Long> migrations) {
   private static final Set<ObjectKind> OF_A_RACK =
       Set.of(ObjectKind.STATEFUL_SET, ObjectKind.CONFIG_MAP);
@@ -65,38 +65,38 @@ record ClusterHealth(
     boolean all = nodes.size() == ready.size() && !nodes.isEmpty();
     PodRevisions revisions = PodRevisions.of(observed);
     return new ClusterHealth(
-        isAsleep(observed) ? 0 : spec.size(),
+        isHibernated(observed) ? 0 : spec.size(),
         ready.size(),
-        troubles(observed),
-        List.copyOf(revisions.superseded().keySet()),
+        podProblems(observed),
+        List.copyOf(revisions.outdated().keySet()),
         revisions.pending(),
-        revisions.unsettled().stream().findFirst(),
-        RackTopology.of(observed).sets().stream().mapToInt(RackStatefulSet::surplus).sum(),
-        remains(observed),
+        revisions.unobserved().stream().findFirst(),
+        RackTopology.of(observed).statefulSets().stream().mapToInt(RackStatefulSet::surplus).sum(),
+        removedRackResources(observed),
         configPending(observed),
         all ? agreedSize(nodes) : Optional.empty(),
-        disagreement(observed, ready, nodes),
+        membershipProblem(observed, ready, nodes),
         all ? migrations(nodes) : Optional.empty());
   }
 
   /** Returns whether the cluster is hibernated and all its pods are gone. */
-  static boolean isAsleep(ObservedCluster observed) {
+  static boolean isHibernated(ObservedCluster observed) {
     return observed.resource().lifecycle().isHibernated()
         && observed.pods().isEmpty()
         && RackTopology.of(observed).pods().isEmpty();
   }
 
   boolean allPodsReady() {
-    return wanted > 0 && ready == wanted;
+    return desired > 0 && ready == desired;
   }
 
-  private static List<String> troubles(ObservedCluster observed) {
+  private static List<String> podProblems(ObservedCluster observed) {
     return observed.pods().stream()
         .flatMap(pod -> pod.problem().map(problem -> pod.name() + ": " + problem).stream())
         .toList();
   }
 
-  private static List<String> remains(ObservedCluster observed) {
+  private static List<String> removedRackResources(ObservedCluster observed) {
     ClusterResource resource = observed.resource();
     List<Integer> listed = resource.spec().racks().stream().map(Rack::id).toList();
     return observed.objects().values().stream()
@@ -139,7 +139,7 @@ record ClusterHealth(
         : Optional.empty();
   }
 
-  private static Optional<String> disagreement(
+  private static Optional<String> membershipProblem(
       ObservedCluster observed, List<ObservedPod> ready, List<AerospikeNodeInfo> nodes) {
     List<String> unreachable = new ArrayList<>();
     for (ObservedPod pod : ready) {
@@ -161,8 +161,8 @@ record ClusterHealth(
       case Reading.Known<AerospikeNodeInfo>(AerospikeNodeInfo node) ->
           node.membership()
               .unknown()
-              .or(() -> node.migrations().allowed().unknown())
-              .or(() -> node.migrations().partitionsRemaining().unknown());
+              .or(() -> node.migrations().allowed().unknownReason())
+              .or(() -> node.migrations().partitionsRemaining().unknownReason());
       case Reading.Unknown<AerospikeNodeInfo>(String why) -> Optional.of(why);
     };
   }

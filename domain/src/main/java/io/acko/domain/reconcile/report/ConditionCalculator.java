@@ -1,21 +1,6 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.breaker.Closed;
-import io.acko.domain.breaker.HalfOpen;
-import io.acko.domain.breaker.Open;
-import io.acko.domain.breaker.OpenCause;
-import io.acko.domain.disruption.ReplicaTolerance;
-import io.acko.domain.failure.Finding;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.plan.ReconcileMode;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
-import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.DisruptionState;
-import io.acko.domain.status.DisruptionType;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -25,6 +10,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import io.acko.domain.breaker.BreakerOpenCause;
+import io.acko.domain.breaker.ClosedState;
+import io.acko.domain.breaker.HalfOpenState;
+import io.acko.domain.breaker.OpenState;
+import io.acko.domain.disruption.ReplicaTolerance;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.DisruptionType;
 
 /**
  * Computes the conditions of a cluster.
@@ -76,7 +76,7 @@ final class ConditionCalculator {
   private void readiness() {
     boolean hibernated = phase.phase() == ClusterPhase.HIBERNATED;
     String count =
-        hibernated ? phase.reason() : health.ready() + "/" + health.wanted() + " pods ready";
+        hibernated ? phase.reason() : health.ready() + "/" + health.desired() + " pods ready";
     boolean available = health.ready() > 0;
     put(
         ConditionType.AVAILABLE,
@@ -121,12 +121,12 @@ final class ConditionCalculator {
 
   /** Repeats the admission warnings, because the webhook may be disabled. */
   private void specWarnings() {
-    List<Finding> all = input.warnings();
+    List<ValidationFinding> all = input.warnings();
     if (all.isEmpty()) {
       return;
     }
     String shown =
-        all.stream().limit(MAX_WARNINGS).map(Finding::text).collect(Collectors.joining("; "));
+        all.stream().limit(MAX_WARNINGS).map(ValidationFinding::text).collect(Collectors.joining("; "));
     int more = all.size() - MAX_WARNINGS;
     put(
         ConditionType.SPEC_WARNINGS,
@@ -140,7 +140,7 @@ final class ConditionCalculator {
         .ifPresent(
             failure ->
                 put(
-                    ConditionType.CONFIG_DEGRADED,
+                    ConditionType.DYNAMIC_CONFIG_DEGRADED,
                     Status.TRUE,
                     failure.reason(),
                     failure.message()));
@@ -165,13 +165,13 @@ final class ConditionCalculator {
   }
 
   private void pendingRevision() {
-    if (!health.pending().isEmpty()) {
+    if (!health.revisionPending().isEmpty()) {
       put(
           ConditionType.REVISION_PENDING,
           Status.TRUE,
           "OperatorUpgraded",
           "Pods created by an older operator version: "
-              + String.join(", ", health.pending())
+              + String.join(", ", health.revisionPending())
               + ". They get the new pod template at their next restart; no action is needed.");
     }
   }
@@ -182,7 +182,7 @@ final class ConditionCalculator {
    * condition.
    */
   private void rollingRestart() {
-    DisruptionState state = input.ledger().disruption();
+    DisruptionState state = input.operatorState().disruption();
     Optional<String> started =
         state
             .current()
@@ -195,9 +195,9 @@ final class ConditionCalculator {
         state.current().isEmpty()
             && state.lostNodes().isEmpty()
             && health.outdated().isEmpty()
-            && health.unjudged().isEmpty()
-            && health.ready() >= health.wanted()
-            && !PhaseCalculator.isOperating(input.ledger());
+            && health.unobservedStatefulSet().isEmpty()
+            && health.ready() >= health.desired()
+            && !PhaseCalculator.isOperating(input.operatorState());
     if (!finished) {
       input
           .observed()
@@ -218,12 +218,12 @@ final class ConditionCalculator {
 
   /** Warns the user, because a direct pod deletion bypasses both the PDB and the safety checks. */
   private void dataAtRisk() {
-    Set<String> lost = input.ledger().disruption().lostNodes().keySet();
+    Set<String> lost = input.operatorState().disruption().lostNodes().keySet();
     if (lost.isEmpty()) {
       return;
     }
     boolean tooMany =
-        ReplicaTolerance.fewest(input.observed())
+        ReplicaTolerance.minReplicationFactor(input.observed())
             .filter(replicas -> replicas <= lost.size())
             .isPresent();
     put(
@@ -240,16 +240,16 @@ final class ConditionCalculator {
   private void disruptions() {
     Optional<BlockedDisruption> blocked = BlockedDisruption.of(input);
     blocked.ifPresent(
-        one -> put(ConditionType.DISRUPTION_HELD, Status.TRUE, one.reason(), one.message()));
+        one -> put(ConditionType.DISRUPTION_BLOCKED, Status.TRUE, one.reason(), one.message()));
     if (waitingSince()
-        .filter(time -> !input.now().isBefore(time.plus(BlockedDisruption.LIMIT)))
+        .filter(time -> !input.now().isBefore(time.plus(BlockedDisruption.OVERDUE_AFTER)))
         .isPresent()) {
       put(
           ConditionType.DISRUPTION_OVERDUE,
           Status.TRUE,
           "DeadlineExceeded",
           "Waiting for more than "
-              + BlockedDisruption.LIMIT.toMinutes()
+              + BlockedDisruption.OVERDUE_AFTER.toMinutes()
               + " minutes: "
               + blocked.map(BlockedDisruption::message).orElse(phase.reason()));
     }
@@ -258,11 +258,11 @@ final class ConditionCalculator {
   /** Returns when the oldest wait or disruption started. */
   private Optional<Instant> waitingSince() {
     return Stream.concat(
-            Optional.ofNullable(conditions.get(ConditionType.DISRUPTION_HELD))
-                .filter(BlockedDisruption::counts)
-                .map(Condition::since)
+            Optional.ofNullable(conditions.get(ConditionType.DISRUPTION_BLOCKED))
+                .filter(BlockedDisruption::canBecomeOverdue)
+                .map(Condition::lastTransitionTime)
                 .stream(),
-            BlockedDisruption.since(input.ledger()))
+            BlockedDisruption.since(input.operatorState()))
         .min(Instant::compareTo);
   }
 
@@ -276,7 +276,7 @@ final class ConditionCalculator {
   /** Each condition is present only while the spec uses the feature. */
   private void network() {
     NetworkConditions.of(input.observed())
-        .forEach((type, state) -> put(type, state.truth(), state.reason(), state.message()));
+        .forEach((type, state) -> put(type, state.status(), state.reason(), state.message()));
   }
 
   /**
@@ -284,14 +284,14 @@ final class ConditionCalculator {
    */
   private void monitoring() {
     ObservedCluster observed = input.observed();
-    if (!MonitoringCondition.isWanted(observed.resource())
-        && !MonitoringCondition.isLeaving(observed)) {
+    if (!MonitoringCondition.isRequested(observed.resource())
+        && !MonitoringCondition.hasObsoleteResources(observed)) {
       return;
     }
     MonitoringCondition.of(observed)
         .ifPresentOrElse(
             state ->
-                put(ConditionType.MONITORING_ACTIVE, state.truth(), state.reason(), state.text()),
+                put(ConditionType.MONITORING_ACTIVE, state.status(), state.reason(), state.message()),
             () ->
                 observed
                     .resource()
@@ -301,7 +301,7 @@ final class ConditionCalculator {
   }
 
   private void pause() {
-    boolean paused = input.course() instanceof ReconcileMode.Paused;
+    boolean paused = input.mode() instanceof ReconcileMode.Paused;
     put(
         ConditionType.RECONCILIATION_PAUSED,
         Status.of(paused),
@@ -312,11 +312,11 @@ final class ConditionCalculator {
   }
 
   private void breaker() {
-    Optional<Open> open =
+    Optional<OpenState> open =
         switch (input.breaker().state()) {
-          case Open state -> Optional.of(state);
-          case HalfOpen(Open opened) -> Optional.of(opened);
-          case Closed _ -> Optional.empty();
+          case OpenState state -> Optional.of(state);
+          case HalfOpenState(OpenState opened) -> Optional.of(opened);
+          case ClosedState _ -> Optional.empty();
         };
     ClusterKey key = input.observed().resource().key();
     String reason = open.map(state -> state.cause().text()).orElse("Closed");
@@ -327,7 +327,7 @@ final class ConditionCalculator {
     if (open.isPresent()) {
       put(ConditionType.STALLED, Status.TRUE, reason, message);
     }
-    if (open.filter(state -> state.cause() == OpenCause.PERMANENT_ERROR).isPresent()) {
+    if (open.filter(state -> state.cause() == BreakerOpenCause.PERMANENT_ERROR).isPresent()) {
       put(ConditionType.RECONCILE_HEALTHY, Status.FALSE, reason, message);
     } else {
       put(ConditionType.RECONCILE_HEALTHY, Status.TRUE, "ReconcileSucceeded", "No permanent error");
@@ -340,12 +340,12 @@ final class ConditionCalculator {
         resource
             .status()
             .condition(type)
-            .filter(before -> before.truth() == truth)
+            .filter(before -> before.status() == truth)
             .filter(
                 before ->
-                    BlockedDisruption.isPlanned(before.reason())
-                        == BlockedDisruption.isPlanned(reason))
-            .map(Condition::since)
+                    BlockedDisruption.isMaintenanceWindowWait(before.reason())
+                        == BlockedDisruption.isMaintenanceWindowWait(reason))
+            .map(Condition::lastTransitionTime)
             .orElse(input.now().truncatedTo(ChronoUnit.SECONDS));
     conditions.put(
         type,
@@ -353,7 +353,7 @@ final class ConditionCalculator {
             type,
             truth,
             reason,
-            TextTruncation.cut(message, MESSAGE_BYTES),
+            TextTruncation.truncate(message, MESSAGE_BYTES),
             resource.generation(),
             since));
   }

@@ -11,14 +11,14 @@ record DynamicConfigFailure(String reason, String message) {
   /** Returns the failure if the change was rolled back or its rollback has failed. */
   static Optional<DynamicConfigFailure> of(StatusInput input) {
     return input
-        .ledger()
+        .operatorState()
         .dynamicConfig()
         .flatMap(
             rollout ->
                 switch (rollout.stage()) {
                   case APPLYING -> Optional.empty();
                   case RESTORING ->
-                      rollout.tries() > 1 ? rollbackFailed(input, rollout) : Optional.empty();
+                      rollout.attempts() > 1 ? rollbackFailed(input, rollout) : Optional.empty();
                   case RESTORED ->
                       Optional.of(
                           new DynamicConfigFailure(
@@ -44,9 +44,9 @@ record DynamicConfigFailure(String reason, String message) {
   }
 
   private static String rejections(DynamicConfigRollout rollout) {
-    return rollout.refused().isEmpty()
+    return rollout.rejected().isEmpty()
         ? "not all Aerospike nodes applied it"
-        : rollout.refused().entrySet().stream()
+        : rollout.rejected().entrySet().stream()
             .map(entry -> entry.getKey() + " did not apply " + entry.getValue())
             .collect(Collectors.joining("; "));
   }

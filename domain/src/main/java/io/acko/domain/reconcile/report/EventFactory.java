@@ -1,13 +1,19 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.plan.ClusterEvent.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import io.acko.domain.breaker.BreakerCloseCause;
+import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.CircuitBreakerEvent;
-import io.acko.domain.breaker.CloseCause;
-import io.acko.domain.breaker.OpenCause;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ClusterEvent;
-import io.acko.domain.plan.ClusterEvent.Severity;
 import io.acko.domain.plan.Step;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
@@ -17,12 +23,6 @@ import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 
 /** Creates the Kubernetes Events of a cluster. Uses ACKO's event reasons where they exist. */
 public final class EventFactory {
@@ -44,7 +44,7 @@ public final class EventFactory {
                   + ". Next attempt at "
                   + next.truncatedTo(ChronoUnit.SECONDS),
               "failed/" + failure.reason() + "/" + input + "/" + hour(next));
-      case CircuitBreakerEvent.HalfOpened(OpenCause cause, int openings) ->
+      case CircuitBreakerEvent.HalfOpened(BreakerOpenCause cause, int openings) ->
           new ClusterEvent(
               Severity.NORMAL,
               "CircuitBreakerHalfOpen",
@@ -73,7 +73,7 @@ public final class EventFactory {
     return at.getEpochSecond() / Duration.ofHours(1).toSeconds();
   }
 
-  private static String describe(CloseCause cause) {
+  private static String describe(BreakerCloseCause cause) {
     return switch (cause) {
       case INPUT_CHANGED -> "the spec, its template or the operator version changed; retrying";
       case FORCED -> "a reconcile was forced by annotation; retrying";
@@ -86,10 +86,10 @@ public final class EventFactory {
         RemediationHints.breakerOpen(opened.message(), opened.reason(), opened.nextTrial(), key);
     String reason =
         switch (opened.cause()) {
-          case PERMANENT_ERROR -> OpenCause.PERMANENT_ERROR.text();
+          case PERMANENT_ERROR -> BreakerOpenCause.PERMANENT_ERROR.text();
           case CONSECUTIVE_FAILURES -> "CircuitBreakerActive";
         };
-    return new ClusterEvent(Severity.WARNING, reason, message, "opened/" + opened.openings());
+    return new ClusterEvent(Severity.WARNING, reason, message, "opened/" + opened.openCount());
   }
 
   /** Creates the event for a completed step. Most steps have none. */
@@ -135,7 +135,7 @@ public final class EventFactory {
 
   /** Reports a pod that was not ready when the cluster resumed from hibernation. */
   private static Optional<ClusterEvent> resumedWithoutPod(Step.Annotate step) {
-    return step.annotation().equals(ObjectNames.CHANGED_IN)
+    return step.annotation().equals(ObjectNames.DYNAMIC_CONFIG_RUN_ID)
         ? Optional.of(
             new ClusterEvent(
                 Severity.WARNING,
@@ -147,7 +147,7 @@ public final class EventFactory {
 
   private static ClusterEvent readinessGate(Step.SetReadinessGate gate) {
     String dedupKey = "gate/" + gate.uid().text() + "/" + gate.at();
-    return gate.holds()
+    return gate.satisfied()
         ? new ClusterEvent(
             Severity.NORMAL,
             "ReadinessGateSatisfied",
@@ -179,13 +179,13 @@ public final class EventFactory {
                         Severity.NORMAL,
                         "ReconciliationResumed",
                         "Reconciliation resumed",
-                        "resumed/" + paused.since())));
+                        "resumed/" + paused.lastTransitionTime())));
     becameTrue(before, after, ConditionType.DISRUPTION_OVERDUE)
         .ifPresent(condition -> events.add(overdue(condition, before)));
-    becameTrue(before, after, ConditionType.DISRUPTION_HELD)
+    becameTrue(before, after, ConditionType.DISRUPTION_BLOCKED)
         .filter(condition -> condition.reason().equals("RestartFailed"))
         .ifPresent(condition -> events.add(warning("RestartFailed", condition, before)));
-    becameTrue(before, after, ConditionType.CONFIG_DEGRADED)
+    becameTrue(before, after, ConditionType.DYNAMIC_CONFIG_DEGRADED)
         .ifPresent(condition -> events.add(warning("DynamicConfigDegraded", condition, before)));
     after
         .condition(ConditionType.ACL_SYNCED)
@@ -198,14 +198,14 @@ public final class EventFactory {
                     .equals(Optional.of(condition.reason())))
         .ifPresent(condition -> events.add(warning(condition.reason(), condition, before)));
     after
-        .ledger()
+        .operatorState()
         .disruption()
         .scaleDownRollback()
         .filter(
             rollback ->
                 !resource
                     .status()
-                    .ledger()
+                    .operatorState()
                     .disruption()
                     .scaleDownRollback()
                     .equals(Optional.of(rollback)))
@@ -234,7 +234,7 @@ public final class EventFactory {
         "DisruptionOverdue",
         condition.message(),
         "overdue/"
-            + BlockedDisruption.since(before).map(Instant::toString).orElse(written(before)));
+            + BlockedDisruption.since(before).map(Instant::toString).orElse(lastStatusWrite(before)));
   }
 
   private static ClusterEvent warning(String reason, Condition condition, ClusterStatus before) {
@@ -244,14 +244,14 @@ public final class EventFactory {
   /** Creates an event that is deduplicated until the next status write. */
   static ClusterEvent transition(
       Severity severity, String reason, String message, ClusterStatus before) {
-    return new ClusterEvent(severity, reason, message, reason + "/" + written(before));
+    return new ClusterEvent(severity, reason, message, reason + "/" + lastStatusWrite(before));
   }
 
   /**
    * Returns the time of the previous status write, for deduplication keys. It is stable until the
    * transition is stored, whereas a new condition gets a new timestamp in every reconcile.
    */
-  static String written(ClusterStatus before) {
+  static String lastStatusWrite(ClusterStatus before) {
     return before.lastReconcileTime().map(Instant::toString).orElse("never");
   }
 

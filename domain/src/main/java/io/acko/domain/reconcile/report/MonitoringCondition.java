@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** The state of the {@code MonitoringActive} condition. */
-record MonitoringCondition(Status truth, String reason, String text) {
+record MonitoringCondition(Status status, String reason, String message) {
 
-  static boolean isWanted(ClusterResource resource) {
+  static boolean isRequested(ClusterResource resource) {
     return !desired(resource).isEmpty();
   }
 
@@ -32,9 +32,9 @@ record MonitoringCondition(Status truth, String reason, String text) {
   }
 
   /** Returns whether an owned monitoring object exists that the spec no longer requests. */
-  static boolean isLeaving(ObservedCluster observed) {
+  static boolean hasObsoleteResources(ObservedCluster observed) {
     ClusterResource resource = observed.resource();
-    return observed.kubernetes().surroundings().objects().entrySet().stream()
+    return observed.kubernetes().unwatched().objects().entrySet().stream()
         .filter(entry -> !desired(resource).contains(entry.getKey()))
         .anyMatch(
             entry ->
@@ -44,9 +44,9 @@ record MonitoringCondition(Status truth, String reason, String text) {
 
   /** Reports the first missing object, or success. Empty if the objects were not read. */
   static Optional<MonitoringCondition> of(ObservedCluster observed) {
-    UnwatchedResources seen = observed.kubernetes().surroundings();
+    UnwatchedResources seen = observed.kubernetes().unwatched();
     List<ObjectRef> desired = desired(observed.resource());
-    if (isLeaving(observed)) {
+    if (hasObsoleteResources(observed)) {
       return Optional.of(
           new MonitoringCondition(
               Status.FALSE,
@@ -68,7 +68,7 @@ record MonitoringCondition(Status truth, String reason, String text) {
   }
 
   private static Optional<MonitoringCondition> missing(ObservedCluster observed, ObjectRef ref) {
-    return switch (observed.kubernetes().surroundings().of(ref)) {
+    return switch (observed.kubernetes().unwatched().of(ref)) {
       case ObjectLookup.Found(ObservedObject object) ->
           object.owner().equals(Optional.of(observed.resource().uid()))
               ? Optional.empty()
@@ -89,7 +89,7 @@ record MonitoringCondition(Status truth, String reason, String text) {
                       + ref.kind().kind()
                       + " is not installed. Install the Prometheus Operator CRDs; the resource is "
                       + "then created within a minute."));
-      case ObjectLookup.Unclear(String why) ->
+      case ObjectLookup.Failed(String why) ->
           Optional.of(
               new MonitoringCondition(
                   Status.UNKNOWN, "Forbidden", ref + " cannot be read: " + why));

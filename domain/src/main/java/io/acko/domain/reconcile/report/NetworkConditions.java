@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The state of the {@code NetworkPolicyApplied} or {@code AddressesResolved} condition. */
-record NetworkConditions(Status truth, String reason, String message) {
+record NetworkConditions(Status status, String reason, String message) {
 
   static SortedMap<ConditionType, NetworkConditions> of(ObservedCluster observed) {
     TreeMap<ConditionType, NetworkConditions> all = new TreeMap<>();
@@ -30,7 +30,7 @@ record NetworkConditions(Status truth, String reason, String message) {
         observed.pods().stream().filter(pod -> pod.network().needsAdvertisedAddresses()).toList();
     if (!advertising.isEmpty()) {
       all.put(
-          ConditionType.ADDRESSES_KNOWN,
+          ConditionType.ADDRESSES_RESOLVED,
           addresses(new AccessAddressResolver(observed), advertising));
     }
     return all;

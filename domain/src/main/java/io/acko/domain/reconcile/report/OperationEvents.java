@@ -18,11 +18,11 @@ final class OperationEvents {
   private OperationEvents() {}
 
   static List<ClusterEvent> of(ClusterResource resource, ClusterStatus after) {
-    Optional<OperationState> before = resource.status().ledger().operation();
-    Optional<OperationState> now = after.ledger().operation();
+    Optional<OperationState> before = resource.status().operatorState().operation();
+    Optional<OperationState> now = after.operatorState().operation();
     Optional<ClusterEvent> cancelled =
         before
-            .filter(OperationState::isUnderWay)
+            .filter(OperationState::isInProgress)
             .filter(operation -> now.filter(one -> one.id().equals(operation.id())).isEmpty())
             .map(operation -> event(Severity.NORMAL, operation, "cancelled", resource));
     Optional<ClusterEvent> changed =
@@ -56,7 +56,7 @@ final class OperationEvents {
             + ": "
             + operation.completed().size()
             + " pods done, "
-            + operation.due().size()
+            + operation.pendingPods().size()
             + " remaining"
             + (operation.message().isEmpty() ? "" : "; " + operation.message()),
         "operation/"
@@ -73,12 +73,12 @@ final class OperationEvents {
    */
   private static String dedupSuffix(OperationState operation, ClusterStatus before) {
     return before
-        .ledger()
+        .operatorState()
         .operation()
         .filter(
             was ->
-                !operation.isUnderWay() && was.id().equals(operation.id()) && !was.due().isEmpty())
-        .map(was -> was.due().values().stream().map(Uid::text).collect(Collectors.joining(" ")))
-        .orElseGet(() -> EventFactory.written(before));
+                !operation.isInProgress() && was.id().equals(operation.id()) && !was.pendingPods().isEmpty())
+        .map(was -> was.pendingPods().values().stream().map(Uid::text).collect(Collectors.joining(" ")))
+        .orElseGet(() -> EventFactory.lastStatusWrite(before));
   }
 }

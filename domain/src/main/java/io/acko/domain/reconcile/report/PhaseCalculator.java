@@ -1,8 +1,12 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.breaker.Closed;
-import io.acko.domain.breaker.HalfOpen;
-import io.acko.domain.breaker.Open;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import io.acko.domain.breaker.ClosedState;
+import io.acko.domain.breaker.HalfOpenState;
+import io.acko.domain.breaker.OpenState;
 import io.acko.domain.disruption.ForeignNodes;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -13,10 +17,6 @@ import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.OperatorState;
 import io.acko.domain.status.PendingDisruption;
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Computes the phase of a cluster and a one-sentence reason for it. */
 record PhaseCalculator(ClusterPhase phase, String reason) {
@@ -24,55 +24,55 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
 
   static PhaseCalculator of(StatusInput input, ClusterHealth health) {
     PhaseCalculator full = compute(input, health);
-    return new PhaseCalculator(full.phase, TextTruncation.cut(full.reason, REASON_BYTES));
+    return new PhaseCalculator(full.phase, TextTruncation.truncate(full.reason, REASON_BYTES));
   }
 
   private static PhaseCalculator compute(StatusInput input, ClusterHealth health) {
-    if (input.course() instanceof ReconcileMode.Paused) {
+    if (input.mode() instanceof ReconcileMode.Paused) {
       return new PhaseCalculator(ClusterPhase.PAUSED, "Paused by spec.paused");
     }
     return switch (input.breaker().state()) {
-      case Open open -> new PhaseCalculator(ClusterPhase.BACKOFF_ACTIVE, open.message());
-      case HalfOpen(Open opened) ->
+      case OpenState open -> new PhaseCalculator(ClusterPhase.BACKOFF_ACTIVE, open.message());
+      case HalfOpenState(OpenState opened) ->
           new PhaseCalculator(
               ClusterPhase.BACKOFF_ACTIVE, "Running a trial reconcile after: " + opened.message());
       // Once the backoff has passed without a new failure, the progress is more useful.
-      case Closed closed when isBackingOff(closed, input.now()) ->
+      case ClosedState closed when isBackingOff(closed, input.now()) ->
           new PhaseCalculator(ClusterPhase.IN_PROGRESS, "Retrying after: " + closed.message());
-      case Closed _ -> progress(input, health);
+      case ClosedState _ -> progress(input, health);
     };
   }
 
-  private static boolean isBackingOff(Closed closed, Instant now) {
+  private static boolean isBackingOff(ClosedState closed, Instant now) {
     return closed.nextAttempt().filter(next -> next.isAfter(now)).isPresent();
   }
 
   private static PhaseCalculator progress(StatusInput input, ClusterHealth health) {
     List<WaitReason> waits =
-        input.course() instanceof ReconcileMode.Active(List<WaitReason> all) ? all : List.of();
+        input.mode() instanceof ReconcileMode.Active(List<WaitReason> all) ? all : List.of();
     ClusterPhase busy = activity(input, health);
     if (!waits.isEmpty()) {
       return new PhaseCalculator(busy, waits.getFirst().message());
     }
-    if (input.wrote()) {
+    if (input.changedObjects()) {
       return new PhaseCalculator(busy, "Applying the desired state");
     }
-    if (ClusterHealth.isAsleep(input.observed())) {
+    if (ClusterHealth.isHibernated(input.observed())) {
       return new PhaseCalculator(
           ClusterPhase.HIBERNATED,
           "All pods are stopped and their PVCs are kept. Remove "
               + "spec.lifecycle.hibernated to resume.");
     }
-    if (!health.troubles().isEmpty()) {
-      return new PhaseCalculator(busy, String.join("; ", health.troubles()));
+    if (!health.podProblems().isEmpty()) {
+      return new PhaseCalculator(busy, String.join("; ", health.podProblems()));
     }
     if (!health.allPodsReady()) {
       return new PhaseCalculator(
           busy, "Waiting for all pods to become ready" + gatedPods(input.observed()));
     }
-    if (health.unjudged().isPresent()) {
+    if (health.unobservedStatefulSet().isPresent()) {
       return new PhaseCalculator(
-          busy, "Waiting for the StatefulSet controller to observe " + health.unjudged().get());
+          busy, "Waiting for the StatefulSet controller to observe " + health.unobservedStatefulSet().get());
     }
     if (!health.outdated().isEmpty() || !health.configPending().isEmpty()) {
       return new PhaseCalculator(
@@ -83,26 +83,26 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
 
   private static PhaseCalculator stability(
       StatusInput input, ClusterHealth health, ClusterPhase busy) {
-    if (health.disagreement().isPresent()) {
+    if (health.membershipProblem().isPresent()) {
       String foreignNodes =
-          ForeignNodes.told(input.observed(), input.ledger(), input.now())
+          ForeignNodes.detect(input.observed(), input.operatorState(), input.now())
               .map(text -> "; " + text)
               .orElse("");
-      return new PhaseCalculator(busy, health.disagreement().get() + foreignNodes);
+      return new PhaseCalculator(busy, health.membershipProblem().get() + foreignNodes);
     }
     if (health.migrations().filter(left -> left == 0).isEmpty()) {
       return new PhaseCalculator(ClusterPhase.WAITING_FOR_MIGRATION, "Partitions are migrating");
     }
-    if (isUnfinished(input.ledger())
+    if (isUnfinished(input.operatorState())
         || health.surplus() > 0
-        || input.observed().resource().rests()) {
+        || input.observed().resource().isHibernatedOrResuming()) {
       return new PhaseCalculator(busy, "Waiting for the Aerospike cluster to become stable");
     }
-    if (!health.remains().isEmpty()) {
+    if (!health.removedRackResources().isEmpty()) {
       return new PhaseCalculator(
           busy,
           "Waiting for the resources of a removed rack to be deleted: "
-              + String.join(", ", health.remains()));
+              + String.join(", ", health.removedRackResources()));
     }
 
     return new PhaseCalculator(ClusterPhase.COMPLETED, "Cluster is healthy and stable");
@@ -119,16 +119,16 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
     if (DynamicConfigFailure.of(input).isPresent()) {
       return ClusterPhase.CONFIG_DEGRADED;
     }
-    if (input.ledger().disruption().scaleDown().isPresent()) {
+    if (input.operatorState().disruption().scaleDown().isPresent()) {
       return ClusterPhase.SCALING_DOWN;
     }
-    if (input.observed().resource().rests()) {
+    if (input.observed().resource().isHibernatedOrResuming()) {
       return input.observed().resource().lifecycle().isHibernated()
           ? ClusterPhase.SCALING_DOWN
           : ClusterPhase.SCALING_UP;
     }
     Optional<DisruptionType> type =
-        input.ledger().disruption().current().map(PendingDisruption::type);
+        input.operatorState().disruption().current().map(PendingDisruption::type);
     if (type.isPresent()) {
       return switch (type.get()) {
         case DisruptionType.ScaleDown _, DisruptionType.Hibernation _ -> ClusterPhase.SCALING_DOWN;
@@ -138,22 +138,22 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
     if (isScalingUp(input, health)) {
       return ClusterPhase.SCALING_UP;
     }
-    if (!health.outdated().isEmpty() || isOperating(input.ledger())) {
+    if (!health.outdated().isEmpty() || isOperating(input.operatorState())) {
       return ClusterPhase.ROLLING_RESTART;
     }
-    return health.surplus() > 0 || !health.remains().isEmpty()
+    return health.surplus() > 0 || !health.removedRackResources().isEmpty()
         ? ClusterPhase.SCALING_DOWN
         : ClusterPhase.IN_PROGRESS;
   }
 
   static boolean isOperating(OperatorState state) {
-    return state.operation().filter(OperationState::isUnderWay).isPresent();
+    return state.operation().filter(OperationState::isInProgress).isPresent();
   }
 
   private static boolean isScalingUp(StatusInput input, ClusterHealth health) {
     Optional<Integer> before =
         input.observed().resource().status().appliedSpec().flatMap(spec -> spec.integer("size"));
-    return before.filter(size -> size < health.wanted()).isPresent();
+    return before.filter(size -> size < health.desired()).isPresent();
   }
 
   /**

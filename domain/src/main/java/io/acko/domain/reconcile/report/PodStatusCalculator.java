@@ -56,9 +56,9 @@ final class PodStatusCalculator {
   private static Optional<DynamicConfigStatus> dynamicConfigStatus(
       StatusInput input, ObservedPod pod) {
     return input
-        .ledger()
+        .operatorState()
         .dynamicConfig()
-        .filter(rollout -> pod.uid().equals(rollout.servers().get(pod.name())))
+        .filter(rollout -> pod.uid().equals(rollout.pods().get(pod.name())))
         .flatMap(rollout -> statusDuring(rollout, pod))
         .or(
             () ->
@@ -72,7 +72,7 @@ final class PodStatusCalculator {
     return switch (rollout.stage()) {
       case APPLYING -> Optional.of(DynamicConfigStatus.PENDING);
       case RESTORING, RESTORED ->
-          rollout.refused().containsKey(pod.name())
+          rollout.rejected().containsKey(pod.name())
               ? Optional.of(DynamicConfigStatus.FAILED)
               : Optional.empty();
     };
@@ -85,13 +85,13 @@ final class PodStatusCalculator {
 
   /** Records the restart once the pod has been replaced, and keeps it afterwards. */
   private static Optional<LastRestart> lastRestart(StatusInput input, ObservedPod pod) {
-    OperatorState known = input.observed().resource().status().ledger();
+    OperatorState known = input.observed().resource().status().operatorState();
     return known
         .disruption()
         .current()
         .filter(one -> wasReplaced(pod, one))
         .flatMap(
-            one -> RestartHistory.reason(one.type()).map(why -> new LastRestart(why, one.since())))
+            one -> RestartHistory.reason(one.type()).map(why -> new LastRestart(why, one.startTime())))
         .or(
             () ->
                 Optional.ofNullable(input.observed().resource().status().pods().get(pod.name()))

@@ -1,11 +1,11 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.breaker.ForceRetryAnnotation;
-import io.acko.domain.breaker.Open;
-import io.acko.domain.failure.FailureReason;
-import io.acko.domain.spec.ClusterKey;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import io.acko.domain.breaker.ForceRetryAnnotation;
+import io.acko.domain.breaker.OpenState;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.spec.ClusterKey;
 
 /** Builds the message of an open circuit breaker, with a remedy for each failure reason. */
 final class RemediationHints {
@@ -16,21 +16,21 @@ final class RemediationHints {
       String failure, FailureReason reason, Instant nextTrial, ClusterKey key) {
     return failure
         + ". Automatic retries have stopped. "
-        + on(reason)
+        + forReason(reason)
         + " The next trial is at "
         + nextTrial.truncatedTo(ChronoUnit.SECONDS)
         + "; to retry now, run: "
-        + force(key);
+        + forceCommand(key);
   }
 
-  static String breakerOpen(Open open, ClusterKey key) {
+  static String breakerOpen(OpenState open, ClusterKey key) {
     return breakerOpen(open.message(), open.reason(), open.nextTrial(), key);
   }
 
-  static String on(FailureReason reason) {
+  static String forReason(FailureReason reason) {
     return switch (reason) {
       case INVALID_SPEC -> "Correct the spec; the operator then retries immediately.";
-      case REFUSED_BY_API_SERVER ->
+      case REJECTED_BY_API_SERVER ->
           "The API server rejected the change; revert the field or recreate the cluster.";
       case CONFLICTING_OWNER ->
           "An object that the cluster needs has another owner or field manager; delete "
@@ -43,13 +43,13 @@ final class RemediationHints {
           "An admission policy denied the request; contact the Kubernetes administrator.";
       case WEBHOOK_UNAVAILABLE -> "Restore the unavailable admission webhook.";
       case API_SERVER_ERROR, TIMEOUT, UNREACHABLE -> "Check the health of the API server.";
-      case DATABASE_SILENT -> "Check the logs of the Aerospike pods.";
+      case AEROSPIKE_UNREACHABLE -> "Check the logs of the Aerospike pods.";
       case UNEXPECTED -> "Check the operator log.";
     };
   }
 
   /** Returns the command that forces a reconcile. */
-  static String force(ClusterKey key) {
+  static String forceCommand(ClusterKey key) {
     return "kubectl annotate asc "
         + key.name()
         + " -n "

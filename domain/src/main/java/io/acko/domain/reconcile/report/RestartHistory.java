@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * write and also finds restarts that happened while the operator was down.
  */
 final class RestartHistory {
-  static final int LENGTH = 10;
+  static final int MAX_ENTRIES = 10;
   private static final int MAX_PATHS = 3;
   private static final int CAUSE_BYTES = 256;
 
@@ -47,19 +47,19 @@ final class RestartHistory {
     RestartHistory history = new RestartHistory(input);
     List<PodRestart> all = new ArrayList<>();
     // Hibernation recreates all pods, which would push the real restarts out of the list.
-    if (history.before.ledger().hibernation().isEmpty()) {
+    if (history.before.operatorState().hibernation().isEmpty()) {
       for (ObservedPod pod : input.observed().pods()) {
         history.restart(pod).ifPresent(all::add);
       }
     }
     all.addAll(history.before.restarts());
-    return all.stream().limit(LENGTH).toList();
+    return all.stream().limit(MAX_ENTRIES).toList();
   }
 
   private Optional<PodRestart> restart(ObservedPod pod) {
     Optional<Uid> earlier =
         before
-            .ledger()
+            .operatorState()
             .disruption()
             .lastStable()
             .map(StableClusterSnapshot::pods)
@@ -93,11 +93,11 @@ final class RestartHistory {
 
   private PodRestart replaced(ObservedPod pod) {
     return before
-        .ledger()
+        .operatorState()
         .disruption()
         .current()
         .filter(one -> one.pods().containsKey(pod.name()))
-        .flatMap(one -> reason(one.type()).map(reason -> entry(one.since(), pod, cause(reason))))
+        .flatMap(one -> reason(one.type()).map(reason -> entry(one.startTime(), pod, cause(reason))))
         .orElseGet(
             () ->
                 entry(
@@ -111,7 +111,7 @@ final class RestartHistory {
         at.truncatedTo(ChronoUnit.SECONDS),
         pod.name(),
         pod.uid(),
-        TextTruncation.cut(cause, CAUSE_BYTES));
+        TextTruncation.truncate(cause, CAUSE_BYTES));
   }
 
   static Optional<RestartReason> reason(DisruptionType type) {
@@ -134,7 +134,7 @@ final class RestartHistory {
               // A new image has a restart reason of its own.
               PodSpecHash.sections().stream().filter(section -> !section.equals("image")),
               reason.text());
-      case MANUAL_RESTART, WARM_RESTART -> operation(before.ledger()).orElse(reason.text());
+      case MANUAL_RESTART, WARM_RESTART -> operation(before.operatorState()).orElse(reason.text());
       case NODE_BLOCKED -> "k8sNodeBlockList";
       case NODE_GONE -> "its local volume was lost with its Kubernetes node";
     };

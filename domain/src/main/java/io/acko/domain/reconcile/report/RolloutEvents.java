@@ -40,7 +40,7 @@ final class RolloutEvents {
                         Severity.NORMAL,
                         "RollingRestartCompleted",
                         "Rolling restart completed",
-                        "restarted/" + ended.since())));
+                        "restarted/" + ended.lastTransitionTime())));
     deferralReason(after)
         .filter(reason -> !deferralReason(before).equals(Optional.of(reason)))
         .ifPresent(
@@ -50,7 +50,7 @@ final class RolloutEvents {
                         Severity.WARNING,
                         reason,
                         after
-                            .condition(ConditionType.DISRUPTION_HELD)
+                            .condition(ConditionType.DISRUPTION_BLOCKED)
                             .map(Condition::message)
                             .orElse(""),
                         before)));
@@ -72,7 +72,7 @@ final class RolloutEvents {
    * every pod, so it would cost one more write per pod.
    */
   static Optional<String> deferralReason(ClusterStatus status) {
-    DisruptionState state = status.ledger().disruption();
+    DisruptionState state = status.operatorState().disruption();
     boolean recovering =
         state.current().isPresent()
             || state.scaleDown().isPresent()
@@ -80,10 +80,10 @@ final class RolloutEvents {
                 && !state.lostNodes().isEmpty());
     boolean blocked =
         status
-            .trueCondition(ConditionType.DISRUPTION_HELD)
+            .trueCondition(ConditionType.DISRUPTION_BLOCKED)
             .filter(condition -> !NOT_A_DEFERRAL.contains(condition.reason()))
             .isPresent();
-    if (!blocked || recovering || status.ledger().dynamicConfig().isPresent()) {
+    if (!blocked || recovering || status.operatorState().dynamicConfig().isPresent()) {
       return Optional.empty();
     }
     return status
@@ -99,7 +99,7 @@ final class RolloutEvents {
 
   private static boolean isRollingBack(ClusterStatus status) {
     return status
-        .ledger()
+        .operatorState()
         .dynamicConfig()
         .filter(rollout -> rollout.stage() != DynamicConfigRollout.Stage.APPLYING)
         .isPresent();

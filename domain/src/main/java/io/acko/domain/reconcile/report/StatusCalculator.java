@@ -1,8 +1,13 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.breaker.Closed;
-import io.acko.domain.breaker.HalfOpen;
-import io.acko.domain.breaker.Open;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import io.acko.domain.breaker.ClosedState;
+import io.acko.domain.breaker.HalfOpenState;
+import io.acko.domain.breaker.OpenState;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.ClusterResource;
@@ -12,11 +17,6 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.MigrationStatus;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.List;
-import java.util.Optional;
 
 /** Computes the status of a cluster and decides when it must be written. */
 public final class StatusCalculator {
@@ -24,7 +24,7 @@ public final class StatusCalculator {
   private static final int MAX_SPEC_COPY_LENGTH = 200_000;
 
   /** The longest delay of a minor status change. Several such changes then share one write. */
-  static final Duration DETAIL_DELAY = Duration.ofSeconds(15);
+  static final Duration DEBOUNCE_DELAY = Duration.ofSeconds(15);
 
   private final String operatorVersion;
 
@@ -33,7 +33,7 @@ public final class StatusCalculator {
   }
 
   /** Computes the status after a reconcile. */
-  public ClusterStatus compose(StatusInput input) {
+  public ClusterStatus calculate(StatusInput input) {
     ClusterResource resource = input.observed().resource();
     ClusterStatus before = resource.status();
     ClusterHealth health = ClusterHealth.of(input.observed());
@@ -45,7 +45,7 @@ public final class StatusCalculator {
             .phase(Optional.of(phase.phase()))
             .phaseReason(phase.reason())
             .size(health.ready())
-            .health(health.ready() + "/" + health.wanted())
+            .health(health.ready() + "/" + health.desired())
             .conditions(ConditionCalculator.of(input, health, phase))
             .pods(PodStatusCalculator.of(input))
             .observedGeneration(resource.generation())
@@ -61,21 +61,21 @@ public final class StatusCalculator {
             .aerospikeClusterSize(health.size())
             .migration(migration(input, health, before))
             .failedReconcileCount(input.breaker().state().failures())
-            .lastReconcileError(TextTruncation.cut(lastError(input), ERROR_BYTES))
+            .lastReconcileError(TextTruncation.truncate(lastError(input), ERROR_BYTES))
             .breaker(input.breaker())
             .pendingRestartPods(health.outdated())
-            .ledger(input.ledger())
-            .templateSnapshot(resource.template().kept(before.templateSnapshot()))
+            .operatorState(input.operatorState())
+            .templateSnapshot(resource.template().snapshotToStore(before.templateSnapshot()))
             .seedsEndpoint(SeedEndpointResolver.endpoint(input.observed()))
             .restarts(RestartHistory.after(input))
             .build();
     return next.equals(before)
         ? before
-        : next.reconciledAt(Optional.of(input.now().truncatedTo(ChronoUnit.SECONDS)));
+        : next.withLastReconcileTime(Optional.of(input.now().truncatedTo(ChronoUnit.SECONDS)));
   }
 
   /** Returns the changed status of a cluster whose deletion is waiting; otherwise empty. */
-  public static Optional<ClusterStatus> leaving(
+  public static Optional<ClusterStatus> deletingStatus(
       ClusterStatus before, List<WaitReason> waits, Instant now) {
     return waits.stream()
         .findFirst()
@@ -86,14 +86,14 @@ public final class StatusCalculator {
                     .phaseReason(first.message())
                     .build())
         .filter(next -> !next.equals(before))
-        .map(next -> next.reconciledAt(Optional.of(now.truncatedTo(ChronoUnit.SECONDS))));
+        .map(next -> next.withLastReconcileTime(Optional.of(now.truncatedTo(ChronoUnit.SECONDS))));
   }
 
   /**
    * Returns how long the write of a changed status may be delayed: zero for a significant change,
    * and up to 15 seconds if only details differ.
    */
-  public static Duration patience(ClusterStatus before, ClusterStatus next, StatusInput input) {
+  public static Duration debounce(ClusterStatus before, ClusterStatus next, StatusInput input) {
     if (!significantFields(before).equals(significantFields(next))) {
       return Duration.ZERO;
     }
@@ -101,22 +101,22 @@ public final class StatusCalculator {
         before
             .lastReconcileTime()
             .map(time -> Duration.between(time, input.now()))
-            .orElse(DETAIL_DELAY);
-    return age.isNegative() || age.compareTo(DETAIL_DELAY) >= 0
+            .orElse(DEBOUNCE_DELAY);
+    return age.isNegative() || age.compareTo(DEBOUNCE_DELAY) >= 0
         ? Duration.ZERO
-        : DETAIL_DELAY.minus(age);
+        : DEBOUNCE_DELAY.minus(age);
   }
 
   /** Returns the fields that users, tools, events or the operator itself depend on. */
   private static List<Object> significantFields(ClusterStatus status) {
     return List.of(
         status.phase(),
-        status.conditionList().stream().map(one -> List.of(one.type(), one.truth())).toList(),
+        status.conditionList().stream().map(one -> List.of(one.type(), one.status())).toList(),
         RolloutEvents.deferralReason(status),
         status.breaker(),
         status.observedGeneration(),
         status.lastReconcileError(),
-        status.ledger(),
+        status.operatorState(),
         status.templateSnapshot(),
         status.appliedSpec());
   }
@@ -151,14 +151,14 @@ public final class StatusCalculator {
 
   private static String lastError(StatusInput input) {
     return switch (input.breaker().state()) {
-      case Closed closed -> closed.message();
-      case Open open -> open.message();
-      case HalfOpen(Open opened) -> opened.message();
+      case ClosedState closed -> closed.message();
+      case OpenState open -> open.message();
+      case HalfOpenState(OpenState opened) -> opened.message();
     };
   }
 
   /** Returns whether the cluster is complete or paused, so that it only needs periodic polling. */
-  public static boolean isSettled(ClusterStatus status, ClusterSpec spec, ReconcileMode mode) {
+  public static boolean isIdle(ClusterStatus status, ClusterSpec spec, ReconcileMode mode) {
     return status.phase().equals(Optional.of(ClusterPhase.COMPLETED))
         || (mode instanceof ReconcileMode.Paused && spec.paused());
   }

@@ -1,29 +1,29 @@
 package io.acko.domain.reconcile.report;
 
+import java.time.Instant;
+import java.util.List;
 import io.acko.domain.breaker.CircuitBreaker;
-import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.status.OperatorState;
-import java.time.Instant;
-import java.util.List;
 
 /**
  * The input from which a status is computed.
  *
  * @param observed the state observed before the steps ran
- * @param wrote whether the reconcile changed objects, which makes the observation outdated
+ * @param changedObjects whether the reconcile changed objects, which makes the observation outdated
  * @param breaker the circuit breaker after the reconcile
- * @param ledger the operator state to persist
+ * @param operatorState the operator state to persist
  * @param warnings the validation warnings for the spec
  */
 public record StatusInput(
     ObservedCluster observed,
-    ReconcileMode course,
-    boolean wrote,
+    ReconcileMode mode,
+    boolean changedObjects,
     CircuitBreaker breaker,
-    OperatorState ledger,
-    List<Finding> warnings,
+    OperatorState operatorState,
+    List<ValidationFinding> warnings,
     Instant now) {
   public StatusInput {
     warnings = List.copyOf(warnings);

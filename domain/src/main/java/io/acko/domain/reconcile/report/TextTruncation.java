@@ -9,7 +9,7 @@ final class TextTruncation {
   private TextTruncation() {}
 
   /** Truncates to at most {@code bytes} UTF-8 bytes at a code point boundary, ending in "...". */
-  static String cut(String text, int bytes) {
+  static String truncate(String text, int bytes) {
     if (text.getBytes(StandardCharsets.UTF_8).length <= bytes) {
       return text;
     }

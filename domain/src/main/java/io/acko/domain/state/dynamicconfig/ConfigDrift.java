@@ -13,15 +13,15 @@ import java.util.Optional;
  * A setting whose value on a node is unknown or differs from the one before a dynamic change.
  *
  * @param setting the setting with its previous value
- * @param has the current value, if known
+ * @param actual the current value, if known
  */
-public record ConfigDrift(String pod, DynamicSetting setting, Optional<String> has) {
+public record ConfigDrift(String pod, DynamicSetting setting, Optional<String> actual) {
 
   /** Returns the drift on all nodes of a rollout whose pods have not been replaced. */
   public static List<ConfigDrift> of(ObservedCluster observed, DynamicConfigRollout rollout) {
     List<ConfigDrift> drifts = new ArrayList<>();
     rollout
-        .before()
+        .previousValues()
         .forEach(
             (pod, values) -> {
               if (isSame(observed, rollout, pod)) {
@@ -33,7 +33,7 @@ public record ConfigDrift(String pod, DynamicSetting setting, Optional<String> h
 
   /** Returns the settings that must be read to detect drift. */
   public static List<DynamicSetting> settings(DynamicConfigRollout rollout) {
-    return rollout.before().values().stream()
+    return rollout.previousValues().values().stream()
         .flatMap(values -> values.entrySet().stream())
         .flatMap(value -> setting(value).stream())
         .distinct()
@@ -45,8 +45,8 @@ public record ConfigDrift(String pod, DynamicSetting setting, Optional<String> h
       ObservedCluster observed, DynamicConfigRollout rollout, String pod) {
     return observed
         .pod(pod)
-        .filter(one -> one.uid().equals(rollout.servers().get(pod)) && one.node().isPresent())
-        .filter(one -> !one.revision().configHash().equals(rollout.wanted().get(pod)))
+        .filter(one -> one.uid().equals(rollout.pods().get(pod)) && one.node().isPresent())
+        .filter(one -> !one.revision().configHash().equals(rollout.desiredHashes().get(pod)))
         .isPresent();
   }
 
@@ -69,8 +69,8 @@ public record ConfigDrift(String pod, DynamicSetting setting, Optional<String> h
 
   public String text() {
     return pod
-        + has.map(value -> " has " + setting.words() + " " + value)
-            .orElse(" has an unknown " + setting.words())
+        + actual.map(value -> " has " + setting.displayName() + " " + value)
+            .orElse(" has an unknown " + setting.displayName())
         + " instead of "
         + setting.value();
   }

@@ -26,24 +26,24 @@ import java.util.TreeMap;
 /**
  * The settings to change on running nodes, either instead of a restart or before one.
  *
- * @param wish a hash that identifies the change
+ * @param changeHash a hash that identifies the change
  * @param targets by pod name; only pods with a ready server
  */
-public record DynamicConfigPlan(String wish, SortedMap<String, Target> targets) {
+public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> targets) {
 
   /**
    * The change for one Aerospike node.
    *
    * @param settings in an order that the server accepts
-   * @param whole whether these settings are the only difference, so that the pod needs no restart
-   * @param together whether a setting must be equal on all nodes for them to form a cluster
+   * @param avoidsRestart whether these settings are the only difference, so that the pod needs no restart
+   * @param unanimous whether a setting must be equal on all nodes for them to form a cluster
    * @param configHash the hash of the desired configuration
    */
   public record Target(
       ObservedPod pod,
       List<DynamicSetting> settings,
-      boolean whole,
-      boolean together,
+      boolean avoidsRestart,
+      boolean unanimous,
       String configHash) {
     public Target {
       settings = List.copyOf(settings);
@@ -57,7 +57,7 @@ public record DynamicConfigPlan(String wish, SortedMap<String, Target> targets) 
   /** Returns the plan; empty if there is nothing to set. */
   public static Optional<DynamicConfigPlan> of(ObservedCluster observed) {
     PodRevisions revisions = PodRevisions.of(observed);
-    if (revisions.superseded().isEmpty()) {
+    if (revisions.outdated().isEmpty()) {
       return Optional.empty();
     }
     return observed
@@ -72,8 +72,8 @@ public record DynamicConfigPlan(String wish, SortedMap<String, Target> targets) 
       ObservedCluster observed, ClusterSpec applied, PodRevisions revisions) {
     SortedMap<String, Target> targets = new TreeMap<>();
     StringBuilder wish = new StringBuilder();
-    for (RackStatefulSet set : RackTopology.of(observed).sets()) {
-      set.wanted()
+    for (RackStatefulSet set : RackTopology.of(observed).statefulSets()) {
+      set.rack()
           .flatMap(rack -> step(observed, applied, rack))
           .ifPresent(
               step -> {
@@ -111,21 +111,21 @@ public record DynamicConfigPlan(String wish, SortedMap<String, Target> targets) 
       Optional<List<DynamicSetting>> shared =
           settings(
               change.commandsOf(
-                  change.changes().stream().filter(ParameterChange::together).toList()));
-      boolean live = allowed && change.kind() == ChangeImpact.DYNAMIC && all.isPresent();
+                  change.changes().stream().filter(ParameterChange::requiresAllNodes).toList()));
+      boolean live = allowed && change.impact() == ChangeImpact.DYNAMIC && all.isPresent();
       SortedMap<String, Target> targets = new TreeMap<>();
       for (ObservedPod pod : pods(observed, set)) {
         boolean whole =
             live
                 && pod.containers().containerRunId().isPresent()
-                && Optional.ofNullable(revisions.superseded().get(pod.name()))
+                && Optional.ofNullable(revisions.outdated().get(pod.name()))
                     .equals(Optional.of(RestartReason.CONFIG_CHANGED));
         Optional<List<DynamicSetting>> settings = whole ? all : shared;
         settings
             .filter(some -> !some.isEmpty())
             .ifPresent(
                 some ->
-                    targets.put(pod.name(), new Target(pod, some, whole, change.together(), to)));
+                    targets.put(pod.name(), new Target(pod, some, whole, change.requiresAllNodes(), to)));
       }
       return targets;
     }

@@ -14,11 +14,11 @@ import java.util.regex.Pattern;
  * A setting that is changed with {@code set-config} and read back with {@code get-config}.
  *
  * @param context the get-config context
- * @param beginning the set-config command up to the value
+ * @param commandPrefix the set-config command up to the value
  * @param name the parameter name in the command
  * @param value the desired value, formatted as the server reports it
  */
-public record DynamicSetting(ConfigContext context, String beginning, String name, String value) {
+public record DynamicSetting(ConfigContext context, String commandPrefix, String name, String value) {
   private static final Pattern COMMAND =
       Pattern.compile("(set-config:context=(\\w+);(?:namespace=([^;=]+);)?([^;=]+)=)([^;=]+)");
   private static final String ENGINE = "storage-engine.";
@@ -57,12 +57,12 @@ public record DynamicSetting(ConfigContext context, String beginning, String nam
   }
 
   /** Returns the command that sets the given value. */
-  public AdminCommand orderFor(String other) {
-    return new AdminCommand.SetConfig(new SetConfigCommand(beginning + other));
+  public AdminCommand commandFor(String other) {
+    return new AdminCommand.SetConfig(new SetConfigCommand(commandPrefix + other));
   }
 
   /** Returns the name used in messages. */
-  public String words() {
+  public String displayName() {
     return switch (context) {
       case ConfigContext.Service _ -> name;
       case ConfigContext.Network _ -> "network " + name;

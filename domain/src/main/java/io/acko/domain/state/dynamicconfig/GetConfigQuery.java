@@ -23,7 +23,7 @@ public record GetConfigQuery(List<AerospikeEndpoint> nodes, List<DynamicSetting>
   /** Returns the query; empty unless a dynamic change is planned or in progress. */
   public static Optional<GetConfigQuery> of(ObservedCluster observed) {
     Optional<DynamicConfigPlan> plan = DynamicConfigPlan.of(observed);
-    Optional<DynamicConfigRollout> rollout = observed.resource().status().ledger().dynamicConfig();
+    Optional<DynamicConfigRollout> rollout = observed.resource().status().operatorState().dynamicConfig();
     List<DynamicSetting> settings = new ArrayList<>();
     plan.ifPresent(
         desired ->
@@ -31,7 +31,7 @@ public record GetConfigQuery(List<AerospikeEndpoint> nodes, List<DynamicSetting>
     rollout.ifPresent(begun -> settings.addAll(ConfigDrift.settings(begun)));
     Set<String> pods = new LinkedHashSet<>();
     plan.ifPresent(desired -> pods.addAll(desired.targets().keySet()));
-    rollout.ifPresent(begun -> pods.addAll(begun.servers().keySet()));
+    rollout.ifPresent(begun -> pods.addAll(begun.pods().keySet()));
     List<AerospikeEndpoint> nodes =
         observed.servers().stream().filter(node -> pods.contains(node.pod())).toList();
     return settings.isEmpty() || nodes.isEmpty()

@@ -50,8 +50,8 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
   /** Returns the factors in the data of a ConfigMap; none if its file cannot be parsed. */
   public static ReplicationFactors inFile(JsonObject data) {
     return switch (ConfParser.parse(data.text("aerospike.conf").orElse(""))) {
-      case ConfParseResult.Read(ConfFile conf) -> of(conf.blocks("namespace"));
-      case ConfParseResult.Unreadable _ -> new ReplicationFactors(Collections.emptySortedMap());
+      case ConfParseResult.Parsed(ConfFile conf) -> of(conf.blocks("namespace"));
+      case ConfParseResult.SyntaxError _ -> new ReplicationFactors(Collections.emptySortedMap());
     };
   }
 
@@ -72,14 +72,14 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
 
   /** Returns the configured factors of a running node; unknown if any of them is. */
   public static Reading<ReplicationFactors> of(AerospikeNodeInfo node) {
-    return node.namespaces().then(ReplicationFactors::of);
+    return node.namespaces().flatMap(ReplicationFactors::of);
   }
 
   private static Reading<ReplicationFactors> of(Map<String, ObservedNamespace> namespaces) {
     Reading<SortedMap<String, Integer>> factors = new Reading.Known<>(new TreeMap<>());
     for (Map.Entry<String, ObservedNamespace> one : namespaces.entrySet()) {
       factors =
-          factors.then(
+          factors.flatMap(
               known ->
                   one.getValue()
                       .wantedReplicationFactor()
@@ -106,7 +106,7 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
   }
 
   /** Returns the namespaces that have factor 1 here and a higher one in {@code others}. */
-  public Stream<String> singleUnlike(ReplicationFactors others) {
+  public Stream<String> reducedToOneFrom(ReplicationFactors others) {
     return byNamespace.entrySet().stream()
         .filter(one -> one.getValue() == 1 && others.byNamespace.getOrDefault(one.getKey(), 1) > 1)
         .map(Map.Entry::getKey);
@@ -114,11 +114,11 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
 
   /** Returns whether a namespace that both contain has different factors. */
   public boolean differFrom(ReplicationFactors others) {
-    return !orders(others).isEmpty();
+    return !commandsFrom(others).isEmpty();
   }
 
   /** Returns the commands that change a node from {@code others} to these factors. */
-  public List<AdminCommand> orders(ReplicationFactors others) {
+  public List<AdminCommand> commandsFrom(ReplicationFactors others) {
     return byNamespace.entrySet().stream()
         .filter(
             one ->

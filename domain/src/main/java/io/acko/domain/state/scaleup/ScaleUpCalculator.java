@@ -33,7 +33,7 @@ public final class ScaleUpCalculator {
 
   /** Returns the replica count of each rack, in spec order. */
   public static List<Integer> replicas(ObservedCluster observed) {
-    return observed.resource().rests()
+    return observed.resource().isHibernatedOrResuming()
         ? observed.resource().spec().racks().stream()
             .map(rack -> hibernatedReplicas(observed, rack.id()))
             .toList()
@@ -45,26 +45,26 @@ public final class ScaleUpCalculator {
    * previous size, because a new node could satisfy min-cluster-size in place of a missing one.
    */
   public static int replicas(ObservedCluster observed, RackStatefulSet set) {
-    return HibernationProgress.hasBegun(observed) ? set.replicas() : set.held();
+    return HibernationProgress.hasStarted(observed) ? set.replicas() : set.replicasIncludingHibernated();
   }
 
   /**
    * Returns whether the manifest scales up a StatefulSet of an existing cluster. That needs a fresh
    * read: with a stale view of another StatefulSet, the cluster could exceed eight nodes.
    */
-  public static boolean takesSharedRoom(
+  public static boolean scalesUpExistingCluster(
       ObservedCluster observed, ObjectRef ref, JsonObject desired) {
     RackTopology topology = RackTopology.of(observed);
     return ref.kind() == ObjectKind.STATEFUL_SET
-        && !topology.sets().isEmpty()
+        && !topology.statefulSets().isEmpty()
         && desired.at("spec", "replicas").flatMap(JsonValue::asInteger).orElse(0)
             > topology.named(ref.name()).map(RackStatefulSet::replicas).orElse(0);
   }
 
   private static int hibernatedReplicas(ObservedCluster observed, int rack) {
-    boolean sleeps = observed.resource().status().ledger().hibernation().isPresent();
+    boolean sleeps = observed.resource().status().operatorState().hibernation().isPresent();
     return RackTopology.of(observed)
-        .set(rack)
+        .forRack(rack)
         .map(set -> replicas(observed, set))
         .orElseGet(() -> sleeps ? 0 : lastKnownReplicas(observed, rack));
   }
@@ -79,7 +79,7 @@ public final class ScaleUpCalculator {
         observed
             .resource()
             .status()
-            .ledger()
+            .operatorState()
             .disruption()
             .lastStable()
             .map(stable -> stable.pods().keySet())
@@ -96,7 +96,7 @@ public final class ScaleUpCalculator {
     int room = MAX_NODES - occupiedSlots(topology, observed);
     List<Integer> replicas = new ArrayList<>();
     for (int i = 0; i < spec.racks().size(); i++) {
-      Optional<RackStatefulSet> set = topology.set(spec.racks().get(i).id());
+      Optional<RackStatefulSet> set = topology.forRack(spec.racks().get(i).id());
       int running = set.map(RackStatefulSet::replicas).orElse(0);
       int lastKnownReplicas =
           set.isPresent() ? 0 : lastKnownReplicas(observed, spec.racks().get(i).id());
@@ -112,7 +112,7 @@ public final class ScaleUpCalculator {
   /** Returns how many of the additional pods can be created before one would get a stale PVC. */
   private static int unobstructed(ObservedCluster observed, Rack rack, int running, int more) {
     return IntStream.range(0, more)
-        .filter(i -> StalePvcCheck.obstacle(observed, rack, running + i).isPresent())
+        .filter(i -> StalePvcCheck.blocker(observed, rack, running + i).isPresent())
         .findFirst()
         .orElse(more);
   }

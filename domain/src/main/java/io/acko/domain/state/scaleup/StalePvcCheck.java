@@ -32,14 +32,14 @@ public final class StalePvcCheck {
   private StalePvcCheck() {}
 
   /** Returns the reason why an additional pod cannot be created, if there is one. */
-  public static Optional<String> obstacle(ObservedCluster observed, Rack rack, int ordinal) {
+  public static Optional<String> blocker(ObservedCluster observed, Rack rack, int ordinal) {
     ClusterResource resource = observed.resource();
     String pod = resource.names().pod(rack.id(), ordinal);
-    return resource.spec().storageOf(rack).claims().stream()
+    return resource.spec().storageOf(rack).pvcVolumes().stream()
         .flatMap(
             volume ->
-                observed.object(ObjectNames.claim(volume.name(), pod)).stream()
-                    .flatMap(pvc -> obstacle(observed, rack, pod, volume, pvc).stream()))
+                observed.object(ObjectNames.pvc(volume.name(), pod)).stream()
+                    .flatMap(pvc -> blocker(observed, rack, pod, volume, pvc).stream()))
         .findFirst();
   }
 
@@ -47,14 +47,14 @@ public final class StalePvcCheck {
    * Returns the PVCs to wipe before the pod is created, with their new state. The caller must
    * verify that their data is no longer needed.
    */
-  public static Map<ObservedObject, VolumeInitState> discards(
+  public static Map<ObservedObject, VolumeInitState> pvcsToWipe(
       ObservedCluster observed, Rack rack, int ordinal) {
     String pod = observed.resource().names().pod(rack.id(), ordinal);
     Map<ObservedObject, VolumeInitState> discards = new LinkedHashMap<>();
-    for (Volume volume : observed.resource().spec().storageOf(rack).claims()) {
+    for (Volume volume : observed.resource().spec().storageOf(rack).pvcVolumes()) {
       Optional<ObservedObject> pvc =
           observed
-              .object(ObjectNames.claim(volume.name(), pod))
+              .object(ObjectNames.pvc(volume.name(), pod))
               .filter(one -> !one.terminating())
               .filter(one -> isAllowed(observed.resource(), pod))
               .filter(one -> needsWipe(observed, rack, volume, one));
@@ -66,7 +66,7 @@ public final class StalePvcCheck {
     return discards;
   }
 
-  private static Optional<String> obstacle(
+  private static Optional<String> blocker(
       ObservedCluster observed, Rack rack, String pod, Volume volume, ObservedObject pvc) {
     if (pvc.terminating()) {
       return Optional.of(named(pvc.ref()) + " of a previous pod " + pod + " is being deleted");
@@ -96,8 +96,8 @@ public final class StalePvcCheck {
    * to this cluster, or if a new cluster adopts all PVCs of a former one.
    */
   private static boolean isStale(ObservedCluster observed, Rack rack, ObservedObject pvc) {
-    boolean ours = ClusterPvcs.bearer(pvc).equals(Optional.of(observed.resource().uid().text()));
-    return RackTopology.of(observed).set(rack.id()).isPresent()
+    boolean ours = ClusterPvcs.clusterUid(pvc).equals(Optional.of(observed.resource().uid().text()));
+    return RackTopology.of(observed).forRack(rack.id()).isPresent()
         || (!ours && observed.resource().status().appliedSpec().isPresent());
   }
 
@@ -130,7 +130,7 @@ public final class StalePvcCheck {
 
   private static Optional<String> mark(ObservedCluster observed, Rack rack, Volume volume) {
     return RackTopology.of(observed)
-        .set(rack.id())
+        .forRack(rack.id())
         .flatMap(set -> VolumeInitMarker.on(set.object()))
         .filter(mark -> mark.volumes().contains(volume.name()))
         .map(VolumeInitMarker::text);

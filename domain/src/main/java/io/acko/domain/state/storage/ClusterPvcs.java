@@ -34,13 +34,13 @@ public record ClusterPvcs(List<Pvc> all) {
   }
 
   /** Returns the cluster UID label of a PVC. */
-  public static Optional<String> bearer(ObservedObject pvc) {
+  public static Optional<String> clusterUid(ObservedObject pvc) {
     return label(pvc, ObjectNames.CLUSTER_UID_LABEL);
   }
 
   private static Optional<Pvc> marked(ObservedCluster observed, ObservedObject object) {
     return label(object, ObjectNames.RACK_LABEL)
-        .filter(_ -> bearer(object).equals(Optional.of(observed.resource().uid().text())))
+        .filter(_ -> clusterUid(object).equals(Optional.of(observed.resource().uid().text())))
         .flatMap(text -> JsonValue.of(text).asInteger())
         .flatMap(
             rack ->
@@ -56,7 +56,7 @@ public record ClusterPvcs(List<Pvc> all) {
 
   private static Optional<Pvc> unmarked(
       ObservedCluster observed, RackTopology topology, ObservedObject object) {
-    return topology.sets().stream()
+    return topology.statefulSets().stream()
         .filter(
             _ ->
                 label(object, ObjectNames.INSTANCE_LABEL)

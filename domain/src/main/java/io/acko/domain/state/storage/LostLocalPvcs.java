@@ -23,7 +23,7 @@ public final class LostLocalPvcs {
   private LostLocalPvcs() {}
 
   /** Returns whether the pod waits for a lost volume. */
-  public static boolean hold(ObservedCluster observed, ObservedPod pod) {
+  public static boolean block(ObservedCluster observed, ObservedPod pod) {
     return !of(observed, pod).isEmpty();
   }
 
@@ -43,7 +43,7 @@ public final class LostLocalPvcs {
   private static boolean isOutOfReach(ObservedCluster observed, Pvc pvc) {
     return pvc.volumeName()
         .flatMap(
-            volume -> Optional.ofNullable(observed.kubernetes().surroundings().reach().get(volume)))
+            volume -> Optional.ofNullable(observed.kubernetes().unwatched().volumeNodes().get(volume)))
         .flatMap(Reading::known)
         .filter(Set::isEmpty)
         .isPresent();

@@ -11,19 +11,19 @@ import java.util.Optional;
 /**
  * A PVC that belongs to this cluster.
  *
- * @param set the name of the StatefulSet that created it
+ * @param statefulSet the name of the StatefulSet that created it
  * @param ordinal the ordinal of its pod
  */
-public record Pvc(ObservedObject object, String volume, int rack, String set, int ordinal) {
+public record Pvc(ObservedObject object, String volume, int rack, String statefulSet, int ordinal) {
 
   /** Returns the name of its pod, which need not exist. */
   public String pod() {
-    return set + "-" + ordinal;
+    return statefulSet + "-" + ordinal;
   }
 
   /** Returns whether it is labelled with the cluster's UID. */
   public boolean isMarkedBy(Uid cluster) {
-    return ClusterPvcs.bearer(object).equals(Optional.of(cluster.text()));
+    return ClusterPvcs.clusterUid(object).equals(Optional.of(cluster.text()));
   }
 
   /** Returns whether its phase is Bound. */
@@ -40,14 +40,14 @@ public record Pvc(ObservedObject object, String volume, int rack, String set, in
   public Optional<Volume> volumeIn(ClusterSpec spec) {
     return spec.rack(rack)
         .map((Rack one) -> spec.storageOf(one))
-        .flatMap(storage -> storage.claim(volume));
+        .flatMap(storage -> storage.pvcVolume(volume));
   }
 
   /**
    * Returns {@code cascadeDelete} from the spec, or from the PVC's annotation if the rack or volume
    * was removed.
    */
-  public boolean goesWithItsPod(ClusterSpec spec) {
+  public boolean isCascadeDeleted(ClusterSpec spec) {
     return volumeIn(spec)
         .map(Volume::cascadeDelete)
         .orElseGet(

@@ -53,8 +53,8 @@ public record VolumeInitMarker(String text, SortedSet<String> volumes) {
   /** Derives the marker from the cluster UID, the generation and the rack. */
   private static Optional<VolumeInitMarker> fresh(ClusterResource owner, Rack rack) {
     List<String> volumes =
-        owner.spec().storageOf(rack).claims().stream()
-            .filter(Volume::isEverCleared)
+        owner.spec().storageOf(rack).pvcVolumes().stream()
+            .filter(Volume::hasInitOrWipeMethod)
             .map(Volume::name)
             .toList();
     return volumes.isEmpty()

@@ -36,8 +36,8 @@ public final class AccessAddressResolver {
   public Reading<String> of(ObservedPod pod) {
     Reading<String> text = new Reading.Known<>("");
     for (AccessAddressSource one : told(pod)) {
-      AccessAddressType channel = one.channel();
-      if (one.isAddressTold()) {
+      AccessAddressType channel = one.type();
+      if (one.isAddressInjected()) {
         text = joined(text, channel.addressPlaceholder(), address(pod, one));
       }
       if (one.nodePort()) {
@@ -48,7 +48,7 @@ public final class AccessAddressResolver {
   }
 
   private static Reading<String> joined(Reading<String> text, String name, Reading<String> value) {
-    return text.then(
+    return text.flatMap(
         before -> value.map(known -> before + (before.isEmpty() ? "" : " ") + name + "=" + known));
   }
 
@@ -59,7 +59,7 @@ public final class AccessAddressResolver {
     return racks.stream()
         .filter(rack -> rack.id() == pod.rack())
         .findFirst()
-        .map(rack -> ServerConfig.of(spec, rack).told(spec))
+        .map(rack -> ServerConfig.of(spec, rack).injectedAddresses(spec))
         .orElse(List.of());
   }
 
@@ -68,10 +68,10 @@ public final class AccessAddressResolver {
       case POD -> known(pod.network().podIp().orElse(""));
       case HOST -> known(pod.network().hostIp().orElse(""));
       case HOST_EXTERNAL ->
-          observed.host(pod.name()).then(host -> host.external(one.channel())).then(this::known);
+          observed.host(pod.name()).flatMap(host -> host.external(one.type())).flatMap(this::known);
       case HOST_CONFIGURED ->
-          observed.host(pod.name()).then(host -> host.configured(one.channel())).then(this::known);
-      case BALANCER -> balancer(pod).then(this::known);
+          observed.host(pod.name()).flatMap(host -> host.configured(one.type())).flatMap(this::known);
+      case LOAD_BALANCER -> balancer(pod).flatMap(this::known);
     };
   }
 
@@ -83,7 +83,7 @@ public final class AccessAddressResolver {
 
   private Reading<String> balancer(ObservedPod pod) {
     return service(pod)
-        .then(
+        .flatMap(
             body ->
                 body.map("status").map("loadBalancer").list("ingress").maps().stream()
                     .flatMap(one -> Stream.of(one.text("ip"), one.text("hostname")))
@@ -96,7 +96,7 @@ public final class AccessAddressResolver {
   /** Returns the node port of the pod's Service. */
   public Reading<Integer> nodePort(ObservedPod pod) {
     return service(pod)
-        .then(
+        .flatMap(
             body ->
                 body.map("spec").list("ports").maps().stream()
                     .filter(port -> port.text("name").equals(Optional.of("service")))

@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param revision the StatefulSet's {@code updateRevision}
  * @param adopted an ACKO pod spec hash that counts as equal to this one
- * @param keepsOff the node block list; empty if there is none
+ * @param blockedNodes the node block list; empty if there is none
  */
 public record DesiredRevision(
     String image,
@@ -20,7 +20,7 @@ public record DesiredRevision(
     String podSpecHash,
     Optional<String> revision,
     Optional<LegacyHashAlias> adopted,
-    String keepsOff) {
+    String blockedNodes) {
 
   public static DesiredRevision of(ObservedObject object) {
     JsonObject set = object.body();
@@ -37,7 +37,7 @@ public record DesiredRevision(
         annotation(set, ObjectNames.POD_SPEC_HASH).orElse(""),
         set.text("status", "updateRevision"),
         LegacyHashAlias.on(set),
-        annotation(set, ObjectNames.KEEPS_OFF).orElse(""));
+        annotation(set, ObjectNames.BLOCKED_NODES).orElse(""));
   }
 
   static Optional<String> annotation(JsonObject set, String name) {
@@ -48,11 +48,11 @@ public record DesiredRevision(
   }
 
   DesiredRevision withConfigHash(String other) {
-    return new DesiredRevision(image, other, podSpecHash, revision, adopted, keepsOff);
+    return new DesiredRevision(image, other, podSpecHash, revision, adopted, blockedNodes);
   }
 
   /** Returns why the pod is outdated; empty if it is up to date. */
-  public Optional<RestartReason> supersedes(ObservedPod pod) {
+  public Optional<RestartReason> restartReason(ObservedPod pod) {
     if (!pod.revision().image().equals(image)) {
       return Optional.of(RestartReason.IMAGE_CHANGED);
     }
@@ -66,9 +66,9 @@ public record DesiredRevision(
    * Returns whether the pod is up to date but has the pod template of an older operator version. It
    * is false if the block list differs, because that also changes the revision.
    */
-  public boolean isNewerRecipeOf(ObservedPod pod) {
-    return supersedes(pod).isEmpty()
-        && keepsOff.equals(pod.revision().blockedNodes())
+  public boolean hasNewerTemplateThan(ObservedPod pod) {
+    return restartReason(pod).isEmpty()
+        && blockedNodes.equals(pod.revision().blockedNodes())
         && revision.isPresent()
         && !revision.equals(pod.revision().name());
   }

@@ -16,7 +16,7 @@ import java.util.SortedMap;
 public final class HibernationProgress {
   private HibernationProgress() {}
 
-  public static boolean hasBegun(ObservedCluster observed) {
+  public static boolean hasStarted(ObservedCluster observed) {
     RackTopology topology = RackTopology.of(observed);
     return observed.resource().lifecycle().isHibernated()
         && (topology.pods().isEmpty()
@@ -24,7 +24,7 @@ public final class HibernationProgress {
   }
 
   private static boolean anyStopped(RackTopology topology) {
-    return topology.sets().stream().anyMatch(set -> set.replicas() < set.held());
+    return topology.statefulSets().stream().anyMatch(set -> set.replicas() < set.replicasIncludingHibernated());
   }
 
   /** Returns whether all remaining pods are the ones recorded when hibernation started. */
@@ -33,9 +33,9 @@ public final class HibernationProgress {
         observed
             .resource()
             .status()
-            .ledger()
+            .operatorState()
             .hibernation()
-            .map(HibernationState::served)
+            .map(HibernationState::memberPods)
             .orElse(Collections.emptySortedMap());
     return RackTopology.of(observed).pods().stream()
         .allMatch(

@@ -23,16 +23,16 @@ public final class MinClusterSize {
     return observed
         .resource()
         .status()
-        .ledger()
+        .operatorState()
         .hibernation()
         .filter(hibernation -> !missing(observed, hibernation).isEmpty())
-        .map(hibernation -> hibernation.served().size())
+        .map(hibernation -> hibernation.memberPods().size())
         .orElse(0);
   }
 
   /** Returns the hibernated pods that are not ready yet. */
   public static List<String> missing(ObservedCluster observed, HibernationState hibernation) {
-    return hibernation.served().keySet().stream()
+    return hibernation.memberPods().keySet().stream()
         .filter(pod -> observed.pod(pod).filter(ObservedPod::isServerReady).isEmpty())
         .toList();
   }

@@ -64,18 +64,18 @@ public final class NonPersistentNamespaces {
   }
 
   private static String location(String place, Storage storage) {
-    return place + storage.holding(place).map(volume -> volume.name() + volume.aerospike());
+    return place + storage.volumeContaining(place).map(volume -> volume.name() + volume.aerospike());
   }
 
   private static Stream<ConfigStanza> stanzas(ClusterSpec spec, Rack rack, ObjectNames names) {
-    return ServerConfig.of(spec, rack).review(names, spec).stanza().stanzas("namespace").stream();
+    return ServerConfig.of(spec, rack).validate(names, spec).stanza().stanzas("namespace").stream();
   }
 
   private static List<String> places(ConfigStanza namespace) {
     return namespace.stanzas("storage-engine").stream()
         .flatMap(engine -> Stream.of("file", "device").map(engine::entries))
         .flatMap(List::stream)
-        .flatMap(entry -> entry.words().stream())
+        .flatMap(entry -> entry.tokens().stream())
         .toList();
   }
 
@@ -86,8 +86,8 @@ public final class NonPersistentNamespaces {
 
   private static boolean isInClaim(String place, Storage storage) {
     return storage
-        .holding(place)
-        .filter(volume -> volume.source() instanceof VolumeSource.Claim)
+        .volumeContaining(place)
+        .filter(volume -> volume.source() instanceof VolumeSource.PvcTemplate)
         .isPresent();
   }
 }

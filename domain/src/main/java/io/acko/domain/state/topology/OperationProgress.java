@@ -31,7 +31,7 @@ public final class OperationProgress {
   /**
    * How long a pod with a problem may take to recover, for example to pull an image or bind a PVC.
    */
-  static final Duration PATIENCE = Duration.ofMinutes(5);
+  static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(5);
 
   private static final String NO_WARM_RESTART =
       "Community Edition has no warm restart, so each pod is stopped cleanly and " + "recreated";
@@ -65,7 +65,7 @@ public final class OperationProgress {
    * Returns the state with the operation updated, or removed if the spec has none. A finished
    * operation does not change.
    */
-  public static OperatorState follow(OperatorState ledger, ObservedCluster observed, Instant now) {
+  public static OperatorState update(OperatorState ledger, ObservedCluster observed, Instant now) {
     return ledger.withOperation(
         observed
             .resource()
@@ -77,8 +77,8 @@ public final class OperationProgress {
                       ledger
                           .operation()
                           .filter(one -> one.id().equals(request.id()))
-                          .orElseGet(() -> OperationState.begun(request.id(), request.kind()));
-                  return run.isUnderWay()
+                          .orElseGet(() -> OperationState.started(request.id(), request.kind()));
+                  return run.isInProgress()
                       ? new OperationProgress(request, run, observed, ledger, now).after(run)
                       : run;
                 }));
@@ -86,7 +86,7 @@ public final class OperationProgress {
 
   private OperationState after(OperationState run) {
     request.pods().stream().filter(name -> !isWanted(name)).forEach(this::reject);
-    run.due().entrySet().stream()
+    run.pendingPods().entrySet().stream()
         .filter(pod -> request.isFor(pod.getKey()) && isWanted(pod.getKey()))
         .forEach(pod -> due.put(pod.getKey(), pod.getValue()));
     candidates(run).stream()
@@ -114,7 +114,7 @@ public final class OperationProgress {
     if (!request.pods().isEmpty()) {
       return request.pods();
     }
-    return run.due().isEmpty() ? RackTopology.of(observed).pods() : List.of();
+    return run.pendingPods().isEmpty() ? RackTopology.of(observed).pods() : List.of();
   }
 
   /** A missing pod will be created after the request, so it needs no restart. */
@@ -139,7 +139,7 @@ public final class OperationProgress {
 
   private boolean hasFailed(ObservedPod pod) {
     return pod.problem().isPresent()
-        && recreatedAt(pod).filter(since -> !now.isBefore(since.plus(PATIENCE))).isPresent();
+        && recreatedAt(pod).filter(since -> !now.isBefore(since.plus(STARTUP_TIMEOUT))).isPresent();
   }
 
   private Optional<Instant> recreatedAt(ObservedPod pod) {
@@ -147,7 +147,7 @@ public final class OperationProgress {
         .disruption()
         .current()
         .filter(one -> one.pods().containsKey(pod.name()))
-        .map(one -> one.since())
+        .map(one -> one.startTime())
         .or(pod.readiness()::notReadySince);
   }
 

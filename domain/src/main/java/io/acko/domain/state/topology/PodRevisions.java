@@ -13,18 +13,18 @@ import java.util.TreeMap;
 /**
  * Compares the pods with their desired revision.
  *
- * @param superseded the outdated pods, with the reason
+ * @param outdated the outdated pods, with the reason
  * @param pending up-to-date pods that get a newer operator's pod template at their next restart
- * @param unsettled StatefulSets whose controller has not observed their latest generation, so that
+ * @param unobserved StatefulSets whose controller has not observed their latest generation, so that
  *     the revision of a new pod is unknown
  */
 public record PodRevisions(
-    SortedMap<String, RestartReason> superseded, List<String> pending, List<String> unsettled) {
+    SortedMap<String, RestartReason> outdated, List<String> pending, List<String> unobserved) {
 
   public PodRevisions {
-    superseded = ImmutableSortedMap.copyOf(superseded);
+    outdated = ImmutableSortedMap.copyOf(outdated);
     pending = List.copyOf(pending);
-    unsettled = List.copyOf(unsettled);
+    unobserved = List.copyOf(unobserved);
   }
 
   public static PodRevisions of(ObservedCluster observed) {
@@ -33,12 +33,12 @@ public record PodRevisions(
     List<String> pending = new ArrayList<>();
     for (ObservedPod pod : observed.pods()) {
       topology
-          .setOf(pod.name())
+          .forPod(pod.name())
           .map(set -> wanted(observed, set, pod))
           .ifPresent(
               revision -> {
-                revision.supersedes(pod).ifPresent(why -> superseded.put(pod.name(), why));
-                if (revision.isNewerRecipeOf(pod)) {
+                revision.restartReason(pod).ifPresent(why -> superseded.put(pod.name(), why));
+                if (revision.hasNewerTemplateThan(pod)) {
                   pending.add(pod.name());
                 }
               });
@@ -46,8 +46,8 @@ public record PodRevisions(
     return new PodRevisions(
         superseded,
         pending,
-        topology.sets().stream()
-            .filter(set -> !set.isSettled())
+        topology.statefulSets().stream()
+            .filter(set -> !set.isObserved())
             .map(RackStatefulSet::name)
             .toList());
   }
@@ -70,6 +70,6 @@ public record PodRevisions(
 
   /** Returns whether the pod is not known to be outdated. */
   public boolean isCurrent(String pod) {
-    return !superseded.containsKey(pod);
+    return !outdated.containsKey(pod);
   }
 }

@@ -149,7 +149,7 @@ public final class PodSpecHash {
   private static JsonValue addressService(NetworkSettings networking) {
     boolean matters =
         networking.advertised().stream()
-            .anyMatch(one -> one.nodePort() || one.origin() == AccessAddressSource.Origin.BALANCER);
+            .anyMatch(one -> one.nodePort() || one.origin() == AccessAddressSource.Origin.LOAD_BALANCER);
     return networking
         .podService()
         .filter(_ -> matters)
@@ -178,7 +178,7 @@ public final class PodSpecHash {
   /** Only what the pod refers to: a larger PVC, for example, needs no restart. */
   private static JsonValue source(VolumeSource source) {
     return switch (source) {
-      case VolumeSource.Claim pvc -> JsonObject.of("claim", pvc.mode());
+      case VolumeSource.PvcTemplate pvc -> JsonObject.of("claim", pvc.mode());
       case VolumeSource.PassedThrough(String type, JsonValue body) -> JsonObject.of(type, body);
       case VolumeSource.Missing _ -> JsonObject.EMPTY;
     };

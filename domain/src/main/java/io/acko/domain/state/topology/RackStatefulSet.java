@@ -13,20 +13,20 @@ import java.util.stream.IntStream;
  * The StatefulSet of a rack.
  *
  * @param id the rack ID
- * @param wanted the rack in the spec; empty if it was removed
+ * @param rack the rack in the spec; empty if it was removed
  * @param target the desired number of pods
  * @param replicas its current {@code spec.replicas}
  * @param pods the pod names by ordinal
- * @param asleep the replica count to restore after hibernation; otherwise 0
+ * @param hibernatedReplicas the replica count to restore after hibernation; otherwise 0
  */
 public record RackStatefulSet(
     ObservedObject object,
     int id,
-    Optional<Rack> wanted,
+    Optional<Rack> rack,
     int target,
     int replicas,
     List<String> pods,
-    int asleep) {
+    int hibernatedReplicas) {
 
   public RackStatefulSet {
     pods = List.copyOf(pods);
@@ -54,7 +54,7 @@ public record RackStatefulSet(
 
   /** Reads the count from the annotation, because the status may have been lost. */
   private static int annotatedReplicas(ObservedObject object) {
-    return number(object, "metadata", "annotations", ObjectNames.ASLEEP).orElse(0);
+    return number(object, "metadata", "annotations", ObjectNames.HIBERNATED_REPLICAS).orElse(0);
   }
 
   public String name() {
@@ -71,13 +71,13 @@ public record RackStatefulSet(
   }
 
   /** Returns the number of pods including hibernated ones, whose PVCs are still in use. */
-  public int held() {
-    return Math.max(replicas, asleep);
+  public int replicasIncludingHibernated() {
+    return Math.max(replicas, hibernatedReplicas);
   }
 
   /** Returns the pod names by ordinal, including hibernated ones. */
-  public List<String> heldPods() {
-    return named(name(), held());
+  public List<String> podsIncludingHibernated() {
+    return named(name(), replicasIncludingHibernated());
   }
 
   /** Returns the pod that a scale-down removes next. */
@@ -86,7 +86,7 @@ public record RackStatefulSet(
   }
 
   /** Returns whether its controller has observed its latest generation. */
-  public boolean isSettled() {
+  public boolean isObserved() {
     return !object.terminating()
         && number(object, "metadata", "generation").orElse(0)
             <= number(object, "status", "observedGeneration").orElse(0);

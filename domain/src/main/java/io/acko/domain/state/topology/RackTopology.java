@@ -16,23 +16,23 @@ import java.util.Optional;
  * The StatefulSets that this AerospikeCluster controls. Restarts and scaling all count pods here,
  * so they agree on the expected members.
  *
- * @param sets racks in spec order, then removed racks by ID
+ * @param statefulSets racks in spec order, then removed racks by ID
  */
-public record RackTopology(List<RackStatefulSet> sets) {
+public record RackTopology(List<RackStatefulSet> statefulSets) {
 
   public RackTopology {
-    sets = List.copyOf(sets);
+    statefulSets = List.copyOf(statefulSets);
   }
 
   public static RackTopology of(ObservedCluster observed) {
     ClusterSpec spec = observed.resource().spec();
     ObjectNames names = observed.resource().names();
-    Optional<HibernationState> hibernation = observed.resource().status().ledger().hibernation();
+    Optional<HibernationState> hibernation = observed.resource().status().operatorState().hibernation();
     List<RackStatefulSet> sets = new ArrayList<>();
     for (ObservedObject object : observed.objects().values()) {
       boolean ours = object.owner().equals(Optional.of(observed.resource().uid()));
       if (ours && object.ref().kind() == ObjectKind.STATEFUL_SET) {
-        names.rackOf(object.ref()).ifPresent(id -> sets.add(set(object, id, spec, hibernation)));
+        names.rackOf(object.ref()).ifPresent(id -> sets.add(forRack(object, id, spec, hibernation)));
       }
     }
     sets.sort(
@@ -41,7 +41,7 @@ public record RackTopology(List<RackStatefulSet> sets) {
     return new RackTopology(sets);
   }
 
-  private static RackStatefulSet set(
+  private static RackStatefulSet forRack(
       ObservedObject object, int id, ClusterSpec spec, Optional<HibernationState> hibernation) {
     int place = place(id, spec);
     boolean listed = place < spec.racks().size();
@@ -60,24 +60,24 @@ public record RackTopology(List<RackStatefulSet> sets) {
   }
 
   /** Returns the StatefulSet of a rack, if it exists. */
-  public Optional<RackStatefulSet> set(int rack) {
-    return sets.stream().filter(set -> set.id() == rack).findFirst();
+  public Optional<RackStatefulSet> forRack(int rack) {
+    return statefulSets.stream().filter(set -> set.id() == rack).findFirst();
   }
 
   /** Returns the StatefulSet with this name, if it exists. */
   public Optional<RackStatefulSet> named(String name) {
-    return sets.stream().filter(set -> set.name().equals(name)).findFirst();
+    return statefulSets.stream().filter(set -> set.name().equals(name)).findFirst();
   }
 
   /** Returns the names of all pods that the replica counts call for. */
   public List<String> pods() {
     List<String> pods = new ArrayList<>();
-    sets.forEach(set -> pods.addAll(set.pods()));
+    statefulSets.forEach(set -> pods.addAll(set.pods()));
     return List.copyOf(pods);
   }
 
   /** Returns the StatefulSet whose replica count includes the pod. */
-  public Optional<RackStatefulSet> setOf(String pod) {
-    return sets.stream().filter(set -> set.pods().contains(pod)).findFirst();
+  public Optional<RackStatefulSet> forPod(String pod) {
+    return statefulSets.stream().filter(set -> set.pods().contains(pod)).findFirst();
   }
 }

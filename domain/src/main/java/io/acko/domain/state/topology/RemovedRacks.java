@@ -23,9 +23,9 @@ public final class RemovedRacks {
             .appliedSpec()
             .map(spec -> ClusterSpec.read(spec).racks())
             .orElse(List.of());
-    return RackTopology.of(observed).sets().stream()
-        .filter(set -> set.wanted().isEmpty())
-        .filter(set -> set.held() > 0 && !set.object().terminating())
+    return RackTopology.of(observed).statefulSets().stream()
+        .filter(set -> set.rack().isEmpty())
+        .filter(set -> set.replicasIncludingHibernated() > 0 && !set.object().terminating())
         .map(set -> rack(set.id(), before))
         .toList();
   }

@@ -24,7 +24,7 @@ class ConfRoundTripTest {
       ConfFile conf = new ConfFile(items(random, 0));
       assertThat(ConfParser.parse(conf.text()))
           .as("-Dconf.seed=%d, tree %d", SEED, i)
-          .isEqualTo(new ConfParseResult.Read(conf));
+          .isEqualTo(new ConfParseResult.Parsed(conf));
     }
   }
 
@@ -37,7 +37,7 @@ class ConfRoundTripTest {
           conf.text().replace("\t", "  \t").replace("\n", "   # a { comment }\r\n\r\n# x\n");
       assertThat(ConfParser.parse(noisy))
           .as("-Dconf.seed=%d, tree %d", SEED, i)
-          .isEqualTo(new ConfParseResult.Read(conf));
+          .isEqualTo(new ConfParseResult.Parsed(conf));
     }
   }
 
@@ -47,7 +47,7 @@ class ConfRoundTripTest {
       items.add(
           depth < 4 && random.nextInt(3) == 0
               ? new ConfBlock(word(random), words(random, 2), items(random, depth + 1))
-              : new ConfSetting(word(random), words(random, ConfTokens.MOST_VALUES)));
+              : new ConfSetting(word(random), words(random, ConfTokens.MAX_VALUES)));
     }
     return items;
   }
@@ -104,17 +104,17 @@ class ConfRoundTripTest {
         .isInstanceOf(IllegalArgumentException.class);
     assertThat(ConfParser.parse("name a b c d e\n"))
         .isEqualTo(
-            new ConfParseResult.Read(
+            new ConfParseResult.Parsed(
                 new ConfFile(List.of(new ConfSetting("name", List.of("a", "b", "c"))))));
   }
 
   @Test
   void reportsLineNumberOfFirstError() {
     assertThat(ConfParser.parse("# one\n\nservice {\n\tx 1\n"))
-        .isEqualTo(new ConfParseResult.Unreadable(5, "parsing - final context missing '}'?"));
+        .isEqualTo(new ConfParseResult.SyntaxError(5, "parsing - final context missing '}'?"));
     assertThat(ConfParser.parse("service {\n}\n}\n"))
-        .isEqualTo(new ConfParseResult.Unreadable(3, "unknown config parameter name '}'"));
+        .isEqualTo(new ConfParseResult.SyntaxError(3, "unknown config parameter name '}'"));
     assertThat(ConfParser.parse("service\n{\n}\n"))
-        .isEqualTo(new ConfParseResult.Unreadable(2, "unknown config parameter name '{'"));
+        .isEqualTo(new ConfParseResult.SyntaxError(2, "unknown config parameter name '{'"));
   }
 }

@@ -2,15 +2,15 @@ package io.acko.domain.aerospike.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Clusters;
-import io.acko.domain.Doc;
-import io.acko.domain.failure.Finding;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectNames;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
 
 /** Every pod has a unique node id that survives its recreation. */
 class AerospikeNodeIdTest {
@@ -46,7 +46,7 @@ class AerospikeNodeIdTest {
                     namespaces: [{name: a, storage-engine: {type: memory}}]}}
                   """
                       .formatted(own)));
-      assertThat(Finding.errors(ConfigValidator.findings(spec, names))).isEmpty();
+      assertThat(ValidationFinding.errors(ConfigValidator.findings(spec, names))).isEmpty();
       assertThat(ServerConfig.of(spec, spec.racks().getFirst()).render(names, spec, List.of(), 0))
           .contains(own.replace(":", ""))
           .doesNotContain(AerospikeNodeId.PLACEHOLDER);

@@ -2,18 +2,18 @@ package io.acko.domain.aerospike.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Doc;
-import io.acko.domain.aerospike.conffile.ConfParseResult;
-import io.acko.domain.aerospike.conffile.ConfParser;
-import io.acko.domain.failure.Finding;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import io.acko.domain.Doc;
+import io.acko.domain.aerospike.conffile.ConfParseResult;
+import io.acko.domain.aerospike.conffile.ConfParser;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
 
 /** ACKO's sample resources are valid and render to files that the server accepts. */
 class CompatibilityTest {
@@ -40,7 +40,7 @@ class CompatibilityTest {
     return ServerConfig.of(spec, spec.racks().getFirst()).render(NAMES, spec, List.of(), 0);
   }
 
-  private static List<Finding> findings(ClusterSpec spec) {
+  private static List<ValidationFinding> findings(ClusterSpec spec) {
     return ConfigValidator.findings(spec, NAMES);
   }
 
@@ -101,9 +101,9 @@ class CompatibilityTest {
               aerospikeConfig: {%s, %s, %s, %s, security: {enable-quotas: false}}}
             """
                 .formatted(SERVICE, NETWORK, ON_DISK, LOGGING));
-    assertThat(Finding.errors(findings(spec))).isEmpty();
-    assertThat(Finding.warnings(findings(spec)))
-        .extracting(Finding::path)
+    assertThat(ValidationFinding.errors(findings(spec))).isEmpty();
+    assertThat(ValidationFinding.warnings(findings(spec)))
+        .extracting(ValidationFinding::path)
         .containsExactly("spec.aerospikeConfig.security");
     assertThat(conf(spec))
         .doesNotContain("security")
@@ -154,8 +154,8 @@ class CompatibilityTest {
       })
   void acceptsIncompleteAndLegacySamples(String text) {
     ClusterSpec spec = spec(text);
-    assertThat(Finding.errors(findings(spec))).isEmpty();
-    assertThat(ConfParser.parse(conf(spec))).isInstanceOf(ConfParseResult.Read.class);
+    assertThat(ValidationFinding.errors(findings(spec))).isEmpty();
+    assertThat(ConfParser.parse(conf(spec))).isInstanceOf(ConfParseResult.Parsed.class);
     assertThat(conf(spec)).contains("cluster-name demo", "mode mesh", "port 3000", "port 3001");
   }
 }

@@ -2,18 +2,18 @@ package io.acko.domain.aerospike.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.Doc;
-import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
-import java.util.ArrayList;
-import java.util.List;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** Findings are attributed to the cluster's or the rack's configuration. */
 class ConfigValidatorTest {
@@ -31,8 +31,8 @@ class ConfigValidatorTest {
                     .put("racks", JsonArray.of(List.of(racks).stream().map(Doc::of).toList()))
                     .build())
             .build();
-    return Finding.errors(ConfigValidator.findings(ClusterSpec.read(spec), NAMES)).stream()
-        .map(Finding::path)
+    return ValidationFinding.errors(ConfigValidator.findings(ClusterSpec.read(spec), NAMES)).stream()
+        .map(ValidationFinding::path)
         .toList();
   }
 
@@ -40,7 +40,7 @@ class ConfigValidatorTest {
   void reportsClusterErrorOnceForAllRacks() {
     assertThat(
             paths(
-                Placed.BASE.overlaidBy(Doc.of("{service: {proto-fd-max: 1}}")),
+                TestConfig.BASE.overlaidBy(Doc.of("{service: {proto-fd-max: 1}}")),
                 "{id: 1}",
                 "{id: 2, aerospikeConfig: {service: {migrate-threads: 2}}}"))
         .containsExactly("spec.aerospikeConfig.service.proto-fd-max");
@@ -51,7 +51,7 @@ class ConfigValidatorTest {
   void reportsRackErrorAtRackPath() {
     assertThat(
             paths(
-                Placed.BASE,
+                TestConfig.BASE,
                 "{id: 1}",
                 "{id: 2, aerospikeConfig: {service: {proto-fd-max: 1}, xdr: {}}}"))
         .containsExactly(
@@ -63,28 +63,28 @@ class ConfigValidatorTest {
   void attributesReplacedNamespacesToRack() {
     assertThat(
             paths(
-                Placed.BASE,
+                TestConfig.BASE,
                 "{id: 1, aerospikeConfig: {namespaces: [{name: a, storage-engine: {type: device}}]}}"))
         .containsExactly("spec.rackConfig.racks[0].aerospikeConfig.namespaces[0].storage-engine");
   }
 
   @Test
   void reportsConflictBetweenClusterAndRack() {
-    assertThat(paths(Placed.BASE, "{id: 1, aerospikeConfig: {network: {heartbeat: {port: 3000}}}}"))
+    assertThat(paths(TestConfig.BASE, "{id: 1, aerospikeConfig: {network: {heartbeat: {port: 3000}}}}"))
         .containsExactly("spec.rackConfig.racks[0].aerospikeConfig.network.heartbeat.port");
   }
 
   @Test
   void attributesMissingSettingToCluster() {
-    assertThat(paths(Placed.BASE.without("namespaces"), "{id: 1}"))
+    assertThat(paths(TestConfig.BASE.without("namespaces"), "{id: 1}"))
         .containsExactly("spec.aerospikeConfig.namespaces");
   }
 
   @Test
   void skipsRacksAboveTheLimit() {
     ConfigValidator rules = ConfigValidator.of(faulty(5000), NAMES);
-    assertThat(rules.reviews()).hasSize(ConfigValidator.MOST_RACKS);
-    assertThat(Finding.errors(rules.findings())).hasSize(ConfigValidator.MOST_RACKS);
+    assertThat(rules.results()).hasSize(ConfigValidator.MAX_RACKS);
+    assertThat(ValidationFinding.errors(rules.findings())).hasSize(ConfigValidator.MAX_RACKS);
   }
 
   private static ClusterSpec faulty(int racks) {
@@ -97,7 +97,7 @@ class ConfigValidatorTest {
         JsonObject.build()
             .put("size", 4)
             .put("image", "aerospike:ce-8.1.1.1")
-            .put("aerospikeConfig", Placed.BASE)
+            .put("aerospikeConfig", TestConfig.BASE)
             .put("rackConfig", config)
             .build());
   }

@@ -1,13 +1,13 @@
 package io.acko.domain.aerospike.diff;
 
+import java.util.List;
 import io.acko.domain.Doc;
-import io.acko.domain.aerospike.config.Placed;
+import io.acko.domain.aerospike.config.TestConfig;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.ServerVersion;
-import io.acko.domain.aerospike.validation.Reviews;
+import io.acko.domain.aerospike.validation.ConfigValidations;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
-import java.util.List;
 
 /** Builds and compares variants of the base configuration. */
 final class Changes {
@@ -16,17 +16,17 @@ final class Changes {
   private Changes() {}
 
   static ConfigChangeSet between(JsonObject before, JsonObject after) {
-    return ConfigDiff.between(Reviews.of(before).conf(), Reviews.of(after).conf(), TABLE);
+    return ConfigDiff.between(ConfigValidations.of(before).conf(), ConfigValidations.of(after).conf(), TABLE);
   }
 
   /** Returns the base configuration with a change applied to its namespace. */
   static JsonObject namespace(String change) {
-    JsonObject namespace = Placed.BASE.list("namespaces").maps().getFirst();
-    return Placed.BASE.with("namespaces", JsonArray.of(namespace.overlaidBy(Doc.of(change))));
+    JsonObject namespace = TestConfig.BASE.list("namespaces").maps().getFirst();
+    return TestConfig.BASE.with("namespaces", JsonArray.of(namespace.overlaidBy(Doc.of(change))));
   }
 
   static JsonObject file(String change) {
-    return Placed.BASE.overlaidBy(Doc.of(change));
+    return TestConfig.BASE.overlaidBy(Doc.of(change));
   }
 
   static List<String> commands(ConfigChangeSet change) {

@@ -7,22 +7,22 @@ import static io.acko.domain.aerospike.diff.Changes.file;
 import static io.acko.domain.aerospike.diff.Changes.namespace;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Clusters;
-import io.acko.domain.Doc;
-import io.acko.domain.aerospike.conffile.ConfFile;
-import io.acko.domain.aerospike.conffile.ConfParseResult;
-import io.acko.domain.aerospike.conffile.ConfParser;
-import io.acko.domain.aerospike.config.Placed;
-import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.conffile.ConfParseResult;
+import io.acko.domain.aerospike.conffile.ConfParser;
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.config.TestConfig;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
 
 /** The differences between configurations, their impact and their commands. */
 class ConfigDiffTest {
@@ -45,8 +45,8 @@ class ConfigDiffTest {
   @Tag("F018")
   @Tag("F020")
   void buildsNamespaceCommands(String change, String command) {
-    ConfigChangeSet found = between(Placed.BASE, namespace(change));
-    assertThat(found.kind()).isEqualTo(ChangeImpact.DYNAMIC);
+    ConfigChangeSet found = between(TestConfig.BASE, namespace(change));
+    assertThat(found.impact()).isEqualTo(ChangeImpact.DYNAMIC);
     assertThat(commands(found)).containsExactly(command);
   }
 
@@ -63,8 +63,8 @@ class ConfigDiffTest {
       })
   @Tag("F019")
   void buildsServiceAndNetworkCommands(String change, String command) {
-    ConfigChangeSet found = between(Placed.BASE, file(change));
-    assertThat(found.kind()).isEqualTo(ChangeImpact.DYNAMIC);
+    ConfigChangeSet found = between(TestConfig.BASE, file(change));
+    assertThat(found.impact()).isEqualTo(ChangeImpact.DYNAMIC);
     assertThat(commands(found)).containsExactly(command);
   }
 
@@ -76,7 +76,7 @@ class ConfigDiffTest {
     JsonObject two =
         namespace("{migrate-order: 2, migrate-sleep: 3}")
             .overlaidBy(Doc.of("{service: {info-threads: 8}}"));
-    assertThat(commands(between(Placed.BASE, two)))
+    assertThat(commands(between(TestConfig.BASE, two)))
         .hasSize(3)
         .allMatch(one -> one.split("=").length <= 4);
   }
@@ -94,40 +94,40 @@ class ConfigDiffTest {
     JsonObject live = namespace("{migrate-order: 2}");
     JsonObject restart = live.overlaidBy(Doc.of("{service: {log-millis: true}}"));
     JsonObject forbidden = restart.overlaidBy(Doc.of("{network: {heartbeat: {port: 4002}}}"));
-    assertThat(between(Placed.BASE, live).kind()).isEqualTo(ChangeImpact.DYNAMIC);
-    assertThat(between(Placed.BASE, restart).kind()).isEqualTo(ChangeImpact.RESTART);
-    assertThat(between(Placed.BASE, forbidden).kind()).isEqualTo(ChangeImpact.FORBIDDEN);
-    assertThat(between(Placed.BASE, forbidden).changes())
-        .extracting(ParameterChange::where)
+    assertThat(between(TestConfig.BASE, live).impact()).isEqualTo(ChangeImpact.DYNAMIC);
+    assertThat(between(TestConfig.BASE, restart).impact()).isEqualTo(ChangeImpact.RESTART);
+    assertThat(between(TestConfig.BASE, forbidden).impact()).isEqualTo(ChangeImpact.FORBIDDEN);
+    assertThat(between(TestConfig.BASE, forbidden).changes())
+        .extracting(ParameterChange::path)
         .containsExactlyInAnyOrder(
             "namespace test > migrate-order", "service > log-millis", "network > heartbeat > port");
   }
 
   @Test
   void replicationFactorChangesOnAllNodesFirst() {
-    ConfigChangeSet found = between(Placed.BASE, namespace("{replication-factor: 3}"));
-    assertThat(found.kind()).isEqualTo(ChangeImpact.DYNAMIC);
-    assertThat(found.together()).isTrue();
-    assertThat(found.afterwards()).containsExactly(new SetConfigCommand("recluster:"));
+    ConfigChangeSet found = between(TestConfig.BASE, namespace("{replication-factor: 3}"));
+    assertThat(found.impact()).isEqualTo(ChangeImpact.DYNAMIC);
+    assertThat(found.requiresAllNodes()).isTrue();
+    assertThat(found.followUpCommands()).containsExactly(new SetConfigCommand("recluster:"));
     assertThat(commands(found))
         .containsExactly("set-config:context=namespace;namespace=test;replication-factor=3");
-    assertThat(between(Placed.BASE, namespace("{migrate-order: 2}")).together()).isFalse();
+    assertThat(between(TestConfig.BASE, namespace("{migrate-order: 2}")).requiresAllNodes()).isFalse();
   }
 
   @Test
   void nameWithSeparatorNeedsRestart() {
     assertThat(
-            between(Placed.BASE, namespace("{sets: [{name: \"a;b\", disable-eviction: true}]}"))
-                .kind())
+            between(TestConfig.BASE, namespace("{sets: [{name: \"a;b\", disable-eviction: true}]}"))
+                .impact())
         .isEqualTo(ChangeImpact.RESTART);
   }
 
   @Test
   void valueRejectedBySetConfigNeedsRestart() {
     String retry = "{service: {transaction-retry-ms: %s}}";
-    assertThat(between(Placed.BASE, file(retry.formatted("0"))).kind())
+    assertThat(between(TestConfig.BASE, file(retry.formatted("0"))).impact())
         .isEqualTo(ChangeImpact.RESTART);
-    assertThat(between(file(retry.formatted("0")), file(retry.formatted("9"))).kind())
+    assertThat(between(file(retry.formatted("0")), file(retry.formatted("9"))).impact())
         .isEqualTo(ChangeImpact.DYNAMIC);
     JsonObject benchmarks = namespace("{enable-benchmarks-read: true}");
     ParameterChange histograms =
@@ -136,14 +136,14 @@ class ConfigDiffTest {
                 benchmarks.overlaidBy(Doc.of("{service: {microsecond-histograms: true}}")))
             .changes()
             .getFirst();
-    assertThat(histograms.kind()).isEqualTo(ChangeImpact.RESTART);
-    assertThat(histograms.why()).contains("while a benchmark is enabled");
+    assertThat(histograms.impact()).isEqualTo(ChangeImpact.RESTART);
+    assertThat(histograms.reason()).contains("while a benchmark is enabled");
     assertThat(histograms.commands()).isEmpty();
   }
 
   @Test
   void resetToComputedDefaultNeedsRestart() {
-    assertThat(between(file("{service: {service-threads: 8}}"), Placed.BASE).kind())
+    assertThat(between(file("{service: {service-threads: 8}}"), TestConfig.BASE).impact())
         .isEqualTo(ChangeImpact.RESTART);
   }
 
@@ -152,7 +152,7 @@ class ConfigDiffTest {
     String admin = "{network: {admin: {address: localhost%s}}}";
     ConfigChangeSet found =
         between(file(admin.formatted(", port: 3003")), file(admin.formatted("")));
-    assertThat(found.kind()).isEqualTo(ChangeImpact.RESTART);
+    assertThat(found.impact()).isEqualTo(ChangeImpact.RESTART);
     assertThat(found.commands()).isEmpty();
   }
 
@@ -161,10 +161,10 @@ class ConfigDiffTest {
   void detectsChangeInRackConfiguration() {
     ObjectNames names = new ObjectNames(Clusters.KEY);
     ClusterSpec spec = Clusters.spec(3);
-    ServerConfig before = new ServerConfig(Optional.of(Placed.BASE));
+    ServerConfig before = new ServerConfig(Optional.of(TestConfig.BASE));
     ServerConfig after = new ServerConfig(Optional.of(namespace("{migrate-order: 2}")));
-    assertThat(before.changeTo(after, names, spec).kind()).isEqualTo(ChangeImpact.DYNAMIC);
-    assertThat(before.changeTo(before, names, spec).kind()).isEqualTo(ChangeImpact.NONE);
+    assertThat(before.changeTo(after, names, spec).impact()).isEqualTo(ChangeImpact.DYNAMIC);
+    assertThat(before.changeTo(before, names, spec).impact()).isEqualTo(ChangeImpact.NONE);
   }
 
   @Test
@@ -181,7 +181,7 @@ class ConfigDiffTest {
         read(rendered(names, Clusters.spec(3)).replace("\tnode-id MY_NODE_ID\n", ""));
     assertThat(
             ConfigDiff.between(renderedByAcko, read(rendered(names, Clusters.spec(3))), TABLE)
-                .kind())
+                .impact())
         .isEqualTo(ChangeImpact.NONE);
   }
 
@@ -190,6 +190,6 @@ class ConfigDiffTest {
   }
 
   private static ConfFile read(String text) {
-    return ((ConfParseResult.Read) ConfParser.parse(text)).conf();
+    return ((ConfParseResult.Parsed) ConfParser.parse(text)).conf();
   }
 }

@@ -6,13 +6,13 @@ import static io.acko.domain.aerospike.diff.Changes.file;
 import static io.acko.domain.aerospike.diff.Changes.namespace;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Doc;
-import io.acko.domain.aerospike.config.Placed;
-import io.acko.domain.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import io.acko.domain.Doc;
+import io.acko.domain.aerospike.config.TestConfig;
+import io.acko.domain.json.JsonObject;
 
 /** The order of dependent commands, and the commands for logging. */
 class SetConfigOrderTest {
@@ -47,7 +47,7 @@ class SetConfigOrderTest {
     JsonObject now =
         namespace("{enable-benchmarks-read: " + after + "}")
             .overlaidBy(Doc.of("{service: {microsecond-histograms: true}}"));
-    assertThat(between(old, now).kind()).isEqualTo(ChangeImpact.DYNAMIC);
+    assertThat(between(old, now).impact()).isEqualTo(ChangeImpact.DYNAMIC);
     assertThat(commands(between(old, now)))
         .extracting(text -> text.substring(text.lastIndexOf(';') + 1))
         .containsExactly(order.split(","));
@@ -93,7 +93,7 @@ class SetConfigOrderTest {
     String logging = "{logging: [{name: /v/a.log}, {name: console, context: %s}]}";
     ConfigChangeSet found =
         between(file(logging.formatted(before)), file(logging.formatted(after)));
-    assertThat(found.kind()).isEqualTo(commands == null ? ChangeImpact.NONE : ChangeImpact.DYNAMIC);
+    assertThat(found.impact()).isEqualTo(commands == null ? ChangeImpact.NONE : ChangeImpact.DYNAMIC);
     assertThat(commands(found))
         .isEqualTo(commands == null ? List.of() : List.of(commands.split(",")));
   }
@@ -102,7 +102,7 @@ class SetConfigOrderTest {
   void addingLogSinkNeedsRestart() {
     JsonObject one = file("{logging: [{name: console, context: any info}]}");
     JsonObject two = file("{logging: [{name: /v/a.log}, {name: console, context: any info}]}");
-    assertThat(between(one, two).kind()).isEqualTo(ChangeImpact.RESTART);
-    assertThat(between(Placed.BASE, one).kind()).isEqualTo(ChangeImpact.RESTART);
+    assertThat(between(one, two).impact()).isEqualTo(ChangeImpact.RESTART);
+    assertThat(between(TestConfig.BASE, one).impact()).isEqualTo(ChangeImpact.RESTART);
   }
 }

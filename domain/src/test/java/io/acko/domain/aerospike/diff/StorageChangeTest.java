@@ -30,7 +30,7 @@ class StorageChangeTest {
   void classifiesStorageEngineChanges(String before, String after, ChangeImpact kind) {
     String namespaces = "{namespaces: [{name: test, storage-engine: %s}]}";
     assertThat(
-            between(file(namespaces.formatted(before)), file(namespaces.formatted(after))).kind())
+            between(file(namespaces.formatted(before)), file(namespaces.formatted(after))).impact())
         .isEqualTo(kind);
   }
 
@@ -41,9 +41,9 @@ class StorageChangeTest {
     String two = "{namespaces: [{name: a, storage-engine: {type: memory}}, " + second + "]}";
     JsonObject memory = file(two.formatted("memory"));
     JsonObject device = file(two.formatted("device, device: /dev/b"));
-    assertThat(between(one, memory).kind()).isEqualTo(ChangeImpact.RESTART);
-    assertThat(between(one, device).kind()).isEqualTo(ChangeImpact.NEW_VOLUME_OR_WIPE);
-    assertThat(between(memory, one).kind()).isEqualTo(ChangeImpact.NEW_VOLUME_OR_WIPE);
+    assertThat(between(one, memory).impact()).isEqualTo(ChangeImpact.RESTART);
+    assertThat(between(one, device).impact()).isEqualTo(ChangeImpact.NEW_VOLUME_OR_WIPE);
+    assertThat(between(memory, one).impact()).isEqualTo(ChangeImpact.NEW_VOLUME_OR_WIPE);
     assertThat(between(memory, one).changes()).hasSize(1);
   }
 }

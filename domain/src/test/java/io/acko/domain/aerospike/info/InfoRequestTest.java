@@ -65,7 +65,7 @@ class InfoRequestTest {
     InfoResponses answers = REQUEST.read(body);
     for (InfoCommand<?> command : REQUEST.commands()) {
       assertThat(answers.to(command)).isInstanceOf(Unparsable.class);
-      assertThat(answers.reading(command).unknown().orElseThrow()).startsWith(command.text());
+      assertThat(answers.reading(command).unknownReason().orElseThrow()).startsWith(command.text());
     }
   }
 
@@ -118,9 +118,9 @@ class InfoRequestTest {
   @Test
   void parsesInProcessResponses() {
     InfoResponses answers =
-        REQUEST.answeredBy(command -> command.equals("node") ? "A1" : "ERROR:9:timeout");
+        REQUEST.runAgainst(command -> command.equals("node") ? "A1" : "ERROR:9:timeout");
     assertThat(answers.to(NODE)).isEqualTo(new Value<>("A1"));
-    assertThat(answers.reading(BUILD).unknown()).contains("build returned ERROR:9:timeout");
+    assertThat(answers.reading(BUILD).unknownReason()).contains("build returned ERROR:9:timeout");
   }
 
   @Test

@@ -54,7 +54,7 @@ class CompleteTableTest {
     assertThat(reference).isNotEmpty();
     for (ReferenceRow expected : reference) {
       RawRow row = Objects.requireNonNull(rows.get(expected.toString()), expected.toString());
-      assertThat(expected.hasDefault(row.fallback())).as("default of %s", expected).isTrue();
+      assertThat(expected.hasDefault(row.defaultValue())).as("default of %s", expected).isTrue();
       assertThat(row.setConfig()).as("set-config of %s", expected).isEqualTo(expected.setConfig());
       assertThat(row.cells().get(4)).as("edition of %s", expected).isEqualTo(expected.edition());
       if (!row.isEnterprise()) {
@@ -73,7 +73,7 @@ class CompleteTableTest {
   private static Optional<List<BigInteger>> range(RawRow row) {
     String[] words = row.cells().getFirst().split(" ");
     NumberRange bounds = NumberRange.parse(words[words.length - 1]);
-    return Optional.of(List.of(bounds.least(), bounds.most()));
+    return Optional.of(List.of(bounds.min(), bounds.max()));
   }
 
   @Test
@@ -98,7 +98,7 @@ class CompleteTableTest {
   private static boolean knows(String version, String name) {
     ParameterTable table = ParameterTable.of(ServerVersion.parse(version).orElseThrow());
     return table.parameters().stream()
-        .anyMatch(one -> one.name().equals(name) && table.knows(one.since()));
+        .anyMatch(one -> one.name().equals(name) && table.supports(one.since()));
   }
 
   private static Path reference() {

@@ -79,8 +79,8 @@ class ParameterTableTest {
     return ParameterTable.of(ServerVersion.parse(version).orElseThrow())
         .parameter("namespace/storage-engine-memory", "data-size")
         .orElseThrow()
-        .form()
-        .fault(List.of("1"))
+        .type()
+        .validate(List.of("1"))
         .orElseThrow();
   }
 
@@ -92,7 +92,7 @@ class ParameterTableTest {
         List.of(
             table.parameter("service", "cgroup-mem-tracking").orElseThrow(),
             table.parameter("namespace", "tomb-raider-unmark-threads").orElseThrow())) {
-      assertThat(table.knows(one.since())).as(one.name()).isEqualTo(known);
+      assertThat(table.supports(one.since())).as(one.name()).isEqualTo(known);
     }
   }
 
@@ -107,9 +107,9 @@ class ParameterTableTest {
             Map.of("service/a", "int 1..9 | - | 3 | static | ce |", "service/b", "absent"));
     ParameterTable table = ParameterTable.parse(ServerVersion.NEWEST, rows);
     ConfigParameter changed = table.parameter("service", "a").orElseThrow();
-    assertThat(changed.fallback()).isEqualTo(new ParameterDefault.Literal("3"));
-    assertThat(changed.form().fault(List.of("9"))).isEmpty();
-    assertThat(changed.isLive(true)).isFalse();
+    assertThat(changed.defaultValue()).isEqualTo(new ParameterDefault.Literal("3"));
+    assertThat(changed.type().validate(List.of("9"))).isEmpty();
+    assertThat(changed.isDynamic(true)).isFalse();
     assertThat(table.parameter("service", "b")).isEmpty();
   }
 
@@ -170,9 +170,9 @@ class ParameterTableTest {
   void rejectsNonAsciiLookalikeLetters() {
     assertThat(ConfNumberParser.size("1\u212a")).isEmpty();
     assertThat(ConfNumberParser.seconds("1\u017f")).isEmpty();
-    ValueType flag = TABLE.parameter("service", "advertise-ipv6").orElseThrow().form();
-    assertThat(flag.fault(List.of("fal\u017fe"))).isPresent();
-    assertThat(flag.fault(List.of("FALSE"))).isEmpty();
+    ValueType flag = TABLE.parameter("service", "advertise-ipv6").orElseThrow().type();
+    assertThat(flag.validate(List.of("fal\u017fe"))).isPresent();
+    assertThat(flag.validate(List.of("FALSE"))).isEmpty();
   }
 
   @Test

@@ -55,18 +55,18 @@ public record RawRow(String context, String name, List<String> cells) {
     return cells.getFirst().substring(form().length()).strip();
   }
 
-  public String fallback() {
+  public String defaultValue() {
     return cells.get(2);
   }
 
   /** Returns whether the default is a valid value; true if there is no literal default. */
-  public boolean fallbackFits() {
+  public boolean isDefaultValid() {
     ConfigParameter parameter =
         ParameterTable.of(ServerVersion.NEWEST).parameter(context, name).orElseThrow();
     return parameter
-        .fallback()
+        .defaultValue()
         .literal()
-        .flatMap(text -> parameter.form().fault(List.of(text)))
+        .flatMap(text -> parameter.type().validate(List.of(text)))
         .isEmpty();
   }
 
@@ -100,7 +100,7 @@ public record RawRow(String context, String name, List<String> cells) {
   }
 
   /** Returns invalid values, including those just outside the range. */
-  public List<String> refused() {
+  public List<String> rejected() {
     return switch (form()) {
       case "bool" -> List.of("yes", "no", "1", "on", "", "true true");
       case "int", "size", "port", "pow2", "duration" -> outside();

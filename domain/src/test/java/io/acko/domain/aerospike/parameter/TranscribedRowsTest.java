@@ -95,7 +95,7 @@ class TranscribedRowsTest {
       String context, String name, String fallback, String least, String most, String live) {
     ConfigParameter parameter = TABLE.parameter(context, name).orElseThrow();
     NumberRange bounds =
-        switch (parameter.form()) {
+        switch (parameter.type()) {
           case ValueType.Int whole -> whole.bounds();
           case ValueType.Seconds seconds -> seconds.bounds();
           case ValueType.Bool _,
@@ -107,10 +107,10 @@ class TranscribedRowsTest {
               DevicePathValueType _ ->
               throw new AssertionError(name + " is not numeric");
         };
-    assertThat(bounds.least()).isEqualTo(least);
-    assertThat(bounds.most()).isEqualTo(most);
-    assertThat(parameter.fallback().literal().orElse(null)).isEqualTo(fallback);
-    assertThat(parameter.setConfig().text()).isEqualTo(live);
+    assertThat(bounds.min()).isEqualTo(least);
+    assertThat(bounds.max()).isEqualTo(most);
+    assertThat(parameter.defaultValue().literal().orElse(null)).isEqualTo(fallback);
+    assertThat(parameter.mutability().text()).isEqualTo(live);
     assertThat(parameter.isEnterpriseOnly()).isFalse();
   }
 
@@ -125,9 +125,9 @@ class TranscribedRowsTest {
   })
   void choices(String context, String name, String fallback, String values, String live) {
     ConfigParameter parameter = TABLE.parameter(context, name).orElseThrow();
-    assertThat(parameter.form()).isEqualTo(new EnumValueType(List.of(values.split(";"))));
-    assertThat(parameter.fallback().literal().orElse(null)).isEqualTo(fallback);
-    assertThat(parameter.setConfig().text()).isEqualTo(live);
+    assertThat(parameter.type()).isEqualTo(new EnumValueType(List.of(values.split(";"))));
+    assertThat(parameter.defaultValue().literal().orElse(null)).isEqualTo(fallback);
+    assertThat(parameter.mutability().text()).isEqualTo(live);
   }
 
   @ParameterizedTest
@@ -154,9 +154,9 @@ class TranscribedRowsTest {
   })
   void flags(String context, String name, String fallback, String live) {
     ConfigParameter parameter = TABLE.parameter(context, name).orElseThrow();
-    assertThat(parameter.form()).isEqualTo(new ValueType.Bool());
-    assertThat(parameter.fallback()).isEqualTo(new ParameterDefault.Literal(fallback));
-    assertThat(parameter.setConfig().text()).isEqualTo(live);
+    assertThat(parameter.type()).isEqualTo(new ValueType.Bool());
+    assertThat(parameter.defaultValue()).isEqualTo(new ParameterDefault.Literal(fallback));
+    assertThat(parameter.mutability().text()).isEqualTo(live);
   }
 
   @ParameterizedTest

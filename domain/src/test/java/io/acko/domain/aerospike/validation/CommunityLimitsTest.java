@@ -2,27 +2,27 @@ package io.acko.domain.aerospike.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Doc;
-import io.acko.domain.aerospike.config.Placed;
-import io.acko.domain.aerospike.parameter.ServerVersion;
-import io.acko.domain.failure.Finding;
-import io.acko.domain.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import io.acko.domain.Doc;
+import io.acko.domain.aerospike.config.TestConfig;
+import io.acko.domain.aerospike.parameter.ServerVersion;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonObject;
 
 /** Community Edition limits and the line syntax of {@code aerospike.conf}. */
 class CommunityLimitsTest {
   @Test
   void rejectsThirdOrDuplicateNamespace() {
-    assertThat(Reviews.violations(namespaces("a", "b"))).isEmpty();
-    assertThat(Reviews.violations(namespaces("a", "b", "c")))
-        .extracting(Finding::message)
+    assertThat(ConfigValidations.errors(namespaces("a", "b"))).isEmpty();
+    assertThat(ConfigValidations.errors(namespaces("a", "b", "c")))
+        .extracting(ValidationFinding::message)
         .containsExactly("has 3 namespaces, but Community Edition allows only 2");
-    assertThat(Reviews.violations(namespaces("a", "a")))
-        .extracting(Finding::message)
+    assertThat(ConfigValidations.errors(namespaces("a", "a")))
+        .extracting(ValidationFinding::message)
         .containsExactly("{a} duplicate namespace");
   }
 
@@ -32,7 +32,7 @@ class CommunityLimitsTest {
             .map(name -> "{name: " + name + ", storage-engine: {type: memory, data-size: 1G}}")
             .reduce((a, b) -> a + ", " + b)
             .orElseThrow();
-    return Placed.BASE.overlaidBy(Doc.of("{namespaces: [" + all + "]}"));
+    return TestConfig.BASE.overlaidBy(Doc.of("{namespaces: [" + all + "]}"));
   }
 
   @Test
@@ -40,10 +40,10 @@ class CommunityLimitsTest {
   void rejectsFileSharedByTwoNamespaces() {
     String engine = "storage-engine: {type: device, file: /d/a, filesize: 1G}";
     JsonObject config =
-        Placed.BASE.overlaidBy(
+        TestConfig.BASE.overlaidBy(
             Doc.of("{namespaces: [{name: a, %s}, {name: b, %s}]}".formatted(engine, engine)));
-    assertThat(Reviews.violations(config))
-        .extracting(Finding::path)
+    assertThat(ConfigValidations.errors(config))
+        .extracting(ValidationFinding::path)
         .containsExactly("namespaces[1].storage-engine.file");
   }
 
@@ -62,16 +62,16 @@ class CommunityLimitsTest {
     String engine = "storage-engine: {type: memory, data-size: " + size + "}";
     String one = "{name: n%d, replication-factor: " + factor + ", " + engine + "}";
     String all = one.formatted(0) + (namespaces == 2 ? ", " + one.formatted(1) : "");
-    List<Finding> found =
-        Reviews.violations(Placed.BASE.overlaidBy(Doc.of("{namespaces: [" + all + "]}")));
+    List<ValidationFinding> found =
+        ConfigValidations.errors(TestConfig.BASE.overlaidBy(Doc.of("{namespaces: [" + all + "]}")));
     assertThat(found.isEmpty()).as("%s", found).isEqualTo(fits);
   }
 
   @Test
   void severalFilesCountTowardsTheLimit() {
     String engine = "storage-engine: {type: device, file: [/d/a, /d/b], filesize: 1281G}";
-    JsonObject config = Placed.BASE.overlaidBy(Doc.of("{namespaces: [{name: a, " + engine + "}]}"));
-    assertThat(Reviews.violations(config))
+    JsonObject config = TestConfig.BASE.overlaidBy(Doc.of("{namespaces: [{name: a, " + engine + "}]}"));
+    assertThat(ConfigValidations.errors(config))
         .singleElement()
         .satisfies(
             found -> assertThat(found.message()).contains("Community Edition limit exceeded"));
@@ -79,34 +79,34 @@ class CommunityLimitsTest {
 
   @Test
   void skipsSizeChecksWhenSizeIsUnknown() {
-    JsonObject config = Placed.BASE.overlaidBy(Doc.of("{service: {min-cluster-size: 4}}"));
-    assertThat(Finding.errors(Reviews.of(config, 0, ServerVersion.NEWEST).findings())).isEmpty();
+    JsonObject config = TestConfig.BASE.overlaidBy(Doc.of("{service: {min-cluster-size: 4}}"));
+    assertThat(ValidationFinding.errors(ConfigValidations.of(config, 0, ServerVersion.NEWEST).findings())).isEmpty();
   }
 
   @Test
   void rejectsParameterOfNewerServerVersion() {
-    JsonObject config = Placed.BASE.overlaidBy(Doc.of("{service: {cgroup-mem-tracking: true}}"));
+    JsonObject config = TestConfig.BASE.overlaidBy(Doc.of("{service: {cgroup-mem-tracking: true}}"));
     ServerVersion older = ServerVersion.ofImage("aerospike:ce-8.1.1.1");
-    assertThat(Finding.errors(Reviews.of(config, 3, older).findings()))
+    assertThat(ValidationFinding.errors(ConfigValidations.of(config, 3, older).findings()))
         .singleElement()
         .satisfies(
             found -> {
               assertThat(found.message()).contains("not supported by Aerospike 8.1.1");
               assertThat(found.fix()).contains("8.1.2");
             });
-    assertThat(Reviews.violations(config)).isEmpty();
+    assertThat(ConfigValidations.errors(config)).isEmpty();
   }
 
   @Test
   void rejectsLineAboveServerLimit() {
     String path = "/" + "d".repeat(999);
-    JsonObject fits = Placed.BASE.overlaidBy(Doc.of("{service: {work-directory: " + path + "}}"));
-    assertThat(Reviews.violations(fits)).isEmpty();
+    JsonObject fits = TestConfig.BASE.overlaidBy(Doc.of("{service: {work-directory: " + path + "}}"));
+    assertThat(ConfigValidations.errors(fits)).isEmpty();
     JsonObject shadowed =
         Doc.of(
             "{namespaces: [{name: a, storage-engine: {type: device, device: /a%s /b%s}}]}"
                 .formatted("x".repeat(600), "y".repeat(600)));
-    assertThat(Reviews.violations(Placed.BASE.overlaidBy(shadowed)))
+    assertThat(ConfigValidations.errors(TestConfig.BASE.overlaidBy(shadowed)))
         .anyMatch(found -> found.message().contains("the limit is 1023"));
   }
 
@@ -115,8 +115,8 @@ class CommunityLimitsTest {
   @Tag("B168")
   void rejectsAndOmitsInjectedLines(String hostile) {
     JsonObject value = Doc.of("{service: {cluster-name: \"" + hostile + "\"}}");
-    ConfigValidationResult review = Reviews.of(Placed.BASE.overlaidBy(value));
-    assertThat(Finding.errors(review.findings()))
+    ConfigValidationResult review = ConfigValidations.of(TestConfig.BASE.overlaidBy(value));
+    assertThat(ValidationFinding.errors(review.findings()))
         .first()
         .satisfies(
             found -> {
@@ -127,7 +127,7 @@ class CommunityLimitsTest {
             });
     assertThat(review.conf().text()).doesNotContain("cluster-name");
     JsonObject name = Doc.of("{service: {\"" + hostile + "\": 1}}");
-    assertThat(Reviews.violations(Placed.BASE.overlaidBy(name)))
+    assertThat(ConfigValidations.errors(TestConfig.BASE.overlaidBy(name)))
         .singleElement()
         .satisfies(found -> assertThat(found.message()).contains("aerospike.conf does not allow"));
   }

@@ -56,8 +56,8 @@ class DeletionPolicyTest {
         .isInstanceOfSatisfying(
             PolicyResult.Wait.class,
             hold -> {
-              assertThat(hold.awaited().reason()).isEqualTo("DeletionProtected");
-              assertThat(hold.awaited().message()).contains("spec.lifecycle.deletionProtection");
+              assertThat(hold.reason().reason()).isEqualTo("DeletionProtected");
+              assertThat(hold.reason().message()).contains("spec.lifecycle.deletionProtection");
             });
     assertThat(verdict(dying(kept("false")))).isInstanceOf(PolicyResult.Apply.class);
   }
@@ -83,7 +83,7 @@ class DeletionPolicyTest {
 
   private static PolicyResult verdict(ClusterResource resource) {
     return new DeletionPolicy()
-        .examine(new ReconcileContext(Clusters.bare(resource), Clusters.NOON));
+        .evaluate(new ReconcileContext(Clusters.bare(resource), Clusters.NOON));
   }
 
   private static Optional<MetadataPatch> amendment(boolean deleting, List<String> finalizers) {
@@ -110,6 +110,6 @@ class DeletionPolicyTest {
     }
     Step.PatchMetadata amend = (Step.PatchMetadata) steps.getFirst();
     assertThat(amend.precondition()).isEqualTo(new WritePrecondition(alive.uid(), alive.version()));
-    return Optional.of(amend.amendment());
+    return Optional.of(amend.patch());
   }
 }

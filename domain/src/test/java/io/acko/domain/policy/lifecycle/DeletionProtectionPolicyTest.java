@@ -36,17 +36,17 @@ class DeletionProtectionPolicyTest {
                     .overlaidBy(Doc.of(fields))
                     .with("lifecycle", Doc.of("{deletionProtection: true}"))));
     ObservedCluster cluster =
-        Clusters.bare(resource.bearing(new TreeSet<>(), resource.annotations()));
+        Clusters.bare(resource.withMetadata(new TreeSet<>(), resource.annotations()));
 
     List<Step> steps =
         new Reconciler("test", CircuitBreakerConfig.DEFAULT)
-            .decide(cluster, Clusters.NOON)
+            .plan(cluster, Clusters.NOON)
             .plan()
             .steps();
 
     assertThat(steps)
         .filteredOn(Step.PatchMetadata.class::isInstance)
-        .extracting(step -> ((Step.PatchMetadata) step).amendment())
+        .extracting(step -> ((Step.PatchMetadata) step).patch())
         .containsExactly(new MetadataPatch.AddFinalizer(ObjectNames.FINALIZER));
   }
 }

@@ -2,6 +2,11 @@ package io.acko.domain.policy.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.status.Condition.Status;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonArray;
@@ -9,33 +14,28 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.Step;
-import io.acko.domain.policy.Shrinking;
+import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Condition;
-import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 
 class HibernationPolicyTest {
   private static final Duration WHILE = Duration.ofMinutes(2);
 
   @Test
   void stopsAllPodsAfterRaisingMinClusterSize() {
-    TestCluster cluster = TestCluster.calm(Clusters.kept(3)).wanting(asleep(3));
+    TestCluster cluster = TestCluster.stable(Clusters.persistent(3)).withSpec(asleep(3));
 
-    List<Step> steps = Shrinking.next(cluster, WHILE);
+    List<Step> steps = ScaleDowns.next(cluster, WHILE);
 
     assertThat(steps).hasSize(2);
     assertThat(orders(steps.getFirst())).containsExactly("min-cluster-size=3");
     assertThat(((Step.SendInfoCommands) steps.getFirst()).nodes()).hasSize(3);
     assertThat(((Step.Scale) steps.getLast()).replicas()).isZero();
-    assertThat(cluster.ledger().hibernation().orElseThrow().replicasOf("demo-0"))
+    assertThat(cluster.operatorState().hibernation().orElseThrow().replicasOf("demo-0"))
         .as("recorded before any pod stops")
         .isEqualTo(3);
   }
@@ -45,30 +45,30 @@ class HibernationPolicyTest {
     TestCluster cluster = sleeping(3);
 
     assertThat(cluster.status().phase()).contains(ClusterPhase.HIBERNATED);
-    assertThat(condition(cluster, ConditionType.AVAILABLE).truth()).isEqualTo(Status.FALSE);
+    assertThat(condition(cluster, ConditionType.AVAILABLE).status()).isEqualTo(Status.FALSE);
     assertThat(condition(cluster, ConditionType.AVAILABLE).reason()).isEqualTo("Hibernated");
-    assertThat(condition(cluster, ConditionType.READY).truth()).isEqualTo(Status.TRUE);
+    assertThat(condition(cluster, ConditionType.READY).status()).isEqualTo(Status.TRUE);
     assertThat(cluster.status().condition(ConditionType.DATA_AT_RISK)).isEmpty();
-    assertThat(cluster.status().condition(ConditionType.DISRUPTION_HELD)).isEmpty();
+    assertThat(cluster.status().condition(ConditionType.DISRUPTION_BLOCKED)).isEmpty();
     for (int day = 0; day < 3; day++) {
       var before = cluster.status();
-      assertThat(cluster.later(Duration.ofDays(1)).pass().plan().steps()).isEmpty();
+      assertThat(cluster.later(Duration.ofDays(1)).reconcile().plan().steps()).isEmpty();
       assertThat(cluster.status()).isEqualTo(before);
-      assertThat(cluster.settled().requeue().at()).isEmpty();
+      assertThat(cluster.lastResult().requeue().at()).isEmpty();
     }
   }
 
   @Test
   void nonPersistentDataBlocksUntilOverridden() {
-    TestCluster cluster = TestCluster.calm(3).wanting(asleep(TestCluster.spec(3)));
+    TestCluster cluster = TestCluster.stable(3).withSpec(asleep(TestCluster.spec(3)));
 
-    assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
-    Condition held = condition(cluster, ConditionType.DISRUPTION_HELD);
+    assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
+    Condition held = condition(cluster, ConditionType.DISRUPTION_BLOCKED);
     assertThat(held.reason()).isEqualTo("DataNotPersisted");
     assertThat(held.message()).contains("namespace test", "acko.io/allow-data-loss");
 
     cluster.annotate("acko.io/allow-data-loss", "test");
-    assertThat(Shrinking.next(cluster, WHILE)).hasSize(2);
+    assertThat(ScaleDowns.next(cluster, WHILE)).hasSize(2);
   }
 
   @Test
@@ -76,21 +76,21 @@ class HibernationPolicyTest {
     for (int size : List.of(2, 5)) {
       TestCluster cluster = sleeping(3);
 
-      cluster.wantingOnly(Clusters.kept(size)).pass();
+      cluster.withUnappliedSpec(Clusters.persistent(size)).reconcile();
 
       assertThat(cluster.replicasOf("demo-0")).isEqualTo(3);
       assertThat(file(cluster)).contains("min-cluster-size 3");
       comesBack(cluster);
       Step.SendInfoCommands free =
-          (Step.SendInfoCommands) Shrinking.next(cluster, WHILE).getFirst();
+          (Step.SendInfoCommands) ScaleDowns.next(cluster, WHILE).getFirst();
       assertThat(orders(free)).containsExactly("min-cluster-size=1");
-      assertThat(cluster.ledger().hibernation()).isEmpty();
-      cluster.pass();
+      assertThat(cluster.operatorState().hibernation()).isEmpty();
+      cluster.reconcile();
       assertThat(file(cluster)).doesNotContain("min-cluster-size");
       if (size == 5) {
         assertThat(cluster.replicasOf("demo-0")).as("it grows at once").isEqualTo(5);
       } else {
-        assertThat(Shrinking.rescale(cluster).replicas()).as("one at a time").isEqualTo(2);
+        assertThat(ScaleDowns.rescale(cluster).replicas()).as("one at a time").isEqualTo(2);
       }
     }
   }
@@ -98,23 +98,23 @@ class HibernationPolicyTest {
   @Test
   void changeDuringHibernationCausesNoRestart() {
     TestCluster cluster = sleeping(3);
-    ClusterSpec changed = TestCluster.changed(Clusters.kept(3));
+    ClusterSpec changed = TestCluster.changed(Clusters.persistent(3));
 
-    cluster.wantingOnly(asleep(changed)).pass();
+    cluster.withUnappliedSpec(asleep(changed)).reconcile();
     assertThat(cluster.replicasOf("demo-0")).isZero();
     assertThat(file(cluster)).contains("proto-fd-max 20000");
 
-    cluster.wantingOnly(changed).pass();
+    cluster.withUnappliedSpec(changed).reconcile();
     comesBack(cluster);
-    assertThat(Shrinking.next(cluster, WHILE)).noneMatch(Step::disrupts);
-    assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
+    assertThat(ScaleDowns.next(cluster, WHILE)).noneMatch(Step::disrupts);
+    assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
     assertThat(cluster.status().restarts()).as("no restarts").isEmpty();
   }
 
   /** Resumes the cluster and creates its three pods. */
   private static TestCluster woken(TestCluster cluster) {
-    cluster.wantingOnly(Clusters.kept(3)).pass();
+    cluster.withUnappliedSpec(Clusters.persistent(3)).reconcile();
     comesBack(cluster);
     return cluster;
   }
@@ -124,9 +124,9 @@ class HibernationPolicyTest {
     TestCluster cluster = woken(sleeping(3));
     cluster.pod("demo-0-1").server(ServerContainerState.RUNNING);
 
-    assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
+    assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
 
-    Condition held = condition(cluster, ConditionType.DISRUPTION_HELD);
+    Condition held = condition(cluster, ConditionType.DISRUPTION_BLOCKED);
     assertThat(held.reason()).isEqualTo("Resuming");
     assertThat(held.message()).contains("demo-0-1");
     assertThat(cluster.status().phase()).contains(ClusterPhase.SCALING_UP);
@@ -138,10 +138,10 @@ class HibernationPolicyTest {
     TestCluster cluster = woken(sleeping(3).annotate("acko.io/allow-data-loss", "test"));
     cluster.pod("demo-0-1").server(ServerContainerState.ABSENT);
 
-    cluster.pass();
-    cluster.pass();
+    cluster.reconcile();
+    cluster.reconcile();
 
-    assertThat(cluster.ledger().hibernation()).isPresent();
+    assertThat(cluster.operatorState().hibernation()).isPresent();
     assertThat(file(cluster)).contains("min-cluster-size 3");
   }
 
@@ -149,10 +149,10 @@ class HibernationPolicyTest {
   void overrideResumesWithoutFailedPod() {
     TestCluster cluster = woken(sleeping(3));
     cluster.pod("demo-0-1").down("CrashLoopBackOff");
-    assertThat(Shrinking.next(cluster, WHILE)).as("no override").isEmpty();
+    assertThat(ScaleDowns.next(cluster, WHILE)).as("no override").isEmpty();
 
     cluster.annotate("acko.io/allow-data-loss", "test");
-    List<Step> steps = Shrinking.next(cluster, WHILE);
+    List<Step> steps = ScaleDowns.next(cluster, WHILE);
 
     assertThat(((Step.SendInfoCommands) steps.getFirst()).nodes())
         .as("commands skip the pod that is down")
@@ -164,14 +164,14 @@ class HibernationPolicyTest {
             step ->
                 step instanceof Step.Annotate(var pod, String annotation, String process, var _)
                     && pod.name().equals("demo-0-1")
-                    && annotation.equals(ObjectNames.CHANGED_IN)
+                    && annotation.equals(ObjectNames.DYNAMIC_CONFIG_RUN_ID)
                     && !process.equals("run-1"));
-    assertThat(cluster.settled().notices())
+    assertThat(cluster.lastResult().events())
         .as("its event")
         .filteredOn(notice -> notice.message().contains("demo-0-1"))
         .singleElement()
         .satisfies(notice -> assertThat(notice.message()).contains("is not ready"));
-    assertThat(cluster.ledger().hibernation()).isEmpty();
+    assertThat(cluster.operatorState().hibernation()).isEmpty();
   }
 
   @Test
@@ -179,42 +179,42 @@ class HibernationPolicyTest {
     TestCluster cluster = woken(sleeping(3));
     cluster.pod("demo-0-1").server(ServerContainerState.RUNNING);
 
-    cluster.wantingOnly(asleep(3));
-    assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
-    assertThat(condition(cluster, ConditionType.DISRUPTION_HELD).message()).contains("demo-0-1");
+    cluster.withUnappliedSpec(asleep(3));
+    assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
+    assertThat(condition(cluster, ConditionType.DISRUPTION_BLOCKED).message()).contains("demo-0-1");
 
-    cluster.pod("demo-0-1").server(ServerContainerState.READY).silent();
-    assertThat(Shrinking.next(cluster, WHILE)).as("the state is unknown").isEmpty();
+    cluster.pod("demo-0-1").server(ServerContainerState.READY).unreachable();
+    assertThat(ScaleDowns.next(cluster, WHILE)).as("the state is unknown").isEmpty();
 
     cluster.joined("BAB");
-    assertThat(orders(Shrinking.next(cluster, WHILE).getFirst())).contains("min-cluster-size=1");
-    assertThat(orders(Shrinking.next(cluster, WHILE).getFirst())).contains("min-cluster-size=3");
+    assertThat(orders(ScaleDowns.next(cluster, WHILE).getFirst())).contains("min-cluster-size=1");
+    assertThat(orders(ScaleDowns.next(cluster, WHILE).getFirst())).contains("min-cluster-size=3");
   }
 
   /** It could not be sent min-cluster-size and would accept clients alone. */
   @Test
   void podLostJustBeforeStopBlocksHibernation() {
-    TestCluster cluster = TestCluster.calm(Clusters.kept(3)).wanting(asleep(3));
-    while (cluster.ledger().hibernation().isEmpty()) {
-      cluster.later(Duration.ofSeconds(5)).pass();
+    TestCluster cluster = TestCluster.stable(Clusters.persistent(3)).withSpec(asleep(3));
+    while (cluster.operatorState().hibernation().isEmpty()) {
+      cluster.later(Duration.ofSeconds(5)).reconcile();
     }
     cluster.pod("demo-0-1").server(ServerContainerState.RUNNING);
 
-    assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
+    assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
 
     cluster.pod("demo-0-1").server(ServerContainerState.READY);
     cluster.joined("BAB");
-    assertThat(Shrinking.next(cluster, WHILE)).hasSize(2);
+    assertThat(ScaleDowns.next(cluster, WHILE)).hasSize(2);
   }
 
   @Test
   void completesInterruptedHibernation() {
-    TestCluster cluster = TestCluster.calm(twoRacks(false)).wanting(twoRacks(true));
-    assertThat(Shrinking.next(cluster, WHILE)).as("one command and two StatefulSets").hasSize(3);
+    TestCluster cluster = TestCluster.stable(twoRacks(false)).withSpec(twoRacks(true));
+    assertThat(ScaleDowns.next(cluster, WHILE)).as("one command and two StatefulSets").hasSize(3);
     cluster.replicas("demo-1", 0).without("demo-1-0").without("demo-1-1");
-    cluster.pod("demo-2-0").silent();
+    cluster.pod("demo-2-0").unreachable();
 
-    Step.Scale rescale = (Step.Scale) Shrinking.next(cluster, WHILE).getLast();
+    Step.Scale rescale = (Step.Scale) ScaleDowns.next(cluster, WHILE).getLast();
 
     assertThat(rescale.target().name()).isEqualTo("demo-2");
     assertThat(rescale.replicas()).isZero();
@@ -222,12 +222,12 @@ class HibernationPolicyTest {
 
   @Test
   void completesInterruptedResumeBeforeHibernating() {
-    TestCluster cluster = TestCluster.calm(twoRacks(false)).wanting(twoRacks(true));
-    Shrinking.next(cluster, WHILE);
+    TestCluster cluster = TestCluster.stable(twoRacks(false)).withSpec(twoRacks(true));
+    ScaleDowns.next(cluster, WHILE);
     cluster.podNames().forEach(cluster::without);
     cluster.replicas("demo-1", 2).replicas("demo-2", 0);
 
-    cluster.pass();
+    cluster.reconcile();
 
     assertThat(cluster.replicasOf("demo-1")).isEqualTo(2);
     assertThat(cluster.replicasOf("demo-2")).isEqualTo(2);
@@ -237,41 +237,41 @@ class HibernationPolicyTest {
   void clusterCreatedHibernatedHasNoPods() {
     TestCluster cluster = TestCluster.fresh(asleep(3));
     assertThat(cluster.podNames()).isEmpty();
-    cluster.pass();
+    cluster.reconcile();
     assertThat(cluster.status().phase()).contains(ClusterPhase.HIBERNATED);
 
-    cluster.wantingOnly(Clusters.kept(3)).pass();
+    cluster.withUnappliedSpec(Clusters.persistent(3)).reconcile();
 
     assertThat(cluster.replicasOf("demo-0")).isEqualTo(3);
   }
 
   /** Returns a hibernated cluster whose PVCs have cascadeDelete. */
   private static TestCluster sleeping(int size) {
-    TestCluster cluster = TestCluster.calm(Clusters.kept(size)).claimed();
-    cluster.wanting(asleep(size));
-    Shrinking.next(cluster, WHILE);
+    TestCluster cluster = TestCluster.stable(Clusters.persistent(size)).withPvcs();
+    cluster.withSpec(asleep(size));
+    ScaleDowns.next(cluster, WHILE);
     cluster.replicas("demo-0", 0);
     cluster.podNames().forEach(cluster::without);
-    Shrinking.next(cluster, WHILE);
+    ScaleDowns.next(cluster, WHILE);
     assertThat(claims(cluster)).isEqualTo(size);
     return cluster;
   }
 
   private static void comesBack(TestCluster cluster) {
     for (int i = 0; i < 3; i++) {
-      cluster.born("demo-0-" + i, 0, "ABA");
+      cluster.addPod("demo-0-" + i, 0, "ABA");
     }
     cluster.joined("ABA");
   }
 
   private static long claims(TestCluster cluster) {
-    return cluster.view().objects().keySet().stream()
+    return cluster.observed().objects().keySet().stream()
         .filter(ref -> ref.kind() == ObjectKind.PERSISTENT_VOLUME_CLAIM)
         .count();
   }
 
   private static String file(TestCluster cluster) {
-    return cluster.view().objects().values().stream()
+    return cluster.observed().objects().values().stream()
         .filter(object -> object.ref().kind() == ObjectKind.CONFIG_MAP)
         .flatMap(object -> object.body().map("data").text("aerospike.conf").stream())
         .findFirst()
@@ -281,7 +281,7 @@ class HibernationPolicyTest {
   private static List<String> orders(Step step) {
     List<String> orders = new ArrayList<>();
     ((Step.SendInfoCommands) step)
-        .orders()
+        .commands()
         .forEach(order -> orders.add(order.command().text().replaceFirst(".*;", "")));
     return orders;
   }
@@ -291,7 +291,7 @@ class HibernationPolicyTest {
   }
 
   private static ClusterSpec asleep(int size) {
-    return asleep(Clusters.kept(size));
+    return asleep(Clusters.persistent(size));
   }
 
   private static ClusterSpec twoRacks(boolean asleep) {
@@ -299,7 +299,7 @@ class HibernationPolicyTest {
     JsonObject second = JsonObject.build().put("id", 2).build();
     JsonObject racks =
         JsonObject.build().put("racks", JsonArray.of(List.of(first, second))).build();
-    ClusterSpec spec = ClusterSpec.read(Clusters.kept(4).document().with("rackConfig", racks));
+    ClusterSpec spec = ClusterSpec.read(Clusters.persistent(4).document().with("rackConfig", racks));
     return asleep ? asleep(spec) : spec;
   }
 

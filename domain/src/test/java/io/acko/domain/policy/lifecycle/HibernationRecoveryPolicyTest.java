@@ -2,14 +2,14 @@ package io.acko.domain.policy.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.policy.Shrinking;
+import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.ClusterStatus;
-import java.time.Duration;
-import org.junit.jupiter.api.Test;
 
 class HibernationRecoveryPolicyTest {
   private static final Duration WHILE = Duration.ofMinutes(2);
@@ -18,17 +18,17 @@ class HibernationRecoveryPolicyTest {
   @Test
   void resumesAtPreviousSizeAfterStatusLoss() {
     JsonObject desired = JsonObject.build().put("hibernated", true).build();
-    ClusterSpec asleep = ClusterSpec.read(Clusters.kept(3).document().with("lifecycle", desired));
-    TestCluster cluster = TestCluster.calm(Clusters.kept(3)).claimed().wanting(asleep);
-    Shrinking.next(cluster, WHILE);
+    ClusterSpec asleep = ClusterSpec.read(Clusters.persistent(3).document().with("lifecycle", desired));
+    TestCluster cluster = TestCluster.stable(Clusters.persistent(3)).withPvcs().withSpec(asleep);
+    ScaleDowns.next(cluster, WHILE);
     cluster.replicas("demo-0", 0);
     cluster.podNames().forEach(cluster::without);
-    Shrinking.next(cluster, WHILE);
+    ScaleDowns.next(cluster, WHILE);
 
-    cluster.status(ClusterStatus.NONE).wantingOnly(Clusters.kept(5)).pass();
+    cluster.status(ClusterStatus.NONE).withUnappliedSpec(Clusters.persistent(5)).reconcile();
     assertThat(cluster.replicasOf("demo-0")).as("the status is restored first").isZero();
-    assertThat(cluster.ledger().hibernation().orElseThrow().served()).hasSize(3);
-    cluster.pass();
+    assertThat(cluster.operatorState().hibernation().orElseThrow().memberPods()).hasSize(3);
+    cluster.reconcile();
 
     assertThat(cluster.replicasOf("demo-0")).isEqualTo(3);
   }

@@ -58,12 +58,12 @@ class TemplateResyncPolicyTest {
     }
     ClusterResource raw =
         Clusters.resource(ClusterSpec.read(written()), 1, status)
-            .bearing(Collections.emptySortedSet(), annotations);
-    return raw.with(raw.templateChoice().with(live, NOON));
+            .withMetadata(Collections.emptySortedSet(), annotations);
+    return raw.with(raw.templateResolver().with(live, NOON));
   }
 
   private static ReconcileDecision decided(ClusterResource resource) {
-    return RECONCILIATION.decide(Clusters.bare(resource), NOON);
+    return RECONCILIATION.plan(Clusters.bare(resource), NOON);
   }
 
   private static ReconcileResult settled(ReconcileDecision decision) {
@@ -71,7 +71,7 @@ class TemplateResyncPolicyTest {
         Collections.nCopies(
             decision.plan().steps().size(),
             new StepOutcome.Done(decision.observed().resource().version()));
-    return RECONCILIATION.settle(decision, done, NOON);
+    return RECONCILIATION.complete(decision, done, NOON);
   }
 
   /** Regression test: the first reconcile lost the template's values. */
@@ -88,7 +88,7 @@ class TemplateResyncPolicyTest {
     ClusterStatus status = settled(decision).status().orElseThrow();
     assertThat(status.templateSnapshot().orElseThrow().spec()).isEqualTo(SMALL);
     assertThat(status.health()).isEqualTo("0/3");
-    assertThat(settled(decision).notices()).anyMatch(n -> n.reason().equals("TemplateApplied"));
+    assertThat(settled(decision).events()).anyMatch(n -> n.reason().equals("TemplateApplied"));
   }
 
   @Test
@@ -97,7 +97,7 @@ class TemplateResyncPolicyTest {
         decided(resource(ClusterStatus.NONE, false, new ReadResult.NotFound<>()));
 
     assertThat(decision.plan().steps()).noneMatch(Step.Apply.class::isInstance);
-    assertThat(((ReconcileMode.Active) decision.course()).awaited())
+    assertThat(((ReconcileMode.Active) decision.mode()).waits())
         .anyMatch(one -> one.message().contains("AerospikeClusterTemplate small does not exist"));
     assertThat(settled(decision).status().orElseThrow().failedReconcileCount()).isZero();
   }
@@ -109,12 +109,12 @@ class TemplateResyncPolicyTest {
 
     assertThat(decision.observed().resource().spec().size()).isEqualTo(3);
     ReconcileResult settlement = settled(decision);
-    assertThat(settlement.notices())
+    assertThat(settlement.events())
         .filteredOn(notice -> notice.reason().equals("TemplateDrifted"))
         .singleElement()
         .satisfies(notice -> assertThat(notice.message()).contains(TemplateResolver.RESYNC));
     ClusterStatus after = settlement.status().orElseThrow();
-    assertThat(settled(decided(resource(after, false, live(LARGE)))).notices())
+    assertThat(settled(decided(resource(after, false, live(LARGE)))).events())
         .noneMatch(notice -> notice.reason().equals("TemplateDrifted"));
   }
 
@@ -134,18 +134,18 @@ class TemplateResyncPolicyTest {
   void newSnapshotClosesOpenCircuitBreaker() {
     JsonObject broken = SMALL.with("image", JsonValue.of("not an image"));
     ReconcileDecision refused = decided(resource(ClusterStatus.NONE, false, live(broken)));
-    assertThat(refused.course()).isInstanceOf(ReconcileMode.Invalid.class);
+    assertThat(refused.mode()).isInstanceOf(ReconcileMode.Invalid.class);
     ClusterStatus open = settled(refused).status().orElseThrow();
-    assertThat(decided(resource(open, false, live(SMALL))).course())
+    assertThat(decided(resource(open, false, live(SMALL))).mode())
         .as("same snapshot")
         .isInstanceOf(ReconcileMode.BreakerBlocked.class);
 
-    assertThat(decided(resource(open, true, live(SMALL))).course())
+    assertThat(decided(resource(open, true, live(SMALL))).mode())
         .isInstanceOf(ReconcileMode.Active.class);
   }
 
   private static ClusterStatus keeping(JsonObject spec, boolean synced) {
-    return Statuses.keeping(
+    return Statuses.withTemplateSnapshot(
         ClusterStatus.NONE, new TemplateSnapshot("small", "1", NOON, synced, spec));
   }
 
@@ -169,7 +169,7 @@ class TemplateResyncPolicyTest {
     ReconcileDecision decision = decided(Clusters.resource(ClusterSpec.read(own)));
 
     assertThat(decision.plan().steps()).isEmpty();
-    WaitReason wait = ((ReconcileMode.Active) decision.course()).awaited().getFirst();
+    WaitReason wait = ((ReconcileMode.Active) decision.mode()).waits().getFirst();
     assertThat(wait.reason()).isEqualTo("TemplateUnavailable");
     assertThat(wait.message()).contains("'small'");
   }

@@ -54,9 +54,9 @@ class ConfigMapPolicyTest {
   /** Otherwise a new rack's node forms its own cluster while the remaining pods are down. */
   @Test
   void seedsIncludeSurplusPods() {
-    TestCluster cluster = TestCluster.calm(3).wanting(TestCluster.spec(2));
+    TestCluster cluster = TestCluster.stable(3).withSpec(TestCluster.spec(2));
     assertThat(
-            cluster.pass().observed().object(new ObjectNames(Clusters.KEY).configMap(0)).stream()
+            cluster.reconcile().observed().object(new ObjectNames(Clusters.KEY).configMap(0)).stream()
                 .map(map -> map.body().text("data", "aerospike.conf").orElse("")))
         .singleElement()
         .asString()
@@ -111,6 +111,6 @@ class ConfigMapPolicyTest {
   }
 
   private static PolicyResult examine(ObservedCluster view) {
-    return new ConfigMapPolicy().examine(new ReconcileContext(view, Clusters.NOON));
+    return new ConfigMapPolicy().evaluate(new ReconcileContext(view, Clusters.NOON));
   }
 }

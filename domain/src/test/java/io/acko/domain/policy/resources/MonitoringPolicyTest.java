@@ -53,10 +53,10 @@ class MonitoringPolicyTest {
 
   private static TestCluster world(String desired, ObjectLookup found) {
     ClusterSpec spec = spec(desired);
-    TestCluster cluster = TestCluster.calm(spec);
+    TestCluster cluster = TestCluster.stable(spec);
     TreeMap<ObjectRef, ObjectLookup> objects = new TreeMap<>();
-    UnwatchedResourceQuery.of(cluster.view()).objects().forEach(ref -> objects.put(ref, found));
-    return cluster.surroundings(
+    UnwatchedResourceQuery.of(cluster.observed()).objects().forEach(ref -> objects.put(ref, found));
+    return cluster.withUnwatched(
         new UnwatchedResources(objects, new Reading.Unknown<>("not asked"), new TreeMap<>()));
   }
 
@@ -65,7 +65,7 @@ class MonitoringPolicyTest {
   }
 
   private static List<String> steps(TestCluster cluster) {
-    return new MonitoringPolicy().examine(cluster.situation()) instanceof PolicyResult.Apply act
+    return new MonitoringPolicy().evaluate(cluster.context()) instanceof PolicyResult.Apply act
         ? act.steps().stream()
             .map(
                 step -> (step instanceof Step.Delete ? "remove " : "apply ") + step.target().name())
@@ -75,7 +75,7 @@ class MonitoringPolicyTest {
 
   private static JsonObject rules(String desired) {
     PolicyResult result =
-        new MonitoringPolicy().examine(world(desired, new ObjectLookup.Absent()).situation());
+        new MonitoringPolicy().evaluate(world(desired, new ObjectLookup.Absent()).context());
     return ((PolicyResult.Apply) result)
         .steps().stream()
             .map(step -> ((Step.Apply) step).manifest())
@@ -87,8 +87,8 @@ class MonitoringPolicyTest {
 
   @Test
   void createsNothingWithoutMonitoring() {
-    assertThat(steps(TestCluster.calm(3))).isEmpty();
-    assertThat(UnwatchedResourceQuery.of(TestCluster.calm(3).view()).isEmpty()).isTrue();
+    assertThat(steps(TestCluster.stable(3))).isEmpty();
+    assertThat(UnwatchedResourceQuery.of(TestCluster.stable(3).observed()).isEmpty()).isTrue();
     assertThat(steps(world(ALL.replaceFirst("true", "false"), new ObjectLookup.Absent())))
         .isEmpty();
   }
@@ -104,22 +104,22 @@ class MonitoringPolicyTest {
   @Test
   void skipsMissingCrdsAndFailedLookups() {
     for (ObjectLookup lookup :
-        List.of(new ObjectLookup.KindUnknown(), new ObjectLookup.Unclear("forbidden"))) {
+        List.of(new ObjectLookup.KindUnknown(), new ObjectLookup.Failed("forbidden"))) {
       TestCluster cluster = world(ALL, lookup);
       assertThat(steps(cluster)).isEmpty();
-      assertThat(cluster.pass().plan().steps()).isEmpty();
+      assertThat(cluster.reconcile().plan().steps()).isEmpty();
     }
   }
 
   @Test
   void reportsMissingCrd() {
     TestCluster cluster = world(ALL, new ObjectLookup.KindUnknown());
-    cluster.pass();
+    cluster.reconcile();
     Condition told = cluster.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow();
-    assertThat(told.truth()).isEqualTo(Status.FALSE);
+    assertThat(told.status()).isEqualTo(Status.FALSE);
     assertThat(told.reason()).isEqualTo("CRDNotInstalled");
     assertThat(told.message()).contains("ServiceMonitor", "CRDs");
-    assertThat(cluster.status().condition(ConditionType.READY).orElseThrow().truth())
+    assertThat(cluster.status().condition(ConditionType.READY).orElseThrow().status())
         .as("monitoring does not affect readiness")
         .isEqualTo(Status.TRUE);
   }
@@ -127,11 +127,11 @@ class MonitoringPolicyTest {
   @Test
   void doesNotRewriteUnchangedObjects() {
     TestCluster cluster = world(ALL, new ObjectLookup.Absent());
-    cluster.pass();
+    cluster.reconcile();
     TestCluster then = seeing(cluster, object -> object);
     assertThat(steps(then)).isEmpty();
-    then.pass();
-    assertThat(then.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow().truth())
+    then.reconcile();
+    assertThat(then.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow().status())
         .isEqualTo(Status.TRUE);
   }
 
@@ -141,18 +141,18 @@ class MonitoringPolicyTest {
     TreeMap<ObjectRef, ObjectLookup> objects = new TreeMap<>();
     for (ObjectRef ref : List.of(NAMES.serviceMonitor(), NAMES.prometheusRule())) {
       cluster
-          .view()
+          .observed()
           .object(ref)
           .ifPresent(there -> objects.put(ref, new ObjectLookup.Found(otherwise.apply(there))));
     }
-    return cluster.surroundings(
+    return cluster.withUnwatched(
         new UnwatchedResources(objects, new Reading.Unknown<>("not asked"), new TreeMap<>()));
   }
 
   @Test
   void reportsAndKeepsForeignObject() {
     TestCluster cluster = world(ALL, new ObjectLookup.Absent());
-    cluster.pass();
+    cluster.reconcile();
     seeing(
         cluster,
         object ->
@@ -164,7 +164,7 @@ class MonitoringPolicyTest {
                 false,
                 object.body()));
     assertThat(steps(cluster)).isEmpty();
-    cluster.pass();
+    cluster.reconcile();
     assertThat(cluster.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow().reason())
         .isEqualTo("ConflictingOwner");
   }
@@ -172,9 +172,9 @@ class MonitoringPolicyTest {
   @Test
   void deletesDisabledObjects() {
     TestCluster cluster = world(ALL, new ObjectLookup.Absent());
-    cluster.pass();
+    cluster.reconcile();
     seeing(cluster, object -> object);
-    cluster.wantingOnly(Clusters.spec(3));
+    cluster.withUnappliedSpec(Clusters.spec(3));
     assertThat(steps(cluster))
         .containsExactly("remove demo-metrics", "remove demo-monitor", "remove demo-alerts");
   }
@@ -182,9 +182,9 @@ class MonitoringPolicyTest {
   /** Once the section is removed, the spec no longer says what to look up. */
   @Test
   void looksUpAppliedObjectsUntilDeleted() {
-    TestCluster cluster = TestCluster.calm(Clusters.spec(3));
+    TestCluster cluster = TestCluster.stable(Clusters.spec(3));
     cluster.status(Statuses.applied(cluster.status(), spec(ALL).document()));
-    assertThat(UnwatchedResourceQuery.of(cluster.view()).objects())
+    assertThat(UnwatchedResourceQuery.of(cluster.observed()).objects())
         .containsExactly(NAMES.serviceMonitor(), NAMES.prometheusRule());
   }
 

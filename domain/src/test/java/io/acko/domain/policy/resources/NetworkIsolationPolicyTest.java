@@ -163,7 +163,7 @@ class NetworkIsolationPolicyTest {
   }
 
   private static List<Step> steps(ObservedCluster view) {
-    return new NetworkIsolationPolicy().examine(new ReconcileContext(view, Clusters.NOON))
+    return new NetworkIsolationPolicy().evaluate(new ReconcileContext(view, Clusters.NOON))
             instanceof PolicyResult.Apply act
         ? act.steps()
         : List.of();

@@ -2,15 +2,21 @@ package io.acko.domain.policy.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
-import io.acko.domain.StoredClaims;
+import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.policy.PolicyResult;
-import io.acko.domain.policy.Shrinking;
+import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
@@ -19,26 +25,20 @@ import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.OperatorState;
 import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.RestartReason;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 class PendingPvcDeletionsTest {
-  private static final ObjectRef CLAIM = ObjectNames.claim("data", "demo-0-2");
+  private static final ObjectRef CLAIM = ObjectNames.pvc("data", "demo-0-2");
   private static final DisruptionType RESTART =
       new DisruptionType.Restart(RestartReason.IMAGE_CHANGED);
 
   @Test
   void deletesLocalPvcsAfterPodInApprovedRestart() {
-    TestCluster cluster = TestCluster.calm(StoredClaims.local(3, "local", true)).claimed();
-    cluster.wanting(
+    TestCluster cluster = TestCluster.stable(PvcFixtures.local(3, "local", true)).withPvcs();
+    cluster.withSpec(
         ClusterSpec.read(
             cluster.spec().document().with("image", JsonValue.of("aerospike:ce-8.1.2.0"))));
 
-    List<Step> steps = Shrinking.next(cluster, Duration.ofMinutes(2));
+    List<Step> steps = ScaleDowns.next(cluster, Duration.ofMinutes(2));
 
     assertThat(steps).hasSize(2);
     assertThat(steps.getFirst())
@@ -57,7 +57,7 @@ class PendingPvcDeletionsTest {
 
     cluster.pod("demo-0-2").terminating();
 
-    ObservedObject pvc = cluster.view().object(CLAIM).orElseThrow();
+    ObservedObject pvc = cluster.observed().object(CLAIM).orElseThrow();
     assertThat(steps(cluster))
         .containsExactly(
             new Step.Delete(
@@ -76,7 +76,7 @@ class PendingPvcDeletionsTest {
   @Test
   void keepsPvcUnlessDeletionIsEnabled() {
     TestCluster cluster =
-        restarting(RESTART, "demo-0-2", "local").wantingOnly(StoredClaims.local(3, "local", false));
+        restarting(RESTART, "demo-0-2", "local").withUnappliedSpec(PvcFixtures.local(3, "local", false));
     cluster.pod("demo-0-2").terminating();
     assertThat(steps(cluster)).isEmpty();
   }
@@ -85,7 +85,7 @@ class PendingPvcDeletionsTest {
   @Test
   @Tag("B020")
   void keepsPvcOfExternallyDeletedPod() {
-    TestCluster drained = TestCluster.calm(StoredClaims.local(3, "local", true)).claimed();
+    TestCluster drained = TestCluster.stable(PvcFixtures.local(3, "local", true)).withPvcs();
     drained.pod("demo-0-2").terminating();
     assertThat(steps(drained)).isEmpty();
 
@@ -99,7 +99,7 @@ class PendingPvcDeletionsTest {
     assertThat(steps(another)).isEmpty();
 
     TestCluster madeAnew = restarting(RESTART, "demo-0-2", "local");
-    madeAnew.born("demo-0-2", 0, "5EED").terminating();
+    madeAnew.addPod("demo-0-2", 0, "5EED").terminating();
     assertThat(steps(madeAnew)).isEmpty();
   }
 
@@ -115,9 +115,9 @@ class PendingPvcDeletionsTest {
   void keepsPvcOfOtherCluster() {
     TestCluster cluster = restarting(RESTART, "demo-0-2", "local");
     cluster.pod("demo-0-2").terminating();
-    ObservedObject pvc = cluster.view().object(CLAIM).orElseThrow();
+    ObservedObject pvc = cluster.observed().object(CLAIM).orElseThrow();
     cluster.withObject(
-        StoredClaims.labelled(pvc, Clusters.resource(cluster.spec()).names().labels()));
+        PvcFixtures.labelled(pvc, Clusters.resource(cluster.spec()).names().labels()));
     assertThat(steps(cluster)).noneMatch(Step.Delete.class::isInstance);
   }
 
@@ -129,13 +129,13 @@ class PendingPvcDeletionsTest {
             true,
             "5EED",
             Clusters.NOON.minus(Duration.ofSeconds(20)));
-    TestCluster cluster = TestCluster.calm(StoredClaims.local(3, storageClass, true)).claimed();
-    OperatorState stable = cluster.situation().ledger();
-    return cluster.ledger(stable.withDisruption(state -> state.withCurrent(told)));
+    TestCluster cluster = TestCluster.stable(PvcFixtures.local(3, storageClass, true)).withPvcs();
+    OperatorState stable = cluster.context().operatorState();
+    return cluster.operatorState(stable.withDisruption(state -> state.withCurrent(told)));
   }
 
   private static List<Step> steps(TestCluster cluster) {
-    return new PvcPolicy().examine(cluster.situation()) instanceof PolicyResult.Apply act
+    return new PvcPolicy().evaluate(cluster.context()) instanceof PolicyResult.Apply act
         ? act.steps()
         : List.of();
   }

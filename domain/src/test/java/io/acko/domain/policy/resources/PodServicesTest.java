@@ -102,17 +102,17 @@ class PodServicesTest {
 
   @Test
   void writesServicesOnce() {
-    TestCluster cluster = TestCluster.calm(spec(3, ON));
-    cluster.pass();
+    TestCluster cluster = TestCluster.stable(spec(3, ON));
+    cluster.reconcile();
 
     assertThat(steps(cluster)).isEmpty();
   }
 
   @Test
   void ignoresAllocatedNodePort() {
-    TestCluster cluster = TestCluster.calm(spec(1, "{podService: {serviceType: NodePort}}"));
-    cluster.pass();
-    ObservedObject made = cluster.view().object(ObjectNames.podService("demo-0-0")).orElseThrow();
+    TestCluster cluster = TestCluster.stable(spec(1, "{podService: {serviceType: NodePort}}"));
+    cluster.reconcile();
+    ObservedObject made = cluster.observed().object(ObjectNames.podService("demo-0-0")).orElseThrow();
     JsonObject port =
         made.body()
             .map("spec")
@@ -137,18 +137,18 @@ class PodServicesTest {
   @Test
   @Tag("B125")
   void deletesAllWhenDisabled() {
-    TestCluster cluster = TestCluster.calm(spec(3, ON));
-    cluster.pass();
-    cluster.wanting(spec(3, "{}"));
+    TestCluster cluster = TestCluster.stable(spec(3, ON));
+    cluster.reconcile();
+    cluster.withSpec(spec(3, "{}"));
 
     assertThat(removed(cluster)).containsExactly("demo-0-0-pod", "demo-0-1-pod", "demo-0-2-pod");
   }
 
   @Test
   void keepsServiceUntilPodIsRemoved() {
-    TestCluster cluster = TestCluster.calm(spec(3, ON));
-    cluster.pass();
-    cluster.wanting(spec(2, ON));
+    TestCluster cluster = TestCluster.stable(spec(3, ON));
+    cluster.reconcile();
+    cluster.withSpec(spec(2, ON));
     assertThat(removed(cluster)).as("its set still has the pod").isEmpty();
     cluster.replicas("demo-0", 2).pod("demo-0-2").terminating();
     assertThat(removed(cluster)).as("the pod is still there").isEmpty();
@@ -159,8 +159,8 @@ class PodServicesTest {
 
   @Test
   void recreatedPodKeepsService() {
-    TestCluster cluster = TestCluster.calm(spec(3, ON));
-    cluster.pass();
+    TestCluster cluster = TestCluster.stable(spec(3, ON));
+    cluster.reconcile();
     cluster.without("demo-0-2");
 
     assertThat(steps(cluster)).isEmpty();
@@ -170,10 +170,10 @@ class PodServicesTest {
   @Test
   @Tag("F048")
   void keepsForeignService() {
-    TestCluster cluster = TestCluster.calm(spec(1, ON));
-    cluster.pass();
-    ObservedObject ours = cluster.view().object(ObjectNames.podService("demo-0-0")).orElseThrow();
-    cluster.wanting(spec(1, "{}"));
+    TestCluster cluster = TestCluster.stable(spec(1, ON));
+    cluster.reconcile();
+    ObservedObject ours = cluster.observed().object(ObjectNames.podService("demo-0-0")).orElseThrow();
+    cluster.withSpec(spec(1, "{}"));
     cluster.withObject(
         new ObservedObject(
             new ObjectRef(ObjectKind.SERVICE, "x-demo-0-0-pod"),
@@ -197,9 +197,9 @@ class PodServicesTest {
   /** clusterIP is immutable, and a rejected update would open the circuit breaker. */
   @Test
   void recreatesHeadlessService() {
-    TestCluster cluster = TestCluster.calm(spec(1, ON));
-    cluster.pass();
-    ObservedObject made = cluster.view().object(ObjectNames.podService("demo-0-0")).orElseThrow();
+    TestCluster cluster = TestCluster.stable(spec(1, ON));
+    cluster.reconcile();
+    ObservedObject made = cluster.observed().object(ObjectNames.podService("demo-0-0")).orElseThrow();
     cluster.withObject(
         with(
             made,
@@ -219,11 +219,11 @@ class PodServicesTest {
   }
 
   private static List<Step> steps(TestCluster cluster) {
-    return steps(cluster.situation());
+    return steps(cluster.context());
   }
 
   private static List<Step> steps(ReconcileContext context) {
-    return switch (new ServicePolicy().examine(context)) {
+    return switch (new ServicePolicy().evaluate(context)) {
       case PolicyResult.Apply act -> act.steps();
       case PolicyResult.InSync _ -> List.of();
       case PolicyResult.Wait hold -> throw new AssertionError(hold);

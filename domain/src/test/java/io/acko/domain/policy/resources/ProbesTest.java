@@ -61,7 +61,7 @@ class ProbesTest {
 
   private static List<String> command(String probe) {
     JsonObject set =
-        TestCluster.fresh(Clusters.spec(3)).view().objects().values().stream()
+        TestCluster.fresh(Clusters.spec(3)).observed().objects().values().stream()
             .filter(object -> object.ref().kind() == ObjectKind.STATEFUL_SET)
             .findFirst()
             .orElseThrow()

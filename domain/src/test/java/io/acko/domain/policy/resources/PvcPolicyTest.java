@@ -1,12 +1,18 @@
 package io.acko.domain.policy.resources;
 
-import static io.acko.domain.policy.Shrinking.leaves;
-import static io.acko.domain.policy.Shrinking.next;
-import static io.acko.domain.policy.Shrinking.rescale;
+import static io.acko.domain.policy.ScaleDowns.completeRemoval;
+import static io.acko.domain.policy.ScaleDowns.next;
+import static io.acko.domain.policy.ScaleDowns.rescale;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
-import io.acko.domain.StoredClaims;
+import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
@@ -18,15 +24,9 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 class PvcPolicyTest {
-  private static final ObjectRef LAST = ObjectNames.claim("data", "demo-0-2");
+  private static final ObjectRef LAST = ObjectNames.pvc("data", "demo-0-2");
 
   @Test
   void doesNotRewriteUnchangedPvcs() {
@@ -38,7 +38,7 @@ class PvcPolicyTest {
     TestCluster cluster = world("1Gi", true);
     ObservedObject pvc = claim(cluster, LAST);
     Map<String, String> peers = Clusters.resource(cluster.spec()).names().labels();
-    cluster.withObject(StoredClaims.labelled(pvc, peers));
+    cluster.withObject(PvcFixtures.labelled(pvc, peers));
 
     List<Step> steps = steps(cluster);
 
@@ -58,14 +58,14 @@ class PvcPolicyTest {
     TestCluster cluster = world("1Gi", true);
     ObservedObject pvc = claim(cluster, LAST);
     cluster.withObject(
-        StoredClaims.labelled(
+        PvcFixtures.labelled(
             pvc,
             Map.of(
                 ObjectNames.CLUSTER_UID_LABEL, "another",
                 ObjectNames.RACK_LABEL, "0",
                 ObjectNames.VOLUME_LABEL, "data")));
     assertThat(steps(cluster)).isEmpty();
-    cluster.without("demo-0-2").replicas("demo-0", 2).wanting(spec(2, "1Gi", true));
+    cluster.without("demo-0-2").replicas("demo-0", 2).withSpec(spec(2, "1Gi", true));
     assertThat(steps(cluster)).isEmpty();
   }
 
@@ -76,13 +76,13 @@ class PvcPolicyTest {
         new TreeMap<>(Clusters.resource(cluster.spec()).names().rackLabels(0));
     formers.put(ObjectNames.CLUSTER_UID_LABEL, "former");
     formers.put(ObjectNames.VOLUME_LABEL, "data");
-    ObservedObject former = StoredClaims.labelled(claim(cluster, LAST), formers);
+    ObservedObject former = PvcFixtures.labelled(claim(cluster, LAST), formers);
 
     assertThat(steps(cluster.withObject(former)))
         .hasSize(1)
         .allMatch(step -> step.target().equals(LAST) && step instanceof Step.Apply);
     assertThat(steps(left(true).withObject(former))).isEmpty();
-    assertThat(left(true).withObject(former).deleting().pass().plan().steps())
+    assertThat(left(true).withObject(former).deleting().reconcile().plan().steps())
         .noneMatch(step -> step.target().equals(LAST));
   }
 
@@ -100,7 +100,7 @@ class PvcPolicyTest {
             pvc.version(),
             pvc.owner(),
             false,
-            StoredClaims.labelled(pvc, peers).body()));
+            PvcFixtures.labelled(pvc, peers).body()));
     assertThat(steps(cluster)).isEmpty();
   }
 
@@ -108,7 +108,7 @@ class PvcPolicyTest {
   @Tag("B031")
   @Tag("B036")
   void expandsButNeverShrinksPvcs() {
-    TestCluster cluster = world("1Gi", true).wantingOnly(spec(3, "2Gi", true));
+    TestCluster cluster = world("1Gi", true).withUnappliedSpec(spec(3, "2Gi", true));
     assertThat(steps(cluster))
         .hasSize(3)
         .allSatisfy(
@@ -120,7 +120,7 @@ class PvcPolicyTest {
                             .text("spec", "resources", "requests", "storage"))
                     .contains("2Gi"));
     for (String same : List.of("1024Mi", "0.5Gi")) {
-      assertThat(steps(world("1Gi", true).wantingOnly(spec(3, same, true)))).as(same).isEmpty();
+      assertThat(steps(world("1Gi", true).withUnappliedSpec(spec(3, same, true)))).as(same).isEmpty();
     }
   }
 
@@ -128,8 +128,8 @@ class PvcPolicyTest {
   @Test
   @Tag("B174")
   void statefulSetKeepsOriginalPvcSize() {
-    TestCluster cluster = world("1Gi", true).wantingOnly(spec(3, "2Gi", true));
-    assertThat(cluster.pass().plan().steps())
+    TestCluster cluster = world("1Gi", true).withUnappliedSpec(spec(3, "2Gi", true));
+    assertThat(cluster.reconcile().plan().steps())
         .extracting(step -> step.target().kind())
         .containsOnly(ObjectKind.PERSISTENT_VOLUME_CLAIM);
   }
@@ -138,9 +138,9 @@ class PvcPolicyTest {
   @Tag("B025")
   @Tag("F046")
   void deletesPvcAfterScaleDownOnceStable() {
-    TestCluster cluster = world("1Gi", true).wanting(spec(2, "1Gi", true));
+    TestCluster cluster = world("1Gi", true).withSpec(spec(2, "1Gi", true));
     Step.Scale step = rescale(cluster);
-    leaves(cluster, step, "A2");
+    completeRemoval(cluster, step, "A2");
     assertThat(next(cluster, Duration.ofMinutes(1)).getFirst())
         .isInstanceOf(Step.SendInfoCommands.class);
     ObservedObject pvc = claim(cluster, LAST);
@@ -155,8 +155,8 @@ class PvcPolicyTest {
 
   @Test
   void keepsPvcWithoutCascadeDelete() {
-    TestCluster cluster = world("1Gi", false).wanting(spec(2, "1Gi", false));
-    leaves(cluster, rescale(cluster), "A2");
+    TestCluster cluster = world("1Gi", false).withSpec(spec(2, "1Gi", false));
+    completeRemoval(cluster, rescale(cluster), "A2");
     assertThat(next(cluster, Duration.ofMinutes(1)).getFirst())
         .isInstanceOf(Step.SendInfoCommands.class);
     assertThat(next(cluster, Duration.ofMinutes(5))).isEmpty();
@@ -165,7 +165,7 @@ class PvcPolicyTest {
   @Test
   void keepsPvcsWhileNodeIsUnreachableOrMissing() {
     TestCluster silent = left(true);
-    silent.pod("demo-0-0").silent();
+    silent.pod("demo-0-0").unreachable();
     assertThat(steps(silent)).isEmpty();
 
     TestCluster missing = world("1Gi", true).without("demo-0-2");
@@ -182,7 +182,7 @@ class PvcPolicyTest {
       JsonObject rack = JsonObject.build().put("id", 7).build();
       JsonObject racks = JsonObject.build().put("racks", JsonArray.of(rack)).build();
       TestCluster cluster =
-          TestCluster.calm(
+          TestCluster.stable(
                   ClusterSpec.read(TestCluster.spec(3).document().with("rackConfig", racks)))
               .withObject(former);
       assertThat(steps(cluster)).hasSize(cascade ? 1 : 0).allMatch(Step.Delete.class::isInstance);
@@ -197,59 +197,59 @@ class PvcPolicyTest {
   void deletesStatefulSetsThenPvcsThenFinalizer() {
     TestCluster cluster = world("1Gi", true).deleting();
     Map<String, String> peers = Clusters.resource(cluster.spec()).names().labels();
-    cluster.withObject(StoredClaims.labelled(claim(cluster, LAST), peers));
+    cluster.withObject(PvcFixtures.labelled(claim(cluster, LAST), peers));
     ObjectRef set = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
 
-    Step mark = cluster.copy().pass().plan().steps().getFirst();
+    Step mark = cluster.copy().reconcile().plan().steps().getFirst();
     assertThat(mark).isInstanceOf(Step.Apply.class);
     assertThat(mark.target()).isEqualTo(LAST);
-    cluster.claimed();
-    assertThat(cluster.copy().pass().plan().steps())
+    cluster.withPvcs();
+    assertThat(cluster.copy().reconcile().plan().steps())
         .hasSize(1)
         .allMatch(Step.Delete.class::isInstance)
         .allMatch(step -> step.target().equals(set));
     cluster.withoutObject(set);
     cluster.podNames().forEach(cluster::without);
-    List<Step> pvcs = cluster.copy().pass().plan().steps();
+    List<Step> pvcs = cluster.copy().reconcile().plan().steps();
     assertThat(pvcs).hasSize(3).allMatch(Step.Delete.class::isInstance);
     pvcs.forEach(
-        step -> cluster.withObject(StoredClaims.terminating(claim(cluster, step.target()))));
-    assertThat(cluster.copy().pass().plan().steps()).isEmpty();
+        step -> cluster.withObject(PvcFixtures.terminating(claim(cluster, step.target()))));
+    assertThat(cluster.copy().reconcile().plan().steps()).isEmpty();
     pvcs.forEach(step -> cluster.withoutObject(step.target()));
-    assertThat(cluster.copy().pass().plan().steps().getFirst())
+    assertThat(cluster.copy().reconcile().plan().steps().getFirst())
         .isInstanceOf(Step.PatchMetadata.class);
   }
 
   @Test
   void removesFinalizerImmediatelyWhenPvcsAreKept() {
     TestCluster cluster = world("1Gi", false).deleting();
-    assertThat(cluster.pass().plan().steps())
+    assertThat(cluster.reconcile().plan().steps())
         .hasSize(1)
         .allMatch(Step.PatchMetadata.class::isInstance);
   }
 
   /** Returns a stable, scaled-down cluster whose last PVC still exists. */
   private static TestCluster left(boolean cascade) {
-    TestCluster two = TestCluster.calm(spec(2, "1Gi", cascade)).claimed();
+    TestCluster two = TestCluster.stable(spec(2, "1Gi", cascade)).withPvcs();
     ObservedObject last = claim(world("1Gi", cascade), LAST);
     return two.withObject(last);
   }
 
   private static TestCluster world(String size, boolean cascade) {
-    return TestCluster.calm(spec(3, size, cascade)).claimed();
+    return TestCluster.stable(spec(3, size, cascade)).withPvcs();
   }
 
   private static ClusterSpec spec(int size, String volume, boolean cascade) {
     return ClusterSpec.read(
-        TestCluster.spec(size).document().with("storage", StoredClaims.storage(volume, cascade)));
+        TestCluster.spec(size).document().with("storage", PvcFixtures.storage(volume, cascade)));
   }
 
   private static ObservedObject claim(TestCluster cluster, ObjectRef ref) {
-    return cluster.view().object(ref).orElseThrow();
+    return cluster.observed().object(ref).orElseThrow();
   }
 
   private static List<Step> steps(TestCluster cluster) {
-    return new PvcPolicy().examine(cluster.situation()) instanceof PolicyResult.Apply act
+    return new PvcPolicy().evaluate(cluster.context()) instanceof PolicyResult.Apply act
         ? act.steps()
         : List.of();
   }

@@ -51,7 +51,7 @@ class RackOverridesTest {
     JsonObject racks = Doc.of("{rackConfig: {racks: [{id: 1}, {id: 2" + ofTheSecond + "}]}}");
     SortedMap<String, String> objects = new TreeMap<>();
     TestCluster.fresh(ClusterSpec.read(Clusters.specDocument(4).overlaidBy(racks)))
-        .view()
+        .observed()
         .objects()
         .forEach((ref, object) -> objects.put(ref.toString(), JsonPrinter.print(object.body())));
     return objects;

@@ -81,7 +81,7 @@ class SeedServiceTest {
   }
 
   private static List<Step> steps(ObservedCluster view) {
-    return new ServicePolicy().examine(new ReconcileContext(view, Clusters.NOON))
+    return new ServicePolicy().evaluate(new ReconcileContext(view, Clusters.NOON))
             instanceof PolicyResult.Apply act
         ? act.steps()
         : List.of();

@@ -56,7 +56,7 @@ class ServicePolicyTest {
   private static JsonObject service(JsonObject document) {
     PolicyResult result =
         new ServicePolicy()
-            .examine(
+            .evaluate(
                 new ReconcileContext(
                     Clusters.bare(Clusters.resource(ClusterSpec.read(document))), Clusters.NOON));
     return ((Step.Apply) ((PolicyResult.Apply) result).steps().getFirst()).manifest().body();

@@ -186,8 +186,8 @@ class StatefulSetPolicyTest {
   /** Otherwise a stale cache would undo a scale-up without safety checks. */
   @Test
   void appliesStatefulSetWithVersionPrecondition() {
-    TestCluster cluster = TestCluster.calm(3);
-    ObservedCluster view = cluster.wantingOnly(TestCluster.changed(cluster.spec())).view();
+    TestCluster cluster = TestCluster.stable(3);
+    ObservedCluster view = cluster.withUnappliedSpec(TestCluster.changed(cluster.spec())).observed();
 
     Step.Apply step = (Step.Apply) ((PolicyResult.Apply) examine(view)).steps().getFirst();
 
@@ -208,6 +208,6 @@ class StatefulSetPolicyTest {
   }
 
   private static PolicyResult examine(ObservedCluster view) {
-    return new StatefulSetPolicy().examine(new ReconcileContext(view, Clusters.NOON));
+    return new StatefulSetPolicy().evaluate(new ReconcileContext(view, Clusters.NOON));
   }
 }

@@ -114,7 +114,7 @@ class VolumeLayoutTest {
     ClusterSpec spec = ClusterSpec.read(Clusters.specDocument(3).overlaidBy(desired));
     PolicyResult result =
         new StatefulSetPolicy()
-            .examine(new ReconcileContext(Clusters.bare(Clusters.resource(spec)), Clusters.NOON));
+            .evaluate(new ReconcileContext(Clusters.bare(Clusters.resource(spec)), Clusters.NOON));
     return ((PolicyResult.Apply) result)
         .steps().stream()
             .filter(step -> step.target().kind() == ObjectKind.STATEFUL_SET)

@@ -27,7 +27,7 @@ class InterruptedOperationTest {
       List<String> order = new ArrayList<>();
       for (int pass = 0; pass < PASSES + 4 * size; pass++) {
         ClusterStatus before = cluster.status();
-        List<String> now = taken(cluster.later(Duration.ofSeconds(6)).pass());
+        List<String> now = taken(cluster.later(Duration.ofSeconds(6)).reconcile());
         if ((lost >> pass & 1) == 1) {
           cluster.status(before);
         }

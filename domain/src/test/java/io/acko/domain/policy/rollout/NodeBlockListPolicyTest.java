@@ -36,12 +36,12 @@ class NodeBlockListPolicyTest {
   }
 
   private static TestCluster blocking(ClusterSpec spec, String... nodes) {
-    TestCluster cluster = TestCluster.calm(spec);
+    TestCluster cluster = TestCluster.stable(spec);
     List<String> names = cluster.podNames();
     for (int i = 0; i < names.size(); i++) {
       cluster.pod(names.get(i)).on(String.valueOf((char) ('a' + i)));
     }
-    return cluster.wanting(listing(spec, nodes)).machines(NODES, Map.of());
+    return cluster.withSpec(listing(spec, nodes)).withKubernetesNodes(NODES, Map.of());
   }
 
   private static ClusterSpec listing(ClusterSpec spec, String... nodes) {
@@ -60,7 +60,7 @@ class NodeBlockListPolicyTest {
   /** Returns the pods that the next few reconciles disrupt. */
   private static List<String> takenSoon(TestCluster cluster) {
     for (int i = 0; i < 8; i++) {
-      List<String> taken = taken(cluster.pass());
+      List<String> taken = taken(cluster.reconcile());
       if (!taken.isEmpty()) {
         return taken;
       }
@@ -70,12 +70,12 @@ class NodeBlockListPolicyTest {
   }
 
   private static PolicyResult.Wait held(TestCluster cluster) {
-    return (PolicyResult.Wait) new NodeBlockListPolicy().examine(cluster.situation());
+    return (PolicyResult.Wait) new NodeBlockListPolicy().evaluate(cluster.context());
   }
 
   @Test
   void keepsPodsOnOtherNodes() {
-    assertThat(new NodeBlockListPolicy().examine(blocking("d").situation()))
+    assertThat(new NodeBlockListPolicy().evaluate(blocking("d").context()))
         .isInstanceOf(PolicyResult.InSync.class);
   }
 
@@ -89,11 +89,11 @@ class NodeBlockListPolicyTest {
   @Test
   void movesOnlyAfterConfirmation() {
     TestCluster cluster = blocking("b");
-    assertThat(taken(cluster.pass())).isEmpty();
-    assertThat(cluster.ledger().disruption().current().orElseThrow().type())
+    assertThat(taken(cluster.reconcile())).isEmpty();
+    assertThat(cluster.operatorState().disruption().current().orElseThrow().type())
         .isEqualTo(new DisruptionType.Restart(RestartReason.NODE_BLOCKED));
     cluster.later(SOON);
-    assertThat(taken(cluster.pass())).as("evictions are blocked first").isEmpty();
+    assertThat(taken(cluster.reconcile())).as("evictions are blocked first").isEmpty();
     assertThat(takenSoon(cluster)).containsExactly("demo-0-1");
   }
 
@@ -103,10 +103,10 @@ class NodeBlockListPolicyTest {
     TestCluster cluster = blocking("a", "b", "c");
     assertThat(takenSoon(cluster)).containsExactly("demo-0-2");
 
-    cluster.born("demo-0-2", 0, "AB1").on("d").server(ServerContainerState.RUNNING);
+    cluster.addPod("demo-0-2", 0, "AB1").on("d").server(ServerContainerState.RUNNING);
     cluster.later(SOON);
     for (int i = 0; i < 5; i++) {
-      assertThat(taken(cluster.pass())).isEmpty();
+      assertThat(taken(cluster.reconcile())).isEmpty();
       cluster.later(SOON);
     }
     cluster.pod("demo-0-2").server(ServerContainerState.READY);
@@ -117,18 +117,18 @@ class NodeBlockListPolicyTest {
   @Test
   void unknownValueBlocksMove() {
     TestCluster cluster = blocking("b");
-    cluster.pod("demo-0-0").silent();
+    cluster.pod("demo-0-0").unreachable();
     for (int i = 0; i < 5; i++) {
-      assertThat(taken(cluster.pass())).isEmpty();
+      assertThat(taken(cluster.reconcile())).isEmpty();
       cluster.later(SOON);
     }
   }
 
   @Test
   void waitsWithoutEligibleNode() {
-    TestCluster cluster = blocking("b").machines(Set.of("b"), Map.of());
-    assertThat(held(cluster).awaited().reason()).isEqualTo("NoEligibleNode");
-    assertThat(held(cluster).awaited().message()).contains("demo-0-1", "no other Kubernetes node");
+    TestCluster cluster = blocking("b").withKubernetesNodes(Set.of("b"), Map.of());
+    assertThat(held(cluster).reason().reason()).isEqualTo("NoEligibleNode");
+    assertThat(held(cluster).reason().message()).contains("demo-0-1", "no other Kubernetes node");
   }
 
   @Test
@@ -136,16 +136,16 @@ class NodeBlockListPolicyTest {
     ClusterSpec spec =
         ClusterSpec.read(
             Clusters.specDocument(3).overlaidBy(Doc.of("{podSpec: {multiPodPerHost: false}}")));
-    TestCluster cluster = blocking(spec, "b").machines(Set.of("a", "b", "c"), Map.of());
-    assertThat(held(cluster).awaited().reason()).isEqualTo("NoEligibleNode");
-    cluster.machines(NODES, Map.of());
-    assertThat(held(cluster).awaited().reason()).isEqualTo("ConfirmingStability");
+    TestCluster cluster = blocking(spec, "b").withKubernetesNodes(Set.of("a", "b", "c"), Map.of());
+    assertThat(held(cluster).reason().reason()).isEqualTo("NoEligibleNode");
+    cluster.withKubernetesNodes(NODES, Map.of());
+    assertThat(held(cluster).reason().reason()).isEqualTo("ConfirmingStability");
   }
 
   @Test
   void waitsWhileNodeListIsUnknown() {
-    TestCluster cluster = blocking("b").surroundings(UnwatchedResources.UNASKED);
-    assertThat(held(cluster).awaited().reason()).isEqualTo("NoEligibleNode");
+    TestCluster cluster = blocking("b").withUnwatched(UnwatchedResources.NOT_QUERIED);
+    assertThat(held(cluster).reason().reason()).isEqualTo("NoEligibleNode");
   }
 
   /** The pod would stay Pending or be deleted repeatedly. */
@@ -153,13 +153,13 @@ class NodeBlockListPolicyTest {
   @Tag("B033")
   void keepsPodWithNodeLocalPvc() {
     TestCluster cluster = withClaims("b");
-    assertThat(UnwatchedResourceQuery.of(cluster.view()).volumes())
+    assertThat(UnwatchedResourceQuery.of(cluster.observed()).volumes())
         .containsExactly("pv-data-demo-0-1");
-    cluster.machines(NODES, Map.of("pv-data-demo-0-1", Set.of("b")));
-    assertThat(held(cluster).awaited().message())
+    cluster.withKubernetesNodes(NODES, Map.of("pv-data-demo-0-1", Set.of("b")));
+    assertThat(held(cluster).reason().message())
         .contains("demo-0-1", "data-demo-0-1", "not accessible from any other Kubernetes node");
     for (int i = 0; i < 5; i++) {
-      assertThat(taken(cluster.pass())).isEmpty();
+      assertThat(taken(cluster.reconcile())).isEmpty();
       cluster.later(SOON);
     }
   }
@@ -167,7 +167,7 @@ class NodeBlockListPolicyTest {
   @Test
   void movesPodWithAccessiblePvc() {
     TestCluster cluster = withClaims("b");
-    cluster.machines(NODES, Map.of("pv-data-demo-0-1", Set.of("b", "d")));
+    cluster.withKubernetesNodes(NODES, Map.of("pv-data-demo-0-1", Set.of("b", "d")));
     assertThat(takenSoon(cluster)).containsExactly("demo-0-1");
   }
 
@@ -177,8 +177,8 @@ class NodeBlockListPolicyTest {
             "{storage: {volumes: [{name: data, source: {persistentVolume: {size: 1Gi}},"
                 + " aerospike: {path: /opt/aerospike/data}}]}}");
     TestCluster cluster =
-        blocking(ClusterSpec.read(Clusters.specDocument(3).overlaidBy(volume)), nodes).claimed();
-    cluster.view().objects().values().stream()
+        blocking(ClusterSpec.read(Clusters.specDocument(3).overlaidBy(volume)), nodes).withPvcs();
+    cluster.observed().objects().values().stream()
         .filter(object -> object.ref().name().startsWith("data-"))
         .forEach(pvc -> cluster.withObject(bound(pvc)));
     return cluster;
@@ -203,14 +203,14 @@ class NodeBlockListPolicyTest {
     cluster.pod("demo-0-1").down("Error: disk is gone");
     cluster
         .pod("demo-0-0")
-        .answers()
+        .responses()
         .set("statistics/cluster_size", "2")
         .set("cluster-stable", "AB2");
     cluster.joined("AB2");
     boolean gone = false;
     for (int i = 0; i < 10 && !gone; i++) {
       gone =
-          cluster.pass().plan().steps().stream()
+          cluster.reconcile().plan().steps().stream()
               .anyMatch(step -> step.target().name().equals("demo-0-1"));
       cluster.later(SOON);
     }
@@ -219,7 +219,7 @@ class NodeBlockListPolicyTest {
 
   @Test
   void readsNoNodesWhenNoPodMustMove() {
-    assertThat(UnwatchedResourceQuery.of(blocking("d").view()).isEmpty()).isTrue();
-    assertThat(UnwatchedResourceQuery.of(blocking("b").view()).machines()).isTrue();
+    assertThat(UnwatchedResourceQuery.of(blocking("d").observed()).isEmpty()).isTrue();
+    assertThat(UnwatchedResourceQuery.of(blocking("b").observed()).listNodes()).isTrue();
   }
 }

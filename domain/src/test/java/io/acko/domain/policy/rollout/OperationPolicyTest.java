@@ -1,7 +1,7 @@
 package io.acko.domain.policy.rollout;
 
-import static io.acko.domain.policy.Shrinking.leaves;
-import static io.acko.domain.policy.Shrinking.rescale;
+import static io.acko.domain.policy.ScaleDowns.completeRemoval;
+import static io.acko.domain.policy.ScaleDowns.rescale;
 import static io.acko.domain.policy.rollout.Operations.LONG;
 import static io.acko.domain.policy.rollout.Operations.asked;
 import static io.acko.domain.policy.rollout.Operations.asking;
@@ -43,18 +43,18 @@ class OperationPolicyTest {
 
   @Test
   void doesNothingWithoutOperation() {
-    TestCluster cluster = TestCluster.calm(3);
-    assertThat(new OperationPolicy().examine(cluster.situation()))
+    TestCluster cluster = TestCluster.stable(3);
+    assertThat(new OperationPolicy().evaluate(cluster.context()))
         .isInstanceOf(PolicyResult.InSync.class);
     assertThat(takenWithin(cluster, LONG)).isEmpty();
-    assertThat(cluster.ledger().operation()).isEmpty();
+    assertThat(cluster.operatorState().operation()).isEmpty();
   }
 
   @ParameterizedTest
   @EnumSource
   void restartsEachPodOnceWithReason(OperationKind kind) {
-    TestCluster cluster = TestCluster.calm(3);
-    cluster.wanting(asking(cluster.spec(), kind, "one"));
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.withSpec(asking(cluster.spec(), kind, "one"));
     List<String> order = new ArrayList<>();
     for (String key : List.of("A1", "A2", "A3")) {
       List<String> taken = takenWithin(cluster, LONG);
@@ -80,8 +80,8 @@ class OperationPolicyTest {
   @Tag("B005")
   @Tag("F016")
   void warmRestartIsReportedAsCleanRestart() {
-    TestCluster cluster = TestCluster.calm(3);
-    cluster.wanting(asking(cluster.spec(), OperationKind.WARM_RESTART, "one", "demo-0-1"));
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.withSpec(asking(cluster.spec(), OperationKind.WARM_RESTART, "one", "demo-0-1"));
     assertThat(takenWithin(cluster, LONG)).containsExactly("demo-0-1");
     assertThat(run(cluster).message()).contains("no warm restart");
     assertThat(RestartReason.of(OperationKind.WARM_RESTART)).isEqualTo(RestartReason.WARM_RESTART);
@@ -100,9 +100,9 @@ class OperationPolicyTest {
   @Test
   void recordsPodsBeforeFirstRestart() {
     TestCluster cluster = asked(3);
-    assertThat(taken(cluster.pass())).isEmpty();
-    assertThat(run(cluster).due()).containsOnlyKeys("demo-0-0", "demo-0-1", "demo-0-2");
-    assertThat(cluster.ledger().disruption().current().orElseThrow().pods())
+    assertThat(taken(cluster.reconcile())).isEmpty();
+    assertThat(run(cluster).pendingPods()).containsOnlyKeys("demo-0-0", "demo-0-1", "demo-0-2");
+    assertThat(cluster.operatorState().disruption().current().orElseThrow().pods())
         .containsOnlyKeys("demo-0-2");
   }
 
@@ -114,11 +114,11 @@ class OperationPolicyTest {
     assertThat(takenWithin(cluster, LONG)).containsExactly("demo-0-2");
     cluster.pod("demo-0-2").terminating();
     assertThat(takenWithin(cluster, LONG)).as("while terminating").isEmpty();
-    cluster.born("demo-0-2", 0, "0").server(ServerContainerState.RUNNING);
+    cluster.addPod("demo-0-2", 0, "0").server(ServerContainerState.RUNNING);
     assertThat(takenWithin(cluster, LONG)).as("while it loads").isEmpty();
     cluster.joined("A1");
     comesBack(cluster, "demo-0-2", "A1");
-    cluster.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "90");
+    cluster.pod("demo-0-0").responses().set("statistics/migrate_partitions_remaining", "90");
     assertThat(takenWithin(cluster, LONG)).as("during migrations").isEmpty();
     cluster.joined("A1");
     assertThat(takenWithin(cluster, LONG)).containsExactly("demo-0-1");
@@ -132,7 +132,7 @@ class OperationPolicyTest {
     takenWithin(cluster, LONG);
     ClusterStatus settled = cluster.status();
     for (int i = 0; i < 20; i++) {
-      assertThat(cluster.later(Duration.ofMinutes(1)).pass().plan().steps()).isEmpty();
+      assertThat(cluster.later(Duration.ofMinutes(1)).reconcile().plan().steps()).isEmpty();
       assertThat(cluster.status()).isSameAs(settled);
     }
   }
@@ -140,8 +140,8 @@ class OperationPolicyTest {
   @Test
   void podReplacedByRolloutCountsAsDone() {
     TestCluster cluster = asked(3, "demo-0-0", "demo-0-2");
-    cluster.pass();
-    cluster.wanting(TestCluster.changed(cluster.spec()));
+    cluster.reconcile();
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
     List<String> order = new ArrayList<>();
     for (String key : List.of("A1", "A2", "A3")) {
       List<String> taken = takenWithin(cluster, LONG);
@@ -157,12 +157,12 @@ class OperationPolicyTest {
 
   @Test
   void scaleDownRunsFirstAndRemovesPodFromOperation() {
-    TestCluster cluster = TestCluster.calm(4);
-    cluster.wanting(restart(TestCluster.spec(3), "one"));
+    TestCluster cluster = TestCluster.stable(4);
+    cluster.withSpec(restart(TestCluster.spec(3), "one"));
     Step.Scale first = rescale(cluster);
     assertThat(first.replicas()).isEqualTo(3);
-    assertThat(run(cluster).due()).containsOnlyKeys("demo-0-0", "demo-0-1", "demo-0-2");
-    leaves(cluster, first, "A1");
+    assertThat(run(cluster).pendingPods()).containsOnlyKeys("demo-0-0", "demo-0-1", "demo-0-2");
+    completeRemoval(cluster, first, "A1");
     assertThat(takenWithin(cluster, LONG)).containsExactly("demo-0-2");
   }
 
@@ -172,9 +172,9 @@ class OperationPolicyTest {
   void failedPodEndsOperationAndIsNamed() {
     TestCluster cluster = asked(3);
     assertThat(takenWithin(cluster, LONG)).containsExactly("demo-0-2");
-    cluster.born("demo-0-2", 0, "0").down("CrashLoopBackOff: exit code 1");
+    cluster.addPod("demo-0-2", 0, "0").down("CrashLoopBackOff: exit code 1");
     cluster.joined("A1");
-    cluster.pass();
+    cluster.reconcile();
     assertThat(run(cluster).stage()).as("it may come up yet").isEqualTo(Stage.IN_PROGRESS);
     assertThat(cluster.status().phaseReason()).contains("demo-0-2 (CrashLoopBackOff");
     assertThat(takenWithin(cluster, LONG)).isEmpty();
@@ -183,9 +183,9 @@ class OperationPolicyTest {
     assertThat(run(cluster).message())
         .contains(
             "demo-0-2 failed to start: CrashLoopBackOff", "not restarted: demo-0-0, demo-0-1");
-    assertThat(run(cluster).due()).isEmpty();
+    assertThat(run(cluster).pendingPods()).isEmpty();
 
-    cluster.wanting(TestCluster.changed(cluster.spec()));
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
     assertThat(takenWithin(cluster, LONG))
         .as("a rollout repairs it")
         .isEqualTo(removedFirst(cluster));
@@ -193,7 +193,7 @@ class OperationPolicyTest {
 
   /** The unhealthy pod is deleted rather than evicted. */
   private static List<String> removedFirst(TestCluster cluster) {
-    assertThat(cluster.ledger().disruption().current().orElseThrow().pods())
+    assertThat(cluster.operatorState().disruption().current().orElseThrow().pods())
         .containsOnlyKeys("demo-0-2");
     return List.of();
   }
@@ -203,8 +203,8 @@ class OperationPolicyTest {
   void latePodCompletes() {
     TestCluster cluster = asked(3, "demo-0-2");
     takenWithin(cluster, LONG);
-    cluster.born("demo-0-2", 0, "0").down("ErrImagePull");
-    cluster.later(Duration.ofMinutes(3)).pass();
+    cluster.addPod("demo-0-2", 0, "0").down("ErrImagePull");
+    cluster.later(Duration.ofMinutes(3)).reconcile();
     comesBack(cluster, "demo-0-2", "A1");
     takenWithin(cluster, LONG);
     assertThat(run(cluster).stage()).isEqualTo(Stage.COMPLETED);
@@ -238,10 +238,10 @@ class OperationPolicyTest {
     TestCluster cluster = asked(3);
     takenWithin(cluster, LONG);
     comesBack(cluster, "demo-0-2", "A1");
-    cluster.wanting(withoutOperation(cluster.spec()));
+    cluster.withSpec(withoutOperation(cluster.spec()));
     assertThat(takenWithin(cluster, LONG)).isEmpty();
-    assertThat(cluster.ledger().operation()).isEmpty();
-    assertThat(cluster.ledger().disruption().current()).isEmpty();
+    assertThat(cluster.operatorState().operation()).isEmpty();
+    assertThat(cluster.operatorState().disruption().current()).isEmpty();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
   }
 
@@ -251,7 +251,7 @@ class OperationPolicyTest {
     takenWithin(cluster, LONG);
     comesBack(cluster, "demo-0-1", "A1");
     takenWithin(cluster, LONG);
-    cluster.wanting(restart(cluster.spec(), "two", "demo-0-1"));
+    cluster.withSpec(restart(cluster.spec(), "two", "demo-0-1"));
     assertThat(takenWithin(cluster, LONG)).containsExactly("demo-0-1");
     assertThat(run(cluster).id()).isEqualTo("two");
   }
@@ -263,8 +263,8 @@ class OperationPolicyTest {
     List<String> pods = cluster.podNames();
     pods.forEach(cluster::without);
     cluster.status(ClusterStatus.NONE);
-    cluster.pass();
-    pods.forEach(pod -> cluster.born(pod, 0, TestCluster.KEY));
+    cluster.reconcile();
+    pods.forEach(pod -> cluster.addPod(pod, 0, TestCluster.KEY));
     assertThat(takenWithin(cluster, LONG)).isEmpty();
     assertThat(run(cluster).stage()).isEqualTo(Stage.COMPLETED);
   }
@@ -274,21 +274,21 @@ class OperationPolicyTest {
       value = Stage.class,
       names = {"COMPLETED", "ERROR"})
   void doesNotRepeatOperationFinishedByAcko(Stage ended) {
-    TestCluster cluster = TestCluster.calm(3);
-    cluster.ledger(cluster.ledger().withOperation(Optional.of(peers(ended, "demo-0-2"))));
-    cluster.wanting(restart(cluster.spec(), "one"));
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.operatorState(cluster.operatorState().withOperation(Optional.of(peers(ended, "demo-0-2"))));
+    cluster.withSpec(restart(cluster.spec(), "one"));
     assertThat(takenWithin(cluster, LONG)).isEmpty();
     assertThat(run(cluster)).isEqualTo(peers(ended, "demo-0-2"));
   }
 
   @Test
   void continuesOperationStartedByAcko() {
-    TestCluster cluster = TestCluster.calm(3);
-    cluster.ledger(
-        cluster.ledger().withOperation(Optional.of(peers(Stage.IN_PROGRESS, "demo-0-2"))));
-    cluster.wanting(restart(cluster.spec(), "one"));
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.operatorState(
+        cluster.operatorState().withOperation(Optional.of(peers(Stage.IN_PROGRESS, "demo-0-2"))));
+    cluster.withSpec(restart(cluster.spec(), "one"));
     assertThat(takenWithin(cluster, LONG)).containsExactly("demo-0-1");
-    assertThat(run(cluster).due()).containsOnlyKeys("demo-0-0", "demo-0-1");
+    assertThat(run(cluster).pendingPods()).containsOnlyKeys("demo-0-0", "demo-0-1");
   }
 
   /** Returns the status as ACKO writes it, without pending pods. */
@@ -306,19 +306,19 @@ class OperationPolicyTest {
   @Test
   void doesNothingWhilePaused() {
     TestCluster cluster = asked(3);
-    cluster.wanting(ClusterSpec.read(cluster.spec().document().with("paused", JsonValue.of(true))));
+    cluster.withSpec(ClusterSpec.read(cluster.spec().document().with("paused", JsonValue.of(true))));
     assertThat(takenWithin(cluster, LONG)).isEmpty();
-    cluster.wanting(ClusterSpec.read(cluster.spec().document().without("paused")));
+    cluster.withSpec(ClusterSpec.read(cluster.spec().document().without("paused")));
     assertThat(takenWithin(cluster, LONG)).hasSize(1);
   }
 
   /** An up-to-date pod that is down is replaced only on request. */
   @Test
   void restartsDeadPodFirst() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     cluster.pod("demo-0-0").down("CrashLoopBackOff");
     assertThat(afterASecondLook(cluster)).isEmpty();
-    cluster.wanting(restart(cluster.spec(), "one"));
+    cluster.withSpec(restart(cluster.spec(), "one"));
     assertThat(afterASecondLook(cluster))
         .singleElement()
         .satisfies(step -> assertThat(step.target().name()).isEqualTo("demo-0-0"));
@@ -327,37 +327,37 @@ class OperationPolicyTest {
   /** With two pods down, maxUnavailable 1 would block the repair forever. */
   @Test
   void deadPodBypassesPdb() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     cluster.pod("demo-0-0").down("CrashLoopBackOff");
     cluster.pod("demo-0-1").down("CrashLoopBackOff");
-    cluster.wanting(restart(cluster.spec(), "one"));
+    cluster.withSpec(restart(cluster.spec(), "one"));
     assertThat(afterASecondLook(cluster)).singleElement().isInstanceOf(Step.Delete.class);
   }
 
   private static List<Step> afterASecondLook(TestCluster cluster) {
-    cluster.pass();
-    cluster.later(Duration.ofSeconds(1)).pass();
-    return cluster.later(Duration.ofMinutes(1)).pass().plan().steps();
+    cluster.reconcile();
+    cluster.later(Duration.ofSeconds(1)).reconcile();
+    return cluster.later(Duration.ofMinutes(1)).reconcile().plan().steps();
   }
 
   @Test
   void waitsForPodLoadingIndex() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     cluster.pod("demo-0-0").server(ServerContainerState.RUNNING);
-    cluster.wanting(restart(cluster.spec(), "one"));
+    cluster.withSpec(restart(cluster.spec(), "one"));
     assertThat(takenWithin(cluster, LONG)).isEmpty();
     assertThat(cluster.status().phaseReason()).contains("demo-0-0");
   }
 
   @Test
   void awaitsIgnorablePod() {
-    TestCluster cluster = TestCluster.calm(4);
+    TestCluster cluster = TestCluster.stable(4);
     JsonObject ignoring = TestCluster.oneRack().with("maxIgnorablePods", JsonValue.of(1));
     cluster =
-        TestCluster.calm(ClusterSpec.read(cluster.spec().document().with("rackConfig", ignoring)));
-    cluster.wanting(restart(cluster.spec(), "one"));
+        TestCluster.stable(ClusterSpec.read(cluster.spec().document().with("rackConfig", ignoring)));
+    cluster.withSpec(restart(cluster.spec(), "one"));
     assertThat(takenWithin(cluster, LONG)).containsExactly("demo-1-3");
-    cluster.born("demo-1-3", 1, "0").server(ServerContainerState.ABSENT);
+    cluster.addPod("demo-1-3", 1, "0").server(ServerContainerState.ABSENT);
     cluster.joined("A1");
     assertThat(takenWithin(cluster, LONG)).isEmpty();
     assertThat(run(cluster).stage()).isEqualTo(Stage.IN_PROGRESS);
@@ -368,8 +368,8 @@ class OperationPolicyTest {
     TestCluster cluster = asked(3, "demo-0-1");
     List<String> told = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
-      List<Step> steps = cluster.later(Duration.ofSeconds(6)).pass().plan().steps();
-      cluster.settled().notices().stream()
+      List<Step> steps = cluster.later(Duration.ofSeconds(6)).reconcile().plan().steps();
+      cluster.lastResult().events().stream()
           .filter(notice -> notice.reason().equals("Operation"))
           .map(ClusterEvent::message)
           .forEach(told::add);

@@ -37,12 +37,12 @@ final class Operations {
 
   /** Returns a stable cluster with a new restart operation. */
   static TestCluster asked(int size, String... pods) {
-    TestCluster cluster = TestCluster.calm(size);
-    return cluster.wanting(restart(cluster.spec(), "one", pods));
+    TestCluster cluster = TestCluster.stable(size);
+    return cluster.withSpec(restart(cluster.spec(), "one", pods));
   }
 
   static OperationState run(TestCluster cluster) {
-    return cluster.ledger().operation().orElseThrow();
+    return cluster.operatorState().operation().orElseThrow();
   }
 
   static List<String> taken(ReconcileDecision decision) {
@@ -56,7 +56,7 @@ final class Operations {
   static List<String> takenWithin(TestCluster cluster, Duration longest) {
     Duration step = longest.dividedBy(40).plusSeconds(1);
     for (int i = 0; i < 40; i++) {
-      List<String> taken = taken(cluster.pass());
+      List<String> taken = taken(cluster.reconcile());
       if (!taken.isEmpty()) {
         return taken;
       }
@@ -67,7 +67,7 @@ final class Operations {
 
   /** Replaces a pod and makes the cluster stable under a new key. */
   static void comesBack(TestCluster cluster, String pod, String key) {
-    cluster.born(pod, 0, key);
+    cluster.addPod(pod, 0, key);
     cluster.joined(key);
   }
 }

@@ -37,8 +37,8 @@ class RollingRestartPolicyTest {
 
   /** Returns a stable cluster with an observed configuration change. */
   private static TestCluster changed(int size) {
-    TestCluster cluster = TestCluster.calm(size);
-    return cluster.wanting(TestCluster.changed(cluster.spec()));
+    TestCluster cluster = TestCluster.stable(size);
+    return cluster.withSpec(TestCluster.changed(cluster.spec()));
   }
 
   /** Returns the pods that a plan disrupts. */
@@ -51,7 +51,7 @@ class RollingRestartPolicyTest {
     Duration step = longest.dividedBy(40).plusSeconds(1);
     Duration gone = Duration.ZERO;
     while (gone.compareTo(longest) < 0) {
-      List<String> taken = taken(cluster.pass().plan());
+      List<String> taken = taken(cluster.reconcile().plan());
       if (!taken.isEmpty()) {
         return taken;
       }
@@ -62,13 +62,13 @@ class RollingRestartPolicyTest {
   }
 
   private static Status truth(TestCluster cluster, ConditionType type) {
-    return cluster.status().condition(type).map(Condition::truth).orElse(Status.UNKNOWN);
+    return cluster.status().condition(type).map(Condition::status).orElse(Status.UNKNOWN);
   }
 
   @Test
   void doesNothingWhenUpToDate() {
-    TestCluster cluster = TestCluster.calm(3);
-    assertThat(new RollingRestartPolicy().examine(cluster.situation()))
+    TestCluster cluster = TestCluster.stable(3);
+    assertThat(new RollingRestartPolicy().evaluate(cluster.context()))
         .isInstanceOf(PolicyResult.InSync.class);
     assertThat(takenWithin(cluster, Duration.ofMinutes(5))).isEmpty();
   }
@@ -76,43 +76,43 @@ class RollingRestartPolicyTest {
   @Test
   void recordsDisruptionAndStartsAfterConfirmation() {
     TestCluster cluster = changed(3);
-    ReconcileDecision first = cluster.pass();
+    ReconcileDecision first = cluster.reconcile();
     assertThat(first.plan().steps()).isEmpty();
-    PendingDisruption announced = cluster.ledger().disruption().current().orElseThrow();
+    PendingDisruption announced = cluster.operatorState().disruption().current().orElseThrow();
     assertThat(announced.pods()).containsOnlyKeys("demo-0-2");
     assertThat(announced.clusterKey()).isEqualTo(TestCluster.KEY);
 
     cluster.later(Duration.ofSeconds(4));
-    assertThat(taken(cluster.pass().plan())).as("too soon").isEmpty();
-    assertThat(cluster.ledger().disruption().current()).contains(announced);
+    assertThat(taken(cluster.reconcile().plan())).as("too soon").isEmpty();
+    assertThat(cluster.operatorState().disruption().current()).contains(announced);
 
     cluster.later(Duration.ofSeconds(2));
-    assertThat(taken(cluster.pass().plan())).containsExactly("demo-0-2");
-    assertThat(cluster.ledger().disruption().current()).contains(announced);
+    assertThat(taken(cluster.reconcile().plan())).containsExactly("demo-0-2");
+    assertThat(cluster.operatorState().disruption().current()).contains(announced);
   }
 
   @Test
   void clusterChangeRestartsConfirmationDelay() {
     TestCluster cluster = changed(3);
-    cluster.pass();
-    cluster.later(Duration.ofSeconds(1)).pass();
+    cluster.reconcile();
+    cluster.later(Duration.ofSeconds(1)).reconcile();
     cluster.joined("5EEE").later(SOON);
-    assertThat(taken(cluster.pass().plan())).isEmpty();
-    assertThat(cluster.ledger().disruption().current().orElseThrow().clusterKey())
+    assertThat(taken(cluster.reconcile().plan())).isEmpty();
+    assertThat(cluster.operatorState().disruption().current().orElseThrow().clusterKey())
         .isEqualTo("5EEE");
     cluster.later(SOON);
-    assertThat(taken(cluster.pass().plan())).containsExactly("demo-0-2");
+    assertThat(taken(cluster.reconcile().plan())).containsExactly("demo-0-2");
   }
 
   @Test
   void cancelsDisruptionThatIsNoLongerNeeded() {
     TestCluster cluster = changed(3);
     ClusterSpec before = Clusters.spec(3);
-    cluster.pass();
-    assertThat(cluster.ledger().disruption().current()).isPresent();
-    cluster.wanting(before);
+    cluster.reconcile();
+    assertThat(cluster.operatorState().disruption().current()).isPresent();
+    cluster.withSpec(before);
     assertThat(takenWithin(cluster, Duration.ofSeconds(2))).isEmpty();
-    assertThat(cluster.ledger().disruption().current()).isEmpty();
+    assertThat(cluster.operatorState().disruption().current()).isEmpty();
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).isEmpty();
   }
 
@@ -127,9 +127,9 @@ class RollingRestartPolicyTest {
       assertThat(comesBack(cluster, taken.getFirst(), key)).as("others meanwhile").isEmpty();
     }
     assertThat(order).containsExactly("demo-0-2", "demo-0-1", "demo-0-0");
-    cluster.later(SOON).pass();
-    assertThat(cluster.ledger().disruption().current()).isEmpty();
-    assertThat(cluster.ledger().disruption().lostNodes()).isEmpty();
+    cluster.later(SOON).reconcile();
+    assertThat(cluster.operatorState().disruption().current()).isEmpty();
+    assertThat(cluster.operatorState().disruption().lostNodes()).isEmpty();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
     assertThat(cluster.status().pods().get("demo-0-0").lastRestart()).isPresent();
   }
@@ -141,14 +141,14 @@ class RollingRestartPolicyTest {
     others.addAll(takenWithin(cluster, Duration.ofSeconds(20)));
     cluster.without(pod);
     others.addAll(takenWithin(cluster, Duration.ofSeconds(20)));
-    cluster.born(pod, 0, "0").server(ServerContainerState.ABSENT);
+    cluster.addPod(pod, 0, "0").server(ServerContainerState.ABSENT);
     others.addAll(takenWithin(cluster, Duration.ofSeconds(20)));
     // The pod is ready, but the other nodes still report the old key.
     cluster.pod(pod).server(ServerContainerState.READY);
-    cluster.pod(pod).answers().set("statistics/cluster_key", TestCluster.KEY);
+    cluster.pod(pod).responses().set("statistics/cluster_key", TestCluster.KEY);
     others.addAll(takenWithin(cluster, Duration.ofSeconds(20)));
     cluster.joined(key);
-    cluster.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "90");
+    cluster.pod("demo-0-0").responses().set("statistics/migrate_partitions_remaining", "90");
     others.addAll(takenWithin(cluster, Duration.ofSeconds(20)));
     cluster.joined(key);
     return others;
@@ -161,10 +161,10 @@ class RollingRestartPolicyTest {
 
   /** Returns a cluster whose canary pod has been restarted. */
   private static TestCluster withCanary() {
-    TestCluster cluster = TestCluster.calm(watched(TestCluster.spec(3)));
-    cluster.later(SOON).pass();
+    TestCluster cluster = TestCluster.stable(watched(TestCluster.spec(3)));
+    cluster.later(SOON).reconcile();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
-    cluster.wanting(TestCluster.changed(cluster.spec()));
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
     assertThat(comesBack(cluster, "demo-0-2", "A1")).isEmpty();
     return cluster;
@@ -173,7 +173,7 @@ class RollingRestartPolicyTest {
   /** Returns the approval value from the status message. */
   private static String word(TestCluster cluster) {
     String message =
-        cluster.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow().message();
+        cluster.status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow().message();
     return message.substring(message.lastIndexOf('=') + 1);
   }
 
@@ -181,8 +181,8 @@ class RollingRestartPolicyTest {
   void canaryPausesRolloutUntilApproved() {
     TestCluster cluster = withCanary();
     assertThat(takenWithin(cluster, Duration.ofDays(2))).isEmpty();
-    Condition held = cluster.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow();
-    assertThat(held.truth()).isEqualTo(Status.TRUE);
+    Condition held = cluster.status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow();
+    assertThat(held.status()).isEqualTo(Status.TRUE);
     assertThat(held.reason()).isEqualTo("AwaitingCanaryApproval");
     assertThat(held.message())
         .contains("demo-0-2 runs the new revision")
@@ -202,10 +202,10 @@ class RollingRestartPolicyTest {
   void revertingCanaryNeedsNoApproval() {
     TestCluster cluster = withCanary();
     assertThat(takenWithin(cluster, Duration.ofHours(1))).isEmpty();
-    cluster.wanting(watched(TestCluster.spec(3)));
+    cluster.withSpec(watched(TestCluster.spec(3)));
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
     assertThat(comesBack(cluster, "demo-0-2", "A3")).isEmpty();
-    cluster.later(SOON).pass();
+    cluster.later(SOON).reconcile();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
   }
 
@@ -218,10 +218,10 @@ class RollingRestartPolicyTest {
       assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly(pod);
       assertThat(comesBack(cluster, pod, "B" + pod.charAt(7))).isEmpty();
     }
-    cluster.later(SOON).pass();
+    cluster.later(SOON).reconcile();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
 
-    cluster.wanting(
+    cluster.withSpec(
         ClusterSpec.read(
             cluster.spec().document().with("image", JsonValue.of("aerospike:ce-8.1.2.0"))));
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
@@ -233,10 +233,10 @@ class RollingRestartPolicyTest {
   void badChangeStopsAtFirstPodWithReason() {
     TestCluster cluster = changed(3);
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
-    cluster.born("demo-0-2", 0, "0").down("CrashLoopBackOff: back-off 10s, exit code 1");
+    cluster.addPod("demo-0-2", 0, "0").down("CrashLoopBackOff: back-off 10s, exit code 1");
     assertThat(takenWithin(cluster, Duration.ofMinutes(10))).isEmpty();
-    assertThat(truth(cluster, ConditionType.DISRUPTION_HELD)).isEqualTo(Status.TRUE);
-    assertThat(cluster.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow())
+    assertThat(truth(cluster, ConditionType.DISRUPTION_BLOCKED)).isEqualTo(Status.TRUE);
+    assertThat(cluster.status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow())
         .satisfies(
             held -> {
               assertThat(held.reason()).isEqualTo("RestartFailed");
@@ -250,14 +250,14 @@ class RollingRestartPolicyTest {
   void recoversWhenBadChangeIsReverted() {
     TestCluster cluster = changed(3);
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
-    cluster.born("demo-0-2", 0, "0").down("CrashLoopBackOff");
+    cluster.addPod("demo-0-2", 0, "0").down("CrashLoopBackOff");
     cluster.joined("5EEE");
     assertThat(takenWithin(cluster, Duration.ofMinutes(2))).isEmpty();
 
-    cluster.wanting(Clusters.spec(3));
+    cluster.withSpec(Clusters.spec(3));
     Step removed = firstStep(cluster);
     assertThat(removed.target().name()).isEqualTo("demo-0-2");
-    cluster.born("demo-0-2", 0, "0");
+    cluster.addPod("demo-0-2", 0, "0");
     cluster.joined("A1");
     assertThat(takenWithin(cluster, Duration.ofMinutes(2))).as("the others never left").isEmpty();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
@@ -273,9 +273,9 @@ class RollingRestartPolicyTest {
     astray(cluster, last);
     assertThat(takenWithin(cluster, Duration.ofHours(1))).as("the others stay").isEmpty();
 
-    cluster.wanting(Clusters.spec(size));
+    cluster.withSpec(Clusters.spec(size));
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly(last);
-    cluster.born(last, 0, "0");
+    cluster.addPod(last, 0, "0");
     cluster.joined("A1");
     assertThat(takenWithin(cluster, Duration.ofMinutes(5))).isEmpty();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
@@ -286,9 +286,9 @@ class RollingRestartPolicyTest {
     TestCluster cluster = changed(3);
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
     astray(cluster, "demo-0-2");
-    cluster.pod("demo-0-2").answers().set("namespace/test/master_objects", "13");
+    cluster.pod("demo-0-2").responses().set("namespace/test/master_objects", "13");
 
-    cluster.wanting(Clusters.spec(3));
+    cluster.withSpec(Clusters.spec(3));
 
     assertThat(takenWithin(cluster, Duration.ofMinutes(5))).isEmpty();
     assertThat(cluster.status().phaseReason()).contains("demo-0-2 formed a separate cluster");
@@ -297,15 +297,15 @@ class RollingRestartPolicyTest {
   }
 
   private static void astray(TestCluster cluster, String pod) {
-    cluster.born(pod, 0, "0").server(ServerContainerState.RUNNING);
+    cluster.addPod(pod, 0, "0").server(ServerContainerState.RUNNING);
     cluster.joined("5EEE");
     cluster.pod(pod).server(ServerContainerState.READY);
     for (String name : cluster.podNames()) {
-      cluster.pod(name).answers().set("cluster-stable", "ERROR:7:cluster not specified size");
+      cluster.pod(name).responses().set("cluster-stable", "ERROR:7:cluster not specified size");
     }
     cluster
         .pod(pod)
-        .answers()
+        .responses()
         .set("namespace/test/master_objects", "0")
         .set("statistics/cluster_key", "A10E")
         .set("statistics/cluster_size", "1");
@@ -313,8 +313,8 @@ class RollingRestartPolicyTest {
 
   @Test
   void waitsUntilNodesHaveNewReplicationFactor() {
-    TestCluster cluster = TestCluster.calm(3);
-    cluster.wanting(TestCluster.withCopies(cluster.spec(), 3));
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.withSpec(TestCluster.withReplicationFactor(cluster.spec(), 3));
     assertThat(takenWithin(cluster, Duration.ofMinutes(10))).isEmpty();
     assertThat(cluster.status().phaseReason()).contains("replication factor 3");
     threeCopies(cluster);
@@ -324,7 +324,7 @@ class RollingRestartPolicyTest {
   private static Step firstStep(TestCluster cluster) {
     for (int i = 0; i < 20; i++) {
       List<Step> steps =
-          cluster.pass().plan().steps().stream()
+          cluster.reconcile().plan().steps().stream()
               .filter(one -> !(one instanceof Step.Apply))
               .toList();
       if (!steps.isEmpty()) {
@@ -337,23 +337,23 @@ class RollingRestartPolicyTest {
 
   @Test
   void deletesDeadPodAndEvictsRunningOne() {
-    TestCluster down = TestCluster.calm(3);
+    TestCluster down = TestCluster.stable(3);
     down.pod("demo-0-1").down("CrashLoopBackOff");
-    down.joined("5EEE").wanting(TestCluster.changed(down.spec()));
+    down.joined("5EEE").withSpec(TestCluster.changed(down.spec()));
     assertThat(firstStep(down)).isInstanceOf(Step.Delete.class);
 
-    TestCluster running = TestCluster.calm(3);
+    TestCluster running = TestCluster.stable(3);
     running.pod("demo-0-1").server(ServerContainerState.RUNNING);
-    running.joined("5EEE").wanting(TestCluster.changed(running.spec()));
+    running.joined("5EEE").withSpec(TestCluster.changed(running.spec()));
     assertThat(firstStep(running)).isInstanceOf(Step.RestartPod.class);
   }
 
   /** With maxUnavailable 1, the only pod could never be evicted while unready. */
   @Test
   void deletesOnlyPodWithOverride() {
-    TestCluster cluster = TestCluster.calm(1);
+    TestCluster cluster = TestCluster.stable(1);
     cluster.pod("demo-0-0").server(ServerContainerState.RUNNING);
-    cluster.wanting(TestCluster.changed(cluster.spec()));
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
     assertThat(takenWithin(cluster, Duration.ofMinutes(10))).isEmpty();
     cluster.annotate("acko.io/allow-data-loss", "test");
     assertThat(firstStep(cluster)).isInstanceOf(Step.Delete.class);
@@ -361,22 +361,22 @@ class RollingRestartPolicyTest {
 
   @Test
   void repairsUnhealthyPodsFirst() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     cluster.pod("demo-0-0").server(ServerContainerState.RUNNING);
-    cluster.joined("5EEE").wanting(TestCluster.changed(cluster.spec()));
+    cluster.joined("5EEE").withSpec(TestCluster.changed(cluster.spec()));
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-0");
   }
 
   @Test
   void replacesAllDeadPodsWithoutHealthChecks() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     cluster.podNames().forEach(pod -> cluster.pod(pod).down("CrashLoopBackOff"));
-    cluster.wanting(TestCluster.changed(cluster.spec()));
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
     List<String> removed = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       String pod = firstStep(cluster).target().name();
       removed.add(pod);
-      cluster.born(pod, 0, "0").server(ServerContainerState.RUNNING);
+      cluster.addPod(pod, 0, "0").server(ServerContainerState.RUNNING);
       cluster.later(SOON);
     }
     assertThat(removed).containsExactly("demo-0-2", "demo-0-1", "demo-0-0");
@@ -384,8 +384,8 @@ class RollingRestartPolicyTest {
 
   @Test
   void skipsPodThatWillBeScaledDown() {
-    TestCluster cluster = TestCluster.calm(4);
-    cluster.wanting(TestCluster.changed(Clusters.spec(3)));
+    TestCluster cluster = TestCluster.stable(4);
+    cluster.withSpec(TestCluster.changed(Clusters.spec(3)));
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
   }
 
@@ -393,13 +393,13 @@ class RollingRestartPolicyTest {
   @ValueSource(ints = {1, 2, 5})
   void batchRequiresRequestCanaryAndReplicas(int asked) {
     JsonObject batch = Clusters.specDocument(5).with("rollingUpdateBatchSize", JsonValue.of(asked));
-    TestCluster cluster = TestCluster.calm(TestCluster.withCopies(ClusterSpec.read(batch), 3));
-    cluster.wanting(TestCluster.changed(cluster.spec()));
+    TestCluster cluster = TestCluster.stable(TestCluster.withReplicationFactor(ClusterSpec.read(batch), 3));
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
     threeCopies(cluster);
     assertThat(takenWithin(cluster, Duration.ofMinutes(1)))
         .as("canary")
         .containsExactly("demo-0-4");
-    cluster.born("demo-0-4", 0, "0");
+    cluster.addPod("demo-0-4", 0, "0");
     cluster.joined("A1");
     threeCopies(cluster);
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).hasSize(Math.min(asked, 2));
@@ -409,8 +409,8 @@ class RollingRestartPolicyTest {
   void eachRackRestartsOnePodFirst() {
     String racks = "{rollingUpdateBatchSize: 2, rackConfig: {racks: [{id: 1}, {id: 2, zone: %s}]}}";
     TestCluster cluster =
-        TestCluster.calm(TestCluster.withCopies(with(6, racks.formatted("a")), 3));
-    cluster.wanting(TestCluster.withCopies(with(6, racks.formatted("b")), 3));
+        TestCluster.stable(TestCluster.withReplicationFactor(with(6, racks.formatted("a")), 3));
+    cluster.withSpec(TestCluster.withReplicationFactor(with(6, racks.formatted("b")), 3));
     threeCopies(cluster);
 
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-2-2");
@@ -419,12 +419,12 @@ class RollingRestartPolicyTest {
   /** The restart completes only when all pods are ready, which needs the repair. */
   @Test
   void repairsHangingPodDuringRolloutIfReplicasAllow() {
-    TestCluster cluster = TestCluster.calm(TestCluster.withCopies(TestCluster.spec(4), 3));
-    cluster.wanting(TestCluster.changed(cluster.spec()));
+    TestCluster cluster = TestCluster.stable(TestCluster.withReplicationFactor(TestCluster.spec(4), 3));
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
     threeCopies(cluster);
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-3");
 
-    cluster.born("demo-0-3", 0, "0");
+    cluster.addPod("demo-0-3", 0, "0");
     cluster.pod("demo-0-0").server(ServerContainerState.RUNNING);
     threeCopies(cluster.joined("A1"));
 
@@ -434,17 +434,17 @@ class RollingRestartPolicyTest {
   @Test
   void recreatesCrashedPodWithEphemeralStorageAfterDataIsReplicated() {
     TestCluster cluster =
-        TestCluster.calm(
+        TestCluster.stable(
             with(
                 3,
                 "{storage: {volumes: [{name: d, source: {emptyDir: {}}, aerospike: {path: /data}}]},"
                     + " aerospikeConfig: {namespaces: [{name: test, replication-factor: 2,"
                     + " storage-engine: {type: device, file: /data/test.dat, filesize: 4294967296}}]}}"));
     cluster.pod("demo-0-1").down("CrashLoopBackOff");
-    cluster.joined("A1").wanting(TestCluster.changed(cluster.spec()));
-    cluster.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "90");
+    cluster.joined("A1").withSpec(TestCluster.changed(cluster.spec()));
+    cluster.pod("demo-0-0").responses().set("statistics/migrate_partitions_remaining", "90");
     takenWithin(cluster, Duration.ofMinutes(1));
-    assertThat(cluster.ledger().disruption().current()).isEmpty();
+    assertThat(cluster.operatorState().disruption().current()).isEmpty();
 
     assertThat(firstStep(cluster.joined("A1")).target().name()).isEqualTo("demo-0-1");
   }
@@ -452,19 +452,19 @@ class RollingRestartPolicyTest {
   @Test
   void restartsSurplusPodToLowerMinClusterSize() {
     TestCluster cluster =
-        TestCluster.calm(with(5, "{aerospikeConfig: {service: {min-cluster-size: 4}}}"));
-    cluster.later(SOON).pass();
+        TestCluster.stable(with(5, "{aerospikeConfig: {service: {min-cluster-size: 4}}}"));
+    cluster.later(SOON).reconcile();
 
-    assertThat(takenWithin(cluster.wanting(Clusters.spec(2)), Duration.ofMinutes(1)))
+    assertThat(takenWithin(cluster.withSpec(Clusters.spec(2)), Duration.ofMinutes(1)))
         .containsExactly("demo-0-4");
   }
 
   @Test
   void conflictingWriteIsNotReportedAsCompleted() {
-    TestCluster cluster = TestCluster.calm(3);
-    cluster.wantingOnly(with(3, "{podSpec: {serviceAccountName: db}}"));
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.withUnappliedSpec(with(3, "{podSpec: {serviceAccountName: db}}"));
 
-    cluster.pass(new StepOutcome.Conflict("the StatefulSet is in another version"));
+    cluster.reconcile(new StepOutcome.Conflict("the StatefulSet is in another version"));
 
     assertThat(cluster.status().phase()).contains(ClusterPhase.IN_PROGRESS);
   }
@@ -473,16 +473,16 @@ class RollingRestartPolicyTest {
   @Test
   void deadlineStartsWhenMaintenanceWindowOpens() {
     TestCluster cluster =
-        TestCluster.calm(
+        TestCluster.stable(
             with(3, "{maintenanceWindows: [{days: [Wed], start: \"12:00\", duration: 4h}]}"));
-    cluster.wanting(TestCluster.changed(cluster.spec())).pod("demo-0-0").silent();
-    cluster.pass();
+    cluster.withSpec(TestCluster.changed(cluster.spec())).pod("demo-0-0").unreachable();
+    cluster.reconcile();
     for (int day = 0; day < 2; day++) {
-      cluster.later(Duration.ofDays(1)).pass();
+      cluster.later(Duration.ofDays(1)).reconcile();
       assertThat(cluster.status().condition(ConditionType.DISRUPTION_OVERDUE)).isEmpty();
     }
 
-    cluster.later(Duration.ofMinutes(31)).pass();
+    cluster.later(Duration.ofMinutes(31)).reconcile();
 
     assertThat(truth(cluster, ConditionType.DISRUPTION_OVERDUE)).isEqualTo(Status.TRUE);
   }
@@ -495,7 +495,7 @@ class RollingRestartPolicyTest {
     for (String pod : cluster.podNames()) {
       cluster
           .pod(pod)
-          .answers()
+          .responses()
           .set("namespace/test/replication-factor", "3")
           .set("namespace/test/effective_replication_factor", "3");
     }
@@ -505,27 +505,27 @@ class RollingRestartPolicyTest {
   void retriesDeferredEvictionWithoutFailure() {
     ClusterSpec spec =
         ClusterSpec.read(TestCluster.spec(3).document().with("disablePDB", JsonValue.of(true)));
-    TestCluster cluster = TestCluster.calm(spec).wanting(TestCluster.changed(spec));
-    cluster.pass();
+    TestCluster cluster = TestCluster.stable(spec).withSpec(TestCluster.changed(spec));
+    cluster.reconcile();
     cluster.later(SOON);
     Duration pause = Duration.ofSeconds(30);
-    cluster.pass(new StepOutcome.Deferred("the budget demo-pdb allows none", pause));
+    cluster.reconcile(new StepOutcome.Deferred("the budget demo-pdb allows none", pause));
     assertThat(cluster.status().failedReconcileCount()).isZero();
-    assertThat(cluster.settled().requeue().at())
+    assertThat(cluster.lastResult().requeue().at())
         .hasValueSatisfying(at -> assertThat(at).isBeforeOrEqualTo(cluster.now().plus(pause)));
-    assertThat(cluster.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow().message())
+    assertThat(cluster.status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow().message())
         .contains("demo-pdb");
-    assertThat(cluster.ledger().disruption().current()).as("still pending").isPresent();
+    assertThat(cluster.operatorState().disruption().current()).as("still pending").isPresent();
   }
 
   @Test
   void timeoutIsReportedAndSkipsNoCheck() {
     TestCluster cluster = changed(3);
-    cluster.pod("demo-0-0").silent();
+    cluster.pod("demo-0-0").unreachable();
     List<ClusterEvent> told = new ArrayList<>();
     for (int minute = 0; minute < 120; minute++) {
-      assertThat(taken(cluster.pass().plan())).isEmpty();
-      told.addAll(cluster.settled().notices());
+      assertThat(taken(cluster.reconcile().plan())).isEmpty();
+      told.addAll(cluster.lastResult().events());
       cluster.later(Duration.ofMinutes(1));
     }
     assertThat(truth(cluster, ConditionType.DISRUPTION_OVERDUE)).isEqualTo(Status.TRUE);
@@ -542,8 +542,8 @@ class RollingRestartPolicyTest {
   void requeuesAtDeadline() {
     TestCluster cluster = changed(3);
     cluster.podNames().forEach(pod -> cluster.pod(pod).server(ServerContainerState.UNKNOWN));
-    cluster.pass();
-    assertThat(cluster.settled().requeue().at())
+    cluster.reconcile();
+    assertThat(cluster.lastResult().requeue().at())
         .contains(cluster.now().plus(Duration.ofMinutes(30)));
   }
 
@@ -552,8 +552,8 @@ class RollingRestartPolicyTest {
   @Tag("F011")
   void anyPodChangeTriggersRestart() {
     for (String field : List.of("image", "podSpec", "bandwidthConfig", "storage")) {
-      TestCluster cluster = TestCluster.calm(3);
-      cluster.wanting(ClusterSpec.read(other(field)));
+      TestCluster cluster = TestCluster.stable(3);
+      cluster.withSpec(ClusterSpec.read(other(field)));
       assertThat(takenWithin(cluster, Duration.ofMinutes(1))).as(field).containsExactly("demo-0-2");
     }
   }
@@ -586,7 +586,7 @@ class RollingRestartPolicyTest {
   void waitsForPreviousPod(ServerContainerState state) {
     TestCluster cluster = changed(3);
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
-    cluster.born("demo-0-2", 0, "0").server(state);
+    cluster.addPod("demo-0-2", 0, "0").server(state);
     cluster.joined("5EEE");
     assertThat(takenWithin(cluster, Duration.ofHours(2))).isEmpty();
   }
@@ -595,11 +595,11 @@ class RollingRestartPolicyTest {
   @Tag("B004")
   @Tag("F013")
   void correctionReachesLongBrokenPod() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     cluster.pod("demo-0-1").down("CrashLoopBackOff");
     cluster.joined("5EEE").later(Duration.ofHours(30));
-    cluster.pass();
-    cluster.wanting(TestCluster.changed(cluster.spec()));
+    cluster.reconcile();
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
     assertThat(firstStep(cluster).target().name()).isEqualTo("demo-0-1");
   }
 
@@ -612,10 +612,10 @@ class RollingRestartPolicyTest {
         share.endsWith("%") ? JsonValue.of(share) : JsonValue.of(Integer.parseInt(share));
     JsonObject racks = TestCluster.oneRack().with("maxIgnorablePods", told);
     TestCluster cluster =
-        TestCluster.calm(ClusterSpec.read(Clusters.specDocument(3).with("rackConfig", racks)));
+        TestCluster.stable(ClusterSpec.read(Clusters.specDocument(3).with("rackConfig", racks)));
     cluster.pod("demo-1-0").server(ServerContainerState.ABSENT);
-    cluster.joined("5EEE").wanting(TestCluster.changed(cluster.spec()));
-    cluster.born("demo-1-0", 1, "0").server(ServerContainerState.ABSENT);
+    cluster.joined("5EEE").withSpec(TestCluster.changed(cluster.spec()));
+    cluster.addPod("demo-1-0", 1, "0").server(ServerContainerState.ABSENT);
     cluster.joined("5EEE");
     assertThat(takenWithin(cluster, Duration.ofMinutes(10))).isEmpty();
   }
@@ -624,10 +624,10 @@ class RollingRestartPolicyTest {
   void neverIgnoresPodThatRolloutBroke() {
     JsonObject racks = TestCluster.oneRack().with("maxIgnorablePods", JsonValue.of(1));
     TestCluster cluster =
-        TestCluster.calm(ClusterSpec.read(Clusters.specDocument(4).with("rackConfig", racks)));
-    cluster.wanting(TestCluster.changed(cluster.spec()));
+        TestCluster.stable(ClusterSpec.read(Clusters.specDocument(4).with("rackConfig", racks)));
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-1-3");
-    cluster.born("demo-1-3", 1, "0").server(ServerContainerState.ABSENT);
+    cluster.addPod("demo-1-3", 1, "0").server(ServerContainerState.ABSENT);
     cluster.joined("5EEE");
     assertThat(takenWithin(cluster, Duration.ofHours(1))).isEmpty();
   }
@@ -636,15 +636,15 @@ class RollingRestartPolicyTest {
   @Tag("F030")
   void statusReportsWaitReasonDuringRollout() {
     TestCluster cluster = changed(3);
-    cluster.pod("demo-0-0").silent();
-    cluster.pass();
+    cluster.pod("demo-0-0").unreachable();
+    cluster.reconcile();
     assertThat(cluster.status().pendingRestartPods())
         .containsExactly("demo-0-0", "demo-0-1", "demo-0-2");
-    Condition held = cluster.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow();
+    Condition held = cluster.status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow();
     assertThat(held.reason()).isEqualTo("AerospikeUnreachable");
-    assertThat(held.since()).isEqualTo(Clusters.NOON);
-    cluster.later(Duration.ofMinutes(3)).pass();
-    assertThat(cluster.status().condition(ConditionType.DISRUPTION_HELD)).contains(held);
+    assertThat(held.lastTransitionTime()).isEqualTo(Clusters.NOON);
+    cluster.later(Duration.ofMinutes(3)).reconcile();
+    assertThat(cluster.status().condition(ConditionType.DISRUPTION_BLOCKED)).contains(held);
   }
 
   @Test
@@ -660,18 +660,18 @@ class RollingRestartPolicyTest {
   @Tag("B001")
   void externalDeletionBlocksRollout() {
     TestCluster cluster = changed(3);
-    cluster.born("demo-0-0", 0, "0").server(ServerContainerState.RUNNING);
+    cluster.addPod("demo-0-0", 0, "0").server(ServerContainerState.RUNNING);
     assertThat(takenWithin(cluster, Duration.ofMinutes(5))).isEmpty();
-    assertThat(cluster.ledger().disruption().lostNodes()).containsOnlyKeys("demo-0-0");
+    assertThat(cluster.operatorState().disruption().lostNodes()).containsOnlyKeys("demo-0-0");
     assertThat(truth(cluster, ConditionType.DATA_AT_RISK)).isEqualTo(Status.TRUE);
-    assertThat(cluster.ledger().disruption().lostNodes().get("demo-0-0").pod())
+    assertThat(cluster.operatorState().disruption().lostNodes().get("demo-0-0").pod())
         .isEqualTo(new Uid("uid-demo-0-0"));
   }
 
   @Test
   @Tag("B008")
   void unhealthyUpToDatePodCausesNoRestart() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     cluster.pod("demo-0-1").down("Error");
     cluster.joined("5EEE");
     assertThat(takenWithin(cluster, Duration.ofHours(1))).isEmpty();
@@ -681,15 +681,15 @@ class RollingRestartPolicyTest {
   @Test
   void unreachableNodeBlocksRollout() {
     TestCluster cluster = changed(3);
-    cluster.pod("demo-0-0").silent();
+    cluster.pod("demo-0-0").unreachable();
     assertThat(takenWithin(cluster, Duration.ofHours(1))).isEmpty();
   }
 
   @Test
   void finishedRolloutWaitsForNothing() {
-    TestCluster cluster = TestCluster.calm(3);
-    cluster.pass();
-    assertThat(cluster.settled().requeue().at())
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.reconcile();
+    assertThat(cluster.lastResult().requeue().at())
         .isEqualTo(Optional.of(cluster.now().plus(Duration.ofMinutes(1))));
   }
 }

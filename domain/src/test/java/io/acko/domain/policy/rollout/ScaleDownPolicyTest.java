@@ -1,9 +1,9 @@
 package io.acko.domain.policy.rollout;
 
-import static io.acko.domain.policy.Shrinking.leaves;
-import static io.acko.domain.policy.Shrinking.next;
-import static io.acko.domain.policy.Shrinking.rescale;
-import static io.acko.domain.policy.Shrinking.shrinking;
+import static io.acko.domain.policy.ScaleDowns.completeRemoval;
+import static io.acko.domain.policy.ScaleDowns.next;
+import static io.acko.domain.policy.ScaleDowns.rescale;
+import static io.acko.domain.policy.ScaleDowns.scalingDown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
@@ -32,12 +32,12 @@ class ScaleDownPolicyTest {
 
   @Test
   void scalesUpRegardlessOfHealth() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     cluster.podNames().forEach(pod -> cluster.pod(pod).down("CrashLoopBackOff"));
-    cluster.wantingOnly(TestCluster.spec(5));
+    cluster.withUnappliedSpec(TestCluster.spec(5));
     Step.Apply apply =
         (Step.Apply)
-            cluster.pass().plan().steps().stream()
+            cluster.reconcile().plan().steps().stream()
                 .filter(step -> step.target().kind() == ObjectKind.STATEFUL_SET)
                 .findFirst()
                 .orElseThrow();
@@ -47,45 +47,45 @@ class ScaleDownPolicyTest {
 
   @Test
   void removesOnePodAndVerifiesBeforeNext() {
-    TestCluster cluster = shrinking(5, 3);
+    TestCluster cluster = scalingDown(5, 3);
     for (int left = 4; left >= 3; left--) {
       Step.Scale step = rescale(cluster);
       assertThat(step.from()).isEqualTo(left + 1);
       assertThat(step.replicas()).isEqualTo(left);
-      leaves(cluster, step, "A" + left);
+      completeRemoval(cluster, step, "A" + left);
       Step forget = next(cluster, Duration.ofMinutes(1)).getFirst();
       assertThat(forget).isInstanceOf(Step.SendInfoCommands.class);
       assertThat(((Step.SendInfoCommands) forget).nodes()).hasSize(left);
     }
     assertThat(next(cluster, Duration.ofMinutes(5))).isEmpty();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
-    assertThat(cluster.ledger().disruption().current()).isEmpty();
+    assertThat(cluster.operatorState().disruption().current()).isEmpty();
   }
 
   @Test
   void waitsForScaleDownDelay() {
-    TestCluster cluster = shrinking(4, 3);
-    assertThat(cluster.pass().plan().steps()).isEmpty();
-    cluster.later(Duration.ofSeconds(1)).pass();
+    TestCluster cluster = scalingDown(4, 3);
+    assertThat(cluster.reconcile().plan().steps()).isEmpty();
+    cluster.later(Duration.ofSeconds(1)).reconcile();
     cluster.later(Duration.ofSeconds(13));
-    assertThat(cluster.pass().plan().steps()).isEmpty();
+    assertThat(cluster.reconcile().plan().steps()).isEmpty();
     cluster.later(Duration.ofSeconds(2));
-    assertThat(cluster.pass().plan().steps()).hasSize(1);
+    assertThat(cluster.reconcile().plan().steps()).hasSize(1);
   }
 
   @Test
   void keepsReplicationFactorAndMinClusterSize() {
-    TestCluster copies = TestCluster.calm(3);
+    TestCluster copies = TestCluster.stable(3);
     copies
         .podNames()
         .forEach(
             pod ->
                 copies
                     .pod(pod)
-                    .answers()
+                    .responses()
                     .set("namespace/test/replication-factor", "3")
                     .set("namespace/test/effective_replication_factor", "3"));
-    copies.wanting(TestCluster.spec(2));
+    copies.withSpec(TestCluster.spec(2));
     assertThat(next(copies, Duration.ofMinutes(5)))
         .as("the replication factor is lowered first")
         .hasOnlyElementsOfType(Step.SendInfoCommands.class);
@@ -94,24 +94,24 @@ class ScaleDownPolicyTest {
     JsonObject service = config.map("service").with("min-cluster-size", JsonValue.of(3));
     JsonObject desired =
         Clusters.specDocument(3).with("aerospikeConfig", config.with("service", service));
-    TestCluster least = TestCluster.calm(ClusterSpec.read(desired));
-    least.wanting(ClusterSpec.read(desired.with("size", JsonValue.of(2))));
+    TestCluster least = TestCluster.stable(ClusterSpec.read(desired));
+    least.withSpec(ClusterSpec.read(desired.with("size", JsonValue.of(2))));
     assertThat(next(least, Duration.ofMinutes(5))).isEmpty();
     assertThat(least.status().phaseReason()).contains("min-cluster-size: is 3");
   }
 
   @Test
   void waitsForCapacity() {
-    TestCluster cluster = shrinking(3, 2);
+    TestCluster cluster = scalingDown(3, 2);
     cluster
         .podNames()
-        .forEach(pod -> cluster.pod(pod).answers().set("namespace/test/data_used_bytes", "450000"));
+        .forEach(pod -> cluster.pod(pod).responses().set("namespace/test/data_used_bytes", "450000"));
     assertThat(next(cluster, Duration.ofMinutes(5))).isEmpty();
-    assertThat(cluster.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow().reason())
+    assertThat(cluster.status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow().reason())
         .isEqualTo("InsufficientCapacity");
     cluster
         .podNames()
-        .forEach(pod -> cluster.pod(pod).answers().set("namespace/test/data_used_bytes", "400000"));
+        .forEach(pod -> cluster.pod(pod).responses().set("namespace/test/data_used_bytes", "400000"));
     assertThat(rescale(cluster).replicas()).isEqualTo(2);
   }
 
@@ -121,7 +121,7 @@ class ScaleDownPolicyTest {
   @Tag("F040")
   void removesOnePodRegardlessOfBatchSize(String batch) {
     JsonObject racks = TestCluster.oneRack().with("scaleDownBatchSize", JsonValue.of(batch));
-    TestCluster cluster = TestCluster.calm(inOneRack(6, racks)).wanting(inOneRack(3, racks));
+    TestCluster cluster = TestCluster.stable(inOneRack(6, racks)).withSpec(inOneRack(3, racks));
     assertThat(rescale(cluster).replicas()).isEqualTo(5);
   }
 
@@ -142,17 +142,17 @@ class ScaleDownPolicyTest {
   @Tag("F041")
   @Tag("F042")
   void removesRackPodsBeforeItsObjects() {
-    TestCluster cluster = TestCluster.calm(racks(4, 1, 2)).wanting(racks(4, 1));
+    TestCluster cluster = TestCluster.stable(racks(4, 1, 2)).withSpec(racks(4, 1));
     // Scale-up comes first: rack 1 gets the two pods of rack 2.
     assertThat(cluster.replicasOf("demo-1")).isEqualTo(4);
     assertThat(next(cluster, Duration.ofMinutes(2))).as("before the new pods are ready").isEmpty();
-    cluster.born("demo-1-2", 1, "0");
-    cluster.born("demo-1-3", 1, "0");
+    cluster.addPod("demo-1-2", 1, "0");
+    cluster.addPod("demo-1-3", 1, "0");
     cluster.joined("A0");
     for (int left = 1; left >= 0; left--) {
       Step.Scale step = rescale(cluster);
       assertThat(step.target().name()).isEqualTo("demo-2");
-      leaves(cluster, step, "A" + (2 - left));
+      completeRemoval(cluster, step, "A" + (2 - left));
       assertThat(next(cluster, Duration.ofMinutes(1)))
           .allMatch(Step.SendInfoCommands.class::isInstance);
     }
@@ -176,11 +176,11 @@ class ScaleDownPolicyTest {
   @Tag("B018")
   @Tag("F043")
   void enablingRacksScalesUpFirst() {
-    TestCluster cluster = TestCluster.calm(3).wanting(racks(3, 1, 2, 3));
+    TestCluster cluster = TestCluster.stable(3).withSpec(racks(3, 1, 2, 3));
     assertThat(cluster.replicasOf("demo-0")).isEqualTo(3);
     assertThat(next(cluster, Duration.ofMinutes(2))).isEmpty();
     for (int rack = 1; rack <= 3; rack++) {
-      cluster.born("demo-" + rack + "-0", rack, "0");
+      cluster.addPod("demo-" + rack + "-0", rack, "0");
     }
     cluster.joined("A0");
     assertThat(rescale(cluster).target().name()).isEqualTo("demo-0");
@@ -188,13 +188,13 @@ class ScaleDownPolicyTest {
 
   @Test
   void neverExceedsEightNodes() {
-    TestCluster cluster = TestCluster.calm(5).wanting(racks(5, 1));
+    TestCluster cluster = TestCluster.stable(5).withSpec(racks(5, 1));
     assertThat(cluster.replicasOf("demo-0")).isEqualTo(5);
     assertThat(cluster.replicasOf("demo-1")).isEqualTo(3);
-    cluster.replicas("demo-0", 4).without("demo-0-4").wantingOnly(cluster.spec());
+    cluster.replicas("demo-0", 4).without("demo-0-4").withUnappliedSpec(cluster.spec());
     Step.Apply grown =
         (Step.Apply)
-            cluster.pass().plan().steps().stream()
+            cluster.reconcile().plan().steps().stream()
                 .filter(step -> step.target().name().equals("demo-1"))
                 .findFirst()
                 .orElseThrow();
@@ -206,7 +206,7 @@ class ScaleDownPolicyTest {
   @Tag("B021")
   @Tag("F044")
   void waitsForNewClusterKey() {
-    TestCluster cluster = shrinking(5, 3);
+    TestCluster cluster = scalingDown(5, 3);
     Step.Scale step = rescale(cluster);
     cluster.replicas("demo-0", step.replicas());
     assertThat(next(cluster, Duration.ofMinutes(10))).isEmpty();
@@ -215,37 +215,37 @@ class ScaleDownPolicyTest {
   @Test
   @Tag("B016")
   void revertingSizeCancelsScaleDown() {
-    TestCluster cluster = shrinking(5, 3);
-    cluster.pass();
-    assertThat(cluster.ledger().disruption().current().map(one -> one.type()))
+    TestCluster cluster = scalingDown(5, 3);
+    cluster.reconcile();
+    assertThat(cluster.operatorState().disruption().current().map(one -> one.type()))
         .containsInstanceOf(DisruptionType.ScaleDown.class);
-    cluster.wanting(TestCluster.spec(5));
+    cluster.withSpec(TestCluster.spec(5));
     assertThat(next(cluster, Duration.ofMinutes(5))).isEmpty();
-    assertThat(cluster.ledger().disruption().current()).isEmpty();
+    assertThat(cluster.operatorState().disruption().current()).isEmpty();
   }
 
   /** An unready pod may hold the last replica. */
   @Test
   @Tag("B020")
   void unreadyPodRequiresMaxIgnorablePods() {
-    TestCluster cluster = TestCluster.calm(inOneRack(4, TestCluster.oneRack()));
+    TestCluster cluster = TestCluster.stable(inOneRack(4, TestCluster.oneRack()));
     cluster.pod("demo-1-3").down("CrashLoopBackOff");
-    cluster.joined("5EEE").wanting(inOneRack(3, TestCluster.oneRack()));
+    cluster.joined("5EEE").withSpec(inOneRack(3, TestCluster.oneRack()));
     assertThat(next(cluster, Duration.ofMinutes(10))).isEmpty();
     assertThat(cluster.status().phaseReason()).contains("maxIgnorablePods");
 
-    cluster.wanting(inOneRack(3, TestCluster.oneRack().with("maxIgnorablePods", JsonValue.of(1))));
+    cluster.withSpec(inOneRack(3, TestCluster.oneRack().with("maxIgnorablePods", JsonValue.of(1))));
     assertThat(rescale(cluster).replicas()).isEqualTo(3);
   }
 
   @Test
   @Tag("B023")
   void removesNeverJoinedPodsWithoutDataChecks() {
-    TestCluster cluster = TestCluster.calm(3).wanting(TestCluster.spec(5));
-    cluster.born("demo-0-3", 0, "0").server(ServerContainerState.ABSENT);
-    cluster.born("demo-0-4", 0, "0").server(ServerContainerState.ABSENT);
+    TestCluster cluster = TestCluster.stable(3).withSpec(TestCluster.spec(5));
+    cluster.addPod("demo-0-3", 0, "0").server(ServerContainerState.ABSENT);
+    cluster.addPod("demo-0-4", 0, "0").server(ServerContainerState.ABSENT);
     assertThat(next(cluster, Duration.ofMinutes(2))).isEmpty();
-    cluster.wanting(TestCluster.spec(3));
+    cluster.withSpec(TestCluster.spec(3));
     assertThat(rescale(cluster).replicas()).isEqualTo(4);
   }
 
@@ -253,7 +253,7 @@ class ScaleDownPolicyTest {
   @Tag("B142")
   void unobservedSizeChangesCauseNoAction() {
     TestCluster cluster =
-        TestCluster.calm(3).wanting(TestCluster.spec(2)).wanting(TestCluster.spec(3));
+        TestCluster.stable(3).withSpec(TestCluster.spec(2)).withSpec(TestCluster.spec(3));
     assertThat(next(cluster, Duration.ofMinutes(5))).isEmpty();
     assertThat(cluster.status().phase()).isEqualTo(Optional.of(ClusterPhase.COMPLETED));
   }

@@ -1,9 +1,9 @@
 package io.acko.domain.policy.rollout;
 
-import static io.acko.domain.policy.Shrinking.leaves;
-import static io.acko.domain.policy.Shrinking.next;
-import static io.acko.domain.policy.Shrinking.rescale;
-import static io.acko.domain.policy.Shrinking.shrinking;
+import static io.acko.domain.policy.ScaleDowns.completeRemoval;
+import static io.acko.domain.policy.ScaleDowns.next;
+import static io.acko.domain.policy.ScaleDowns.rescale;
+import static io.acko.domain.policy.ScaleDowns.scalingDown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.TestCluster;
@@ -25,11 +25,11 @@ class ScaleDownVerificationPolicyTest {
   @Test
   @Tag("B102")
   void clearsRemovedNodeFromSeeds() {
-    TestCluster cluster = shrinking(4, 3);
-    leaves(cluster, rescale(cluster), "A1");
+    TestCluster cluster = scalingDown(4, 3);
+    completeRemoval(cluster, rescale(cluster), "A1");
     Step.SendInfoCommands step =
         (Step.SendInfoCommands) next(cluster, Duration.ofMinutes(1)).getFirst();
-    assertThat(step.orders())
+    assertThat(step.commands())
         .containsExactly(
             new AdminCommand.TipClear(
                 List.of(
@@ -40,11 +40,11 @@ class ScaleDownVerificationPolicyTest {
 
   @Test
   void retriesTipClearBeforeNextRemoval() {
-    TestCluster cluster = shrinking(5, 3);
-    leaves(cluster, rescale(cluster), "A1");
+    TestCluster cluster = scalingDown(5, 3);
+    completeRemoval(cluster, rescale(cluster), "A1");
     StepOutcome silence = new StepOutcome.Deferred("no answer", Duration.ofSeconds(5));
     for (int i = 0; i < 3; i++) {
-      assertThat(cluster.pass(silence).plan().steps())
+      assertThat(cluster.reconcile(silence).plan().steps())
           .hasSize(1)
           .allMatch(Step.SendInfoCommands.class::isInstance);
     }
@@ -55,14 +55,14 @@ class ScaleDownVerificationPolicyTest {
 
   @Test
   void rollsBackWhenRecordsAreMissing() {
-    TestCluster cluster = shrinking(5, 3);
-    leaves(cluster, rescale(cluster), "A1");
-    cluster.pod("demo-0-0").answers().set("namespace/test/master_objects", "100");
+    TestCluster cluster = scalingDown(5, 3);
+    completeRemoval(cluster, rescale(cluster), "A1");
+    cluster.pod("demo-0-0").responses().set("namespace/test/master_objects", "100");
     List<ClusterEvent> told = new ArrayList<>();
     Step.Scale back = null;
     for (int i = 0; i < 10 && back == null; i++) {
-      List<Step> steps = cluster.pass().plan().steps();
-      told.addAll(cluster.settled().notices());
+      List<Step> steps = cluster.reconcile().plan().steps();
+      told.addAll(cluster.lastResult().events());
       back = steps.isEmpty() ? null : (Step.Scale) steps.getFirst();
       cluster.later(Duration.ofSeconds(1));
     }
@@ -70,56 +70,56 @@ class ScaleDownVerificationPolicyTest {
     assertThat(back.replicas()).isEqualTo(5);
     assertThat(back.disrupts()).isFalse();
     assertThat(told).extracting(ClusterEvent::reason).contains("ScaleDownRolledBack");
-    assertThat(cluster.ledger().disruption().scaleDownRollback().orElseThrow().missing())
+    assertThat(cluster.operatorState().disruption().scaleDownRollback().orElseThrow().missing())
         .contains("namespace test");
 
     cluster.replicas("demo-0", 5);
-    cluster.born("demo-0-4", 0, "0");
+    cluster.addPod("demo-0-4", 0, "0");
     cluster.joined("A2");
     assertThat(next(cluster, Duration.ofHours(2))).as("not tried again").isEmpty();
-    assertThat(cluster.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow().reason())
+    assertThat(cluster.status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow().reason())
         .isEqualTo("ScaleDownRolledBack");
 
-    cluster.wanting(TestCluster.spec(4));
+    cluster.withSpec(TestCluster.spec(4));
     assertThat(rescale(cluster).replicas()).as("a spec change allows a retry").isEqualTo(4);
   }
 
   @Test
   void toleratesClientDeletions() {
-    TestCluster cluster = shrinking(4, 3);
-    leaves(cluster, rescale(cluster), "A1");
-    cluster.pod("demo-0-0").answers().set("namespace/test/master_objects", "325");
+    TestCluster cluster = scalingDown(4, 3);
+    completeRemoval(cluster, rescale(cluster), "A1");
+    cluster.pod("demo-0-0").responses().set("namespace/test/master_objects", "325");
     assertThat(next(cluster, Duration.ofMinutes(1)))
         .allMatch(Step.SendInfoCommands.class::isInstance);
   }
 
   @Test
   void skipsNamespaceWithOverride() {
-    TestCluster cluster = shrinking(4, 3);
-    leaves(cluster, rescale(cluster), "A1");
+    TestCluster cluster = scalingDown(4, 3);
+    completeRemoval(cluster, rescale(cluster), "A1");
     cluster.annotate("acko.io/allow-data-loss", "test");
-    cluster.pod("demo-0-0").answers().set("namespace/test/master_objects", "0");
+    cluster.pod("demo-0-0").responses().set("namespace/test/master_objects", "0");
     assertThat(next(cluster, Duration.ofMinutes(1)))
         .allMatch(Step.SendInfoCommands.class::isInstance);
   }
 
   @Test
   void stopsTrackingRevertedScaleDown() {
-    TestCluster cluster = shrinking(4, 3);
-    leaves(cluster, rescale(cluster), "A1");
-    cluster.pod("demo-0-0").silent();
-    cluster.pass();
-    assertThat(cluster.ledger().disruption().scaleDown()).isPresent();
-    cluster.wanting(TestCluster.spec(4)).replicas("demo-0", 4).pass();
-    assertThat(cluster.ledger().disruption().scaleDown()).isEmpty();
+    TestCluster cluster = scalingDown(4, 3);
+    completeRemoval(cluster, rescale(cluster), "A1");
+    cluster.pod("demo-0-0").unreachable();
+    cluster.reconcile();
+    assertThat(cluster.operatorState().disruption().scaleDown()).isPresent();
+    cluster.withSpec(TestCluster.spec(4)).replicas("demo-0", 4).reconcile();
+    assertThat(cluster.operatorState().disruption().scaleDown()).isEmpty();
   }
 
   /** The restart waits for the scale-down, not the reverse. */
   @Test
   void changeDuringScaleDownDoesNotDeadlock() {
-    TestCluster cluster = shrinking(4, 3);
-    leaves(cluster, rescale(cluster), "A1");
-    cluster.wanting(TestCluster.changed(TestCluster.spec(3)));
+    TestCluster cluster = scalingDown(4, 3);
+    completeRemoval(cluster, rescale(cluster), "A1");
+    cluster.withSpec(TestCluster.changed(TestCluster.spec(3)));
     assertThat(next(cluster, Duration.ofMinutes(1)))
         .allMatch(Step.SendInfoCommands.class::isInstance);
     assertThat(next(cluster, Duration.ofMinutes(1))).allMatch(Step.RestartPod.class::isInstance);
@@ -127,24 +127,24 @@ class ScaleDownVerificationPolicyTest {
 
   @Test
   void repairsPodThenVerifiesRecordCounts() {
-    TestCluster cluster = shrinking(4, 3);
-    leaves(cluster, rescale(cluster), "A1");
+    TestCluster cluster = scalingDown(4, 3);
+    completeRemoval(cluster, rescale(cluster), "A1");
     cluster.pod("demo-0-1").down("CrashLoopBackOff");
-    cluster.joined("A2").wanting(TestCluster.changed(TestCluster.spec(3)));
+    cluster.joined("A2").withSpec(TestCluster.changed(TestCluster.spec(3)));
     List<Step> repair = next(cluster, Duration.ofMinutes(1));
     assertThat(repair).extracting(step -> step.target().name()).containsExactly("demo-0-1");
-    cluster.born("demo-0-1", 0, "0");
+    cluster.addPod("demo-0-1", 0, "0");
     cluster.joined("A3");
-    cluster.pod("demo-0-0").answers().set("namespace/test/master_objects", "0");
+    cluster.pod("demo-0-0").responses().set("namespace/test/master_objects", "0");
     assertThat(next(cluster, Duration.ofMinutes(1)))
         .allMatch(step -> step instanceof Step.Scale back && back.replicas() == 4);
   }
 
   @Test
   void notCompletedBeforeTipClear() {
-    TestCluster cluster = shrinking(4, 3);
-    leaves(cluster, rescale(cluster), "A1");
-    cluster.pass(new StepOutcome.Deferred("no answer", Duration.ofSeconds(5)));
+    TestCluster cluster = scalingDown(4, 3);
+    completeRemoval(cluster, rescale(cluster), "A1");
+    cluster.reconcile(new StepOutcome.Deferred("no answer", Duration.ofSeconds(5)));
     assertThat(cluster.status().phase()).contains(ClusterPhase.SCALING_DOWN);
   }
 }

@@ -53,7 +53,7 @@ class DynamicConfigPolicyTest {
   /** Returns a stable cluster of three with proto-fd-max 15000. */
   private static TestCluster world(boolean live) {
     ClusterSpec spec = live ? live(TestCluster.spec(3)) : TestCluster.spec(3);
-    TestCluster cluster = TestCluster.calm(spec);
+    TestCluster cluster = TestCluster.stable(spec);
     cluster.status(Statuses.applied(cluster.status(), spec.document()));
     cluster.podNames().forEach(pod -> cluster.pod(pod).has(FILES, "15000").has(COPIES, "2"));
     return cluster;
@@ -62,7 +62,7 @@ class DynamicConfigPolicyTest {
   /** Runs reconciles and applies their set-config commands to the nodes. */
   private void play(TestCluster cluster, int passes) {
     for (int i = 0; i < passes; i++) {
-      ReconcileDecision decision = cluster.pass();
+      ReconcileDecision decision = cluster.reconcile();
       decision.plan().steps().forEach(step -> happens(cluster, step));
       all.addAll(decision.plan().steps());
       cluster.later(SOON);
@@ -90,15 +90,15 @@ class DynamicConfigPolicyTest {
   }
 
   private static TestCluster wanting(TestCluster cluster) {
-    return cluster.wanting(TestCluster.changed(cluster.spec()));
+    return cluster.withSpec(TestCluster.changed(cluster.spec()));
   }
 
   private static Condition degraded(TestCluster cluster) {
-    return cluster.status().condition(ConditionType.CONFIG_DEGRADED).orElseThrow();
+    return cluster.status().condition(ConditionType.DYNAMIC_CONFIG_DEGRADED).orElseThrow();
   }
 
   private static List<Optional<DynamicConfigStatus>> told(TestCluster cluster) {
-    return cluster.status().pods().values().stream().map(PodStatus::liveChange).toList();
+    return cluster.status().pods().values().stream().map(PodStatus::dynamicConfigStatus).toList();
   }
 
   private List<Step> ofKind(Class<? extends Step> kind) {
@@ -112,23 +112,23 @@ class DynamicConfigPolicyTest {
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("20000"));
     assertThat(ofKind(Step.RecordConfigHash.class)).hasSize(3);
     assertThat(ofKind(Step.RestartPod.class)).isEmpty();
-    assertThat(cluster.ledger().dynamicConfig()).isEmpty();
+    assertThat(cluster.operatorState().dynamicConfig()).isEmpty();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
-    assertThat(cluster.status().condition(ConditionType.CONFIG_DEGRADED)).isEmpty();
+    assertThat(cluster.status().condition(ConditionType.DYNAMIC_CONFIG_DEGRADED)).isEmpty();
     assertThat(told(cluster)).containsOnly(Optional.of(DynamicConfigStatus.APPLIED));
-    cluster.pod("demo-0-1").startedAgain();
-    cluster.pass();
+    cluster.pod("demo-0-1").restartContainer();
+    cluster.reconcile();
     assertThat(told(cluster).get(1)).as("dynamic settings are lost").isEmpty();
   }
 
   @Test
   void recordsPreviousValuesFirst() {
     TestCluster cluster = wanting(world(true));
-    assertThat(cluster.pass().plan().steps()).isEmpty();
-    assertThat(cluster.ledger().dynamicConfig().orElseThrow().before().get("demo-0-1"))
+    assertThat(cluster.reconcile().plan().steps()).isEmpty();
+    assertThat(cluster.operatorState().dynamicConfig().orElseThrow().previousValues().get("demo-0-1"))
         .containsEntry(FILES, "15000");
     assertThat(told(cluster)).containsOnly(Optional.of(DynamicConfigStatus.PENDING));
-    assertThat(cluster.later(SOON).pass().plan().steps())
+    assertThat(cluster.later(SOON).reconcile().plan().steps())
         .hasOnlyElementsOfType(Step.SendInfoCommands.class);
   }
 
@@ -140,7 +140,7 @@ class DynamicConfigPolicyTest {
             new StepOutcome.Conflict("no lease"))) {
       TestCluster cluster = wanting(world(true));
       for (int pass = 0; pass < 6; pass++) {
-        cluster.later(Duration.ofMinutes(1)).pass(hindrance);
+        cluster.later(Duration.ofMinutes(1)).reconcile(hindrance);
       }
 
       play(cluster, 12);
@@ -176,11 +176,11 @@ class DynamicConfigPolicyTest {
     refusing.add("demo-0-1");
     play(cluster, 14);
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("15000"));
-    assertThat(cluster.ledger().dynamicConfig().orElseThrow().stage()).isEqualTo(Stage.RESTORED);
+    assertThat(cluster.operatorState().dynamicConfig().orElseThrow().stage()).isEqualTo(Stage.RESTORED);
     assertThat(degraded(cluster))
         .satisfies(
             condition -> {
-              assertThat(condition.truth()).isEqualTo(Status.TRUE);
+              assertThat(condition.status()).isEqualTo(Status.TRUE);
               assertThat(condition.reason()).isEqualTo("DynamicConfigRejected");
               assertThat(condition.message())
                   .contains("demo-0-1 did not apply proto-fd-max 20000")
@@ -205,7 +205,7 @@ class DynamicConfigPolicyTest {
     assertThat(degraded(cluster))
         .satisfies(
             condition -> {
-              assertThat(condition.truth()).isEqualTo(Status.TRUE);
+              assertThat(condition.status()).isEqualTo(Status.TRUE);
               assertThat(condition.reason()).isEqualTo("RollbackFailed");
               assertThat(condition.message())
                   .contains("demo-0-2 has proto-fd-max 20000 instead of 15000")
@@ -223,9 +223,9 @@ class DynamicConfigPolicyTest {
     ClusterSpec before = cluster.spec();
     refusing.add("demo-0-1");
     play(wanting(cluster), 14);
-    play(cluster.wanting(before), 4);
-    assertThat(cluster.ledger().dynamicConfig()).isEmpty();
-    assertThat(cluster.status().condition(ConditionType.CONFIG_DEGRADED)).isEmpty();
+    play(cluster.withSpec(before), 4);
+    assertThat(cluster.operatorState().dynamicConfig()).isEmpty();
+    assertThat(cluster.status().condition(ConditionType.DYNAMIC_CONFIG_DEGRADED)).isEmpty();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
   }
 
@@ -234,11 +234,11 @@ class DynamicConfigPolicyTest {
     TestCluster cluster = world(true);
     refusing.add("demo-0-1");
     play(wanting(cluster), 14);
-    cluster.wanting(
+    cluster.withSpec(
         ClusterSpec.read(
             cluster.spec().document().with("enableDynamicConfigUpdate", JsonValue.of(false))));
     play(cluster, 6);
-    assertThat(cluster.ledger().dynamicConfig()).isEmpty();
+    assertThat(cluster.operatorState().dynamicConfig()).isEmpty();
     assertThat(ofKind(Step.RestartPod.class)).isNotEmpty();
   }
 
@@ -249,9 +249,9 @@ class DynamicConfigPolicyTest {
     wanting(cluster);
     play(cluster, 2);
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("20000"));
-    play(cluster.wanting(before), 4);
+    play(cluster.withSpec(before), 4);
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("15000"));
-    assertThat(cluster.ledger().dynamicConfig()).isEmpty();
+    assertThat(cluster.operatorState().dynamicConfig()).isEmpty();
   }
 
   /** Regression test: two policies set the new and the old factor alternately. */
@@ -259,18 +259,18 @@ class DynamicConfigPolicyTest {
   void rollbackKeepsDesiredReplicationFactor() {
     TestCluster cluster = world(true);
     ClusterSpec before = cluster.spec();
-    cluster.wanting(TestCluster.withCopies(TestCluster.changed(before), 3));
+    cluster.withSpec(TestCluster.withReplicationFactor(TestCluster.changed(before), 3));
     haveCopies(cluster, "3");
     play(cluster, 2);
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("20000"));
 
-    haveCopies(cluster.wanting(before), "2");
+    haveCopies(cluster.withSpec(before), "2");
     play(cluster, 4);
 
     assertThat(cluster.podNames())
         .allMatch(pod -> cluster.pod(pod).setting(FILES).equals("15000"))
         .allMatch(pod -> cluster.pod(pod).setting(COPIES).equals("2"));
-    assertThat(cluster.ledger().dynamicConfig()).isEmpty();
+    assertThat(cluster.operatorState().dynamicConfig()).isEmpty();
   }
 
   private static void haveCopies(TestCluster cluster, String copies) {
@@ -278,7 +278,7 @@ class DynamicConfigPolicyTest {
       cluster
           .pod(pod)
           .has(COPIES, copies)
-          .answers()
+          .responses()
           .set("namespace/test/effective_replication_factor", copies);
     }
   }
@@ -293,7 +293,7 @@ class DynamicConfigPolicyTest {
     assertThat(ofKind(Step.RecordConfigHash.class)).hasSize(3);
     play(cluster.status(before), 3);
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("20000"));
-    assertThat(cluster.ledger().dynamicConfig()).isEmpty();
+    assertThat(cluster.operatorState().dynamicConfig()).isEmpty();
   }
 
   @Test
@@ -314,7 +314,7 @@ class DynamicConfigPolicyTest {
   void restartsPodThatLostDynamicSettings() {
     TestCluster cluster = wanting(world(true));
     play(cluster, 8);
-    cluster.pod("demo-0-1").startedAgain().has(FILES, "15000");
+    cluster.pod("demo-0-1").restartContainer().has(FILES, "15000");
     play(cluster, 4);
     assertThat(ofKind(Step.RestartPod.class))
         .extracting(step -> step.target().name())
@@ -325,10 +325,10 @@ class DynamicConfigPolicyTest {
   @Tag("F017")
   void appliesRackChangeOnlyToThatRack() {
     ClusterSpec spec = live(racks(15_000));
-    TestCluster cluster = TestCluster.calm(spec);
+    TestCluster cluster = TestCluster.stable(spec);
     cluster.status(Statuses.applied(cluster.status(), spec.document()));
     cluster.podNames().forEach(pod -> cluster.pod(pod).has(FILES, "15000").has(COPIES, "2"));
-    play(cluster.wanting(live(racks(20_000))), 8);
+    play(cluster.withSpec(live(racks(20_000))), 8);
     assertThat(ofKind(Step.RecordConfigHash.class))
         .extracting(step -> step.target().name())
         .allMatch(pod -> pod.startsWith("demo-2-"))
@@ -354,7 +354,7 @@ class DynamicConfigPolicyTest {
     TestCluster cluster = world(true);
     JsonObject config = cluster.spec().aerospikeConfig().orElseThrow();
     JsonObject service = config.map("service").with("proto-fd-max", JsonValue.of(2_000_000));
-    cluster.wanting(
+    cluster.withSpec(
         ClusterSpec.read(
             cluster.spec().document().with("aerospikeConfig", config.with("service", service))));
     play(cluster, 3);
@@ -365,7 +365,7 @@ class DynamicConfigPolicyTest {
   @Test
   void setsReplicationFactorBeforeAnyRestart() {
     TestCluster cluster = world(false);
-    cluster.wanting(TestCluster.withCopies(cluster.spec(), 3));
+    cluster.withSpec(TestCluster.withReplicationFactor(cluster.spec(), 3));
     play(cluster, 3);
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(COPIES).equals("3"));
     assertThat(ofKind(Step.RestartPod.class)).isEmpty();
@@ -373,15 +373,15 @@ class DynamicConfigPolicyTest {
         .last()
         .satisfies(
             step ->
-                assertThat(((Step.SendInfoCommands) step).orders())
+                assertThat(((Step.SendInfoCommands) step).commands())
                     .containsExactly(new AdminCommand.Recluster()));
-    assertThat(cluster.ledger().dynamicConfig()).isEmpty();
+    assertThat(cluster.operatorState().dynamicConfig()).isEmpty();
   }
 
   @Test
   void imageChangeRestartsWithoutSetConfig() {
     TestCluster cluster = world(true);
-    cluster.wanting(
+    cluster.withSpec(
         ClusterSpec.read(
             TestCluster.changed(cluster.spec())
                 .document()

@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 class ReplicationFactorPolicyTest {
   private static final String COPIES =
       "set-config:context=namespace;namespace=test;replication-factor=";
-  private static final ClusterSpec THREE_COPIES = TestCluster.withCopies(Clusters.spec(3), 3);
+  private static final ClusterSpec THREE_COPIES = TestCluster.withReplicationFactor(Clusters.spec(3), 3);
 
   /** Returns three nodes whose replication factor changes from 2 to 3. */
   private static TestCluster changing() {
-    return TestCluster.calm(3).wantingOnly(THREE_COPIES);
+    return TestCluster.stable(3).withUnappliedSpec(THREE_COPIES);
   }
 
   private static TestCluster told(TestCluster cluster) {
@@ -32,15 +32,15 @@ class ReplicationFactorPolicyTest {
 
   /** One container has restarted with the previous factor. */
   private static TestCluster oneStartedAgain() {
-    TestCluster cluster = told(TestCluster.calm(3).wanting(THREE_COPIES));
-    cluster.pod("demo-0-1").startedAgain().has(COPIES, "2");
+    TestCluster cluster = told(TestCluster.stable(3).withSpec(THREE_COPIES));
+    cluster.pod("demo-0-1").restartContainer().has(COPIES, "2");
     return cluster;
   }
 
   private static TestCluster shutOut(TestCluster cluster, String pod) {
     cluster
         .pod(pod)
-        .answers()
+        .responses()
         .set("statistics/cluster_size", "0")
         .set("statistics/cluster_key", "0")
         .set("statistics/migrate_allowed", "false");
@@ -48,13 +48,13 @@ class ReplicationFactorPolicyTest {
   }
 
   private static List<Step> steps(TestCluster cluster) {
-    List<Step> all = cluster.pass().plan().steps();
+    List<Step> all = cluster.reconcile().plan().steps();
     // A PDB update takes a reconcile of its own.
     boolean alone =
         !all.isEmpty()
             && all.stream()
                 .allMatch(step -> step.target().kind() == ObjectKind.POD_DISRUPTION_BUDGET);
-    return (alone ? cluster.pass().plan().steps() : all)
+    return (alone ? cluster.reconcile().plan().steps() : all)
         .stream().filter(step -> step.target().kind() != ObjectKind.POD_DISRUPTION_BUDGET).toList();
   }
 
@@ -62,7 +62,7 @@ class ReplicationFactorPolicyTest {
     return steps.stream()
         .filter(Step.SendInfoCommands.class::isInstance)
         .map(Step.SendInfoCommands.class::cast)
-        .filter(step -> step.orders().getFirst() instanceof AdminCommand.SetConfig)
+        .filter(step -> step.commands().getFirst() instanceof AdminCommand.SetConfig)
         .flatMap(step -> step.nodes().stream())
         .map(AerospikeEndpoint::pod)
         .toList();
@@ -86,7 +86,7 @@ class ReplicationFactorPolicyTest {
   /** Regression test: the second node stalled the first. */
   @Test
   void singleNodeGetsNewFactorBeforeScaleUp() {
-    TestCluster cluster = TestCluster.calm(1).wantingOnly(TestCluster.spec(2));
+    TestCluster cluster = TestCluster.stable(1).withUnappliedSpec(TestCluster.spec(2));
     assertThat(toldTo(steps(cluster))).containsExactly("demo-0-0");
     assertThat(cluster.replicasOf("demo-0")).isEqualTo(1);
     cluster.pod("demo-0-0").has(COPIES, "2");
@@ -97,7 +97,7 @@ class ReplicationFactorPolicyTest {
   @Test
   void waitsWhileFactorIsUnknown() {
     TestCluster cluster = changing();
-    cluster.pod("demo-0-1").silent();
+    cluster.pod("demo-0-1").unreachable();
     assertThat(steps(cluster)).isEmpty();
     assertThat(cluster.status().phaseReason())
         .contains("demo-0-1 did not report its replication factor");
@@ -117,7 +117,7 @@ class ReplicationFactorPolicyTest {
     TestCluster cluster = changing();
     cluster.pod("demo-0-1").server(ServerContainerState.RUNNING);
     assertThat(steps(cluster)).isEmpty();
-    assertThat(cluster.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow().message())
+    assertThat(cluster.status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow().message())
         .contains("demo-0-1 is running but not ready", "kubectl delete pod demo-0-1")
         .doesNotContain("demo-0-0", "demo-0-2");
     cluster.without("demo-0-1");
@@ -129,8 +129,8 @@ class ReplicationFactorPolicyTest {
 
   @Test
   void unchangedFactorDoesNotBlockScaleUp() {
-    TestCluster cluster = TestCluster.calm(3).wantingOnly(TestCluster.spec(4));
-    cluster.pod("demo-0-1").silent();
+    TestCluster cluster = TestCluster.stable(3).withUnappliedSpec(TestCluster.spec(4));
+    cluster.pod("demo-0-1").unreachable();
     cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
     assertThat(applied(steps(cluster))).isNotEmpty();
     assertThat(cluster.replicasOf("demo-0")).isEqualTo(4);
@@ -145,7 +145,7 @@ class ReplicationFactorPolicyTest {
   void recreatesOrphanOnceFactorsAreEqual() {
     TestCluster unequal = shutOut(oneStartedAgain(), "demo-0-1");
     assertThat(steps(unequal)).noneMatch(Step.Delete.class::isInstance);
-    TestCluster equal = shutOut(told(TestCluster.calm(3).wanting(THREE_COPIES)), "demo-0-1");
+    TestCluster equal = shutOut(told(TestCluster.stable(3).withSpec(THREE_COPIES)), "demo-0-1");
     assertThat(steps(equal)).as("awaiting confirmation").noneMatch(Step.Delete.class::isInstance);
     assertThat(steps(equal.later(Duration.ofSeconds(6))))
         .singleElement()
@@ -155,8 +155,8 @@ class ReplicationFactorPolicyTest {
 
   @Test
   void keepsOrphanWhileFactorIsUnknown() {
-    TestCluster cluster = shutOut(told(TestCluster.calm(3).wanting(THREE_COPIES)), "demo-0-1");
-    cluster.pod("demo-0-2").silent();
+    TestCluster cluster = shutOut(told(TestCluster.stable(3).withSpec(THREE_COPIES)), "demo-0-1");
+    cluster.pod("demo-0-2").unreachable();
     steps(cluster);
     assertThat(steps(cluster.later(Duration.ofSeconds(6))))
         .noneMatch(Step.Delete.class::isInstance);
@@ -165,26 +165,26 @@ class ReplicationFactorPolicyTest {
   /** An unobserved member with a different factor would stall the cluster. */
   @Test
   void skipsReclusterWithUnqueriedMember() {
-    TestCluster cluster = told(TestCluster.calm(4).wanting(THREE_COPIES));
+    TestCluster cluster = told(TestCluster.stable(4).withSpec(THREE_COPIES));
     cluster.pod("demo-0-3").down("ContainerCreating");
     assertThat(steps(cluster))
         .filteredOn(Step.SendInfoCommands.class::isInstance)
-        .extracting(step -> ((Step.SendInfoCommands) step).orders())
+        .extracting(step -> ((Step.SendInfoCommands) step).commands())
         .doesNotContain(List.<AdminCommand>of(new AdminCommand.Recluster()));
   }
 
   @Test
   void reclustersOnceAllNodesHaveNewFactor() {
-    TestCluster cluster = told(TestCluster.calm(3).wanting(THREE_COPIES));
+    TestCluster cluster = told(TestCluster.stable(3).withSpec(THREE_COPIES));
     assertThat(steps(cluster))
         .filteredOn(Step.SendInfoCommands.class::isInstance)
-        .extracting(step -> ((Step.SendInfoCommands) step).orders())
+        .extracting(step -> ((Step.SendInfoCommands) step).commands())
         .contains(List.<AdminCommand>of(new AdminCommand.Recluster()));
     cluster
         .podNames()
         .forEach(
             pod ->
-                cluster.pod(pod).answers().set("namespace/test/effective_replication_factor", "3"));
+                cluster.pod(pod).responses().set("namespace/test/effective_replication_factor", "3"));
     assertThat(steps(cluster.later(Duration.ofSeconds(6))))
         .noneMatch(Step.SendInfoCommands.class::isInstance);
   }

@@ -20,12 +20,12 @@ class DataLossGuardPolicyTest {
 
   @Test
   void blocksRemovalOfNonEmptyNamespaceUntilOverridden() {
-    TestCluster cluster = running(MEMORY).wantingOnly(spec("tset", MEMORY, false));
-    assertThat(cluster.pass().plan().steps()).isEmpty();
+    TestCluster cluster = running(MEMORY).withUnappliedSpec(spec("tset", MEMORY, false));
+    assertThat(cluster.reconcile().plan().steps()).isEmpty();
     assertThat(cluster.status().phaseReason())
         .contains("namespace test", DataLossOverride.ANNOTATION);
 
-    cluster.podNames().forEach(pod -> cluster.pod(pod).silent());
+    cluster.podNames().forEach(pod -> cluster.pod(pod).unreachable());
     assertThat(isHeld(cluster)).as("unknown is not empty").isTrue();
 
     assertThat(isHeld(cluster.annotate(DataLossOverride.ANNOTATION, "test"))).isFalse();
@@ -34,31 +34,31 @@ class DataLossGuardPolicyTest {
   @ParameterizedTest
   @ValueSource(strings = {MEMORY, OTHER})
   void blocksStorageMoveDuringHibernation(String before) {
-    assertThat(isHeld(running(before).wantingOnly(spec("test", FILE, false)))).isFalse();
-    assertThat(isHeld(running(before).wantingOnly(spec("test", FILE, true)))).isTrue();
+    assertThat(isHeld(running(before).withUnappliedSpec(spec("test", FILE, false)))).isFalse();
+    assertThat(isHeld(running(before).withUnappliedSpec(spec("test", FILE, true)))).isTrue();
   }
 
   @Test
   void allowsOtherChangesDuringHibernation() {
-    assertThat(isHeld(running(FILE).wantingOnly(TestCluster.changed(spec("test", FILE, true)))))
+    assertThat(isHeld(running(FILE).withUnappliedSpec(TestCluster.changed(spec("test", FILE, true)))))
         .isFalse();
   }
 
   @Test
   void blocksHibernationWhilePodRunsRevertedConfig() {
-    TestCluster cluster = running(FILE).wanting(spec("test", OTHER, false));
-    cluster.born("demo-0-2", 0, "A1");
+    TestCluster cluster = running(FILE).withSpec(spec("test", OTHER, false));
+    cluster.addPod("demo-0-2", 0, "A1");
 
-    assertThat(isHeld(cluster.joined("A1").wantingOnly(spec("test", FILE, true)))).isTrue();
+    assertThat(isHeld(cluster.joined("A1").withUnappliedSpec(spec("test", FILE, true)))).isTrue();
   }
 
   private static TestCluster running(String engine) {
-    TestCluster cluster = TestCluster.calm(spec("test", engine, false));
+    TestCluster cluster = TestCluster.stable(spec("test", engine, false));
     return cluster.status(Statuses.applied(cluster.status(), cluster.spec().document()));
   }
 
   private static boolean isHeld(TestCluster cluster) {
-    return new DataLossGuardPolicy().examine(cluster.situation()) instanceof PolicyResult.Wait;
+    return new DataLossGuardPolicy().evaluate(cluster.context()) instanceof PolicyResult.Wait;
   }
 
   private static ClusterSpec spec(String namespace, String engine, boolean hibernated) {

@@ -25,10 +25,10 @@ class FencingPolicyTest {
   private static final ClusterSpec CHANGED = TestCluster.changed(TestCluster.spec(3));
 
   private static TestCluster announcing(ClusterSpec desired) {
-    TestCluster cluster = TestCluster.calm(3).wanting(desired);
-    cluster.pass();
-    cluster.pass();
-    assertThat(cluster.ledger().disruption().current()).isPresent();
+    TestCluster cluster = TestCluster.stable(3).withSpec(desired);
+    cluster.reconcile();
+    cluster.reconcile();
+    assertThat(cluster.operatorState().disruption().current()).isPresent();
     return cluster;
   }
 
@@ -39,7 +39,7 @@ class FencingPolicyTest {
   /** Returns the fences and disruptions of the next few reconciles, in order. */
   private static List<String> deeds(TestCluster cluster) {
     return IntStream.range(0, 6)
-        .mapToObj(_ -> cluster.later(LONG).pass().plan().steps())
+        .mapToObj(_ -> cluster.later(LONG).reconcile().plan().steps())
         .flatMap(List::stream)
         .filter(step -> step.disrupts() || step instanceof Step.Annotate)
         .map(step -> (step.disrupts() ? "take " : "revoke ") + step.target())
@@ -49,35 +49,35 @@ class FencingPolicyTest {
 
   @Test
   void fencesRestartBeforeScaleDown() {
-    TestCluster cluster = announcing(CHANGED).wanting(TestCluster.spec(2));
+    TestCluster cluster = announcing(CHANGED).withSpec(TestCluster.spec(2));
 
     assertThat(deeds(cluster)).containsExactly("revoke " + POD, "take " + SET);
-    assertThat(cluster.ledger().disruption().cancelled()).isEmpty();
+    assertThat(cluster.operatorState().disruption().cancelled()).isEmpty();
   }
 
   @Test
   void fencesScaleDownBeforeRestart() {
-    assertThat(deeds(announcing(TestCluster.spec(2)).wanting(CHANGED)))
+    assertThat(deeds(announcing(TestCluster.spec(2)).withSpec(CHANGED)))
         .containsExactly("revoke " + SET, "take " + POD);
   }
 
   @Test
   void fencesAfterPauseEnds() {
-    TestCluster cluster = announcing(CHANGED).wantingOnly(with(CHANGED, "paused"));
+    TestCluster cluster = announcing(CHANGED).withUnappliedSpec(with(CHANGED, "paused"));
 
     assertThat(deeds(cluster)).isEmpty();
-    assertThat(deeds(cluster.wanting(TestCluster.spec(3)))).containsExactly("revoke " + POD);
+    assertThat(deeds(cluster.withSpec(TestCluster.spec(3)))).containsExactly("revoke " + POD);
   }
 
   @Test
   void blocksDisruptionsUntilFenced() {
-    TestCluster cluster = announcing(CHANGED).wanting(TestCluster.spec(2));
+    TestCluster cluster = announcing(CHANGED).withSpec(TestCluster.spec(2));
 
     for (int pass = 0; pass < 6; pass++) {
-      assertThat(cluster.later(LONG).pass(new StepOutcome.Conflict("changed")).plan().steps())
+      assertThat(cluster.later(LONG).reconcile(new StepOutcome.Conflict("changed")).plan().steps())
           .noneMatch(Step::disrupts);
     }
-    assertThat(cluster.ledger().disruption().cancelled()).isNotEmpty();
+    assertThat(cluster.operatorState().disruption().cancelled()).isNotEmpty();
   }
 
   @Test
@@ -87,32 +87,32 @@ class FencingPolicyTest {
 
   @Test
   void skipsTargetsThatAreGone() {
-    TestCluster cluster = announcing(CHANGED).wanting(TestCluster.spec(3));
-    cluster.pass();
-    assertThat(cluster.ledger().disruption().cancelled()).isNotEmpty();
+    TestCluster cluster = announcing(CHANGED).withSpec(TestCluster.spec(3));
+    cluster.reconcile();
+    assertThat(cluster.operatorState().disruption().cancelled()).isNotEmpty();
 
     assertThat(deeds(cluster.without(POD.name()))).isEmpty();
-    assertThat(cluster.ledger().disruption().cancelled()).isEmpty();
+    assertThat(cluster.operatorState().disruption().cancelled()).isEmpty();
   }
 
   @Test
   void blocksEvictionsAndCompletionUntilFenced() {
-    TestCluster cluster = announcing(CHANGED).wanting(TestCluster.spec(3));
-    cluster.pass();
+    TestCluster cluster = announcing(CHANGED).withSpec(TestCluster.spec(3));
+    cluster.reconcile();
 
-    assertThat(PdbMode.of(cluster.view(), cluster.ledger(), cluster.now(), ReconcileDelays.DEFAULT))
-        .isEqualTo(PdbMode.HELD);
+    assertThat(PdbMode.of(cluster.observed(), cluster.operatorState(), cluster.now(), ReconcileDelays.DEFAULT))
+        .isEqualTo(PdbMode.BLOCKED);
     assertThat(cluster.status().phase().orElseThrow()).isNotEqualTo(ClusterPhase.COMPLETED);
   }
 
   @Test
   void tracksScaleDownThatPrecedesItsFence() {
     TestCluster cluster = announcing(TestCluster.spec(2));
-    cluster.wantingOnly(with(cluster.spec(), "paused")).pass();
+    cluster.withUnappliedSpec(with(cluster.spec(), "paused")).reconcile();
 
-    cluster.replicas(SET.name(), 2).pass();
+    cluster.replicas(SET.name(), 2).reconcile();
 
-    assertThat(cluster.ledger().disruption().scaleDown()).isPresent();
-    assertThat(cluster.ledger().disruption().cancelled()).isEmpty();
+    assertThat(cluster.operatorState().disruption().scaleDown()).isPresent();
+    assertThat(cluster.operatorState().disruption().cancelled()).isEmpty();
   }
 }

@@ -30,9 +30,9 @@ class PdbPolicyTest {
   @Test
   @Tag("B001")
   void stableClusterAllowsConfiguredEvictionsWithoutWrites() {
-    assertThat(allowed(TestCluster.calm(3))).contains("1");
-    assertThat(allowed(TestCluster.calm(TestCluster.withCopies(wanting(3, 2), 3)))).contains("2");
-    TestCluster cluster = TestCluster.calm(3);
+    assertThat(allowed(TestCluster.stable(3))).contains("1");
+    assertThat(allowed(TestCluster.stable(TestCluster.withReplicationFactor(wanting(3, 2), 3)))).contains("2");
+    TestCluster cluster = TestCluster.stable(3);
     assertThat(budgets(cluster, Duration.ofMinutes(10))).isEmpty();
   }
 
@@ -44,7 +44,7 @@ class PdbPolicyTest {
     ClusterSpec six =
         ClusterSpec.read(TestCluster.spec(6).document().with("maxUnavailable", share));
 
-    assertThat(allowed(TestCluster.calm(TestCluster.withCopies(six, copies)))).contains(most);
+    assertThat(allowed(TestCluster.stable(TestCluster.withReplicationFactor(six, copies)))).contains(most);
   }
 
   static List<Arguments> unrest() {
@@ -53,7 +53,7 @@ class PdbPolicyTest {
         unrest("a pod goes", w -> w.pod("demo-0-1").terminating()),
         unrest("a pod is not there", w -> w.without("demo-0-1")),
         unrest("a pod is down", w -> w.pod("demo-0-1").down("CrashLoopBackOff")),
-        unrest("a server is silent", w -> w.pod("demo-0-1").silent()),
+        unrest("a server is silent", w -> w.pod("demo-0-1").unreachable()),
         unrest("partitions migrate", w -> tell(w, "migrate_partitions_remaining", "7")),
         unrest("a counter is unreadable", w -> tell(w, "migrate_partitions_remaining", "?")),
         unrest("a rebalance is due", w -> tell(w, "migrate_allowed", "false")),
@@ -66,16 +66,16 @@ class PdbPolicyTest {
   }
 
   private static void tell(TestCluster cluster, String statistic, String value) {
-    cluster.pod("demo-0-1").answers().set("statistics/" + statistic, value);
+    cluster.pod("demo-0-1").responses().set("statistics/" + statistic, value);
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("unrest")
   void blocksEvictionsWhileUnstable(String what, Consumer<TestCluster> change) {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     change.accept(cluster);
 
-    cluster.pass();
+    cluster.reconcile();
 
     assertThat(allowed(cluster)).as(what).contains("0");
     cluster.later(Duration.ofHours(3));
@@ -87,41 +87,41 @@ class PdbPolicyTest {
   @Test
   @Tag("B001")
   void secondDrainWaitsForMigrations() {
-    TestCluster cluster = TestCluster.calm(5);
+    TestCluster cluster = TestCluster.stable(5);
     cluster.pod("demo-0-4").terminating();
-    cluster.pass();
+    cluster.reconcile();
     assertThat(allowed(cluster)).as("one is leaving").contains("0");
-    cluster.born("demo-0-4", 0, NEW_KEY);
+    cluster.addPod("demo-0-4", 0, NEW_KEY);
     cluster.joined(NEW_KEY);
-    cluster.pod("demo-0-4").answers().set("statistics/migrate_partitions_remaining", "90");
+    cluster.pod("demo-0-4").responses().set("statistics/migrate_partitions_remaining", "90");
     assertThat(budgets(cluster, Duration.ofMinutes(1))).isEmpty();
     assertThat(allowed(cluster)).as("all ready, one still migrating").contains("0");
 
     cluster.joined(NEW_KEY);
-    cluster.pass();
+    cluster.reconcile();
     assertThat(allowed(cluster)).as("stable once").contains("0");
-    assertThat(cluster.settled().requeue().at().orElseThrow())
+    assertThat(cluster.lastResult().requeue().at().orElseThrow())
         .isBeforeOrEqualTo(cluster.now().plusSeconds(5));
     cluster.later(Duration.ofSeconds(5));
-    cluster.pass();
+    cluster.reconcile();
     assertThat(allowed(cluster)).as("stable twice").contains("1");
     assertThat(budgets(cluster, Duration.ofMinutes(10))).isEmpty();
   }
 
   @Test
   void blocksEvictionsOnceForWholeRollout() {
-    TestCluster cluster = TestCluster.calm(3).wanting(TestCluster.changed(TestCluster.spec(3)));
+    TestCluster cluster = TestCluster.stable(3).withSpec(TestCluster.changed(TestCluster.spec(3)));
     List<String> told = new ArrayList<>();
     int taken = 0;
     for (int second = 0; second < 80; second++) {
-      List<Step> steps = cluster.pass().plan().steps();
+      List<Step> steps = cluster.reconcile().plan().steps();
       steps.forEach(step -> told.add(word(step)));
       for (Step step : steps) {
         if (step instanceof Step.RestartPod one) {
           assertThat(allowed(cluster)).contains("0");
           taken++;
           String key = "A" + taken;
-          cluster.born(one.pod(), 0, key);
+          cluster.addPod(one.pod(), 0, key);
           cluster.joined(key);
         }
       }
@@ -143,12 +143,12 @@ class PdbPolicyTest {
 
   @Test
   void cancelledDisruptionAllowsEvictionsAgain() {
-    TestCluster cluster = TestCluster.calm(3).wanting(TestCluster.changed(TestCluster.spec(3)));
-    cluster.pass();
-    cluster.later(Duration.ofSeconds(1)).pass();
+    TestCluster cluster = TestCluster.stable(3).withSpec(TestCluster.changed(TestCluster.spec(3)));
+    cluster.reconcile();
+    cluster.later(Duration.ofSeconds(1)).reconcile();
     assertThat(allowed(cluster)).contains("0");
 
-    cluster.wanting(TestCluster.spec(3));
+    cluster.withSpec(TestCluster.spec(3));
     budgets(cluster, Duration.ofMinutes(1));
 
     assertThat(allowed(cluster)).contains("1");
@@ -157,7 +157,7 @@ class PdbPolicyTest {
   /** A cluster that never formed has no data. */
   @Test
   void newClusterAllowsEvictions() {
-    TestCluster cluster = TestCluster.fresh(TestCluster.spec(3)).ledger(OperatorState.EMPTY);
+    TestCluster cluster = TestCluster.fresh(TestCluster.spec(3)).operatorState(OperatorState.EMPTY);
     cluster.podNames().forEach(name -> cluster.pod(name).server(ServerContainerState.ABSENT));
     assertThat(budgets(cluster, Duration.ofMinutes(1))).isEmpty();
     assertThat(allowed(cluster)).contains("1");
@@ -165,10 +165,10 @@ class PdbPolicyTest {
 
   @Test
   void restoresEditedPdbDuringMigrations() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     tell(cluster, "migrate_partitions_remaining", "7");
     cluster.withoutObject(budget());
-    cluster.pass();
+    cluster.reconcile();
     assertThat(allowed(cluster)).contains("0");
   }
 
@@ -176,18 +176,18 @@ class PdbPolicyTest {
   void createsNoPdbWhenDisabled() {
     ClusterSpec spec =
         ClusterSpec.read(TestCluster.spec(3).document().with("disablePDB", JsonValue.of(true)));
-    TestCluster cluster = TestCluster.calm(spec);
+    TestCluster cluster = TestCluster.stable(spec);
     tell(cluster, "migrate_partitions_remaining", "7");
-    cluster.pass();
+    cluster.reconcile();
     assertThat(allowed(cluster)).isEmpty();
   }
 
   @Test
   void deletesPdbOnlyWhenDisabled() {
-    TestCluster cluster = TestCluster.calm(3);
-    cluster.wanting(
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.withSpec(
         ClusterSpec.read(cluster.spec().document().with("disablePDB", JsonValue.of(true))));
-    assertThat(cluster.pass().plan().steps())
+    assertThat(cluster.reconcile().plan().steps())
         .singleElement()
         .isInstanceOfSatisfying(
             Step.Delete.class, step -> assertThat(step.target()).isEqualTo(budget()));
@@ -196,23 +196,23 @@ class PdbPolicyTest {
   @ParameterizedTest
   @CsvSource({"3, 1, 1", "3, 2, 1", "4, 3, 2"})
   void maxUnavailableDefaultsToReplicationFactorMinusOne(int size, int factor, String expected) {
-    assertThat(allowed(TestCluster.calm(TestCluster.withCopies(TestCluster.spec(size), factor))))
+    assertThat(allowed(TestCluster.stable(TestCluster.withReplicationFactor(TestCluster.spec(size), factor))))
         .contains(expected);
   }
 
   @Test
   void higherReplicationFactorAllowsNoMoreEvictionsUntilApplied() {
-    ClusterSpec applied = TestCluster.withCopies(TestCluster.spec(4), 2);
-    TestCluster cluster = TestCluster.calm(TestCluster.withCopies(applied, 3));
-    cluster.status(cluster.status().applied(applied.document())).pass();
+    ClusterSpec applied = TestCluster.withReplicationFactor(TestCluster.spec(4), 2);
+    TestCluster cluster = TestCluster.stable(TestCluster.withReplicationFactor(applied, 3));
+    cluster.status(cluster.status().withAppliedSpec(applied.document())).reconcile();
     assertThat(allowed(cluster)).contains("1");
   }
 
   @Test
   @Tag("B193")
   void deletesOwnedRackPdbsAfterTheClusterPdbExists() {
-    TestCluster cluster = TestCluster.calm(3);
-    ObservedObject ours = cluster.view().object(budget()).orElseThrow();
+    TestCluster cluster = TestCluster.stable(3);
+    ObservedObject ours = cluster.observed().object(budget()).orElseThrow();
     ObjectRef owned = new ObjectRef(budget().kind(), "demo-1-pdb");
     ObjectRef foreign = new ObjectRef(budget().kind(), "demo-2-pdb");
     cluster
@@ -223,8 +223,8 @@ class PdbPolicyTest {
             new ObservedObject(
                 foreign, ours.uid(), ours.version(), Optional.empty(), false, ours.body()));
 
-    assertThat(cluster.pass().plan().steps()).extracting(Step::target).containsExactly(budget());
-    assertThat(cluster.pass().plan().steps())
+    assertThat(cluster.reconcile().plan().steps()).extracting(Step::target).containsExactly(budget());
+    assertThat(cluster.reconcile().plan().steps())
         .singleElement()
         .isInstanceOfSatisfying(
             Step.Delete.class, step -> assertThat(step.target()).isEqualTo(owned));
@@ -241,7 +241,7 @@ class PdbPolicyTest {
 
   private static Optional<String> allowed(TestCluster cluster) {
     return cluster
-        .view()
+        .observed()
         .object(budget())
         .map(ObservedObject::body)
         .flatMap(body -> body.map("spec").text("maxUnavailable"));
@@ -250,7 +250,7 @@ class PdbPolicyTest {
   private static List<Step> budgets(TestCluster cluster, Duration within) {
     List<Step> written = new ArrayList<>();
     for (long time = 0; time < within.toSeconds(); time += 5) {
-      cluster.pass().plan().steps().stream()
+      cluster.reconcile().plan().steps().stream()
           .filter(step -> step.target().equals(budget()))
           .forEach(written::add);
       cluster.later(Duration.ofSeconds(5));

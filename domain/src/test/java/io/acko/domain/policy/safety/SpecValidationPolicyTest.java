@@ -2,12 +2,19 @@ package io.acko.domain.policy.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
-import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -20,13 +27,6 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class SpecValidationPolicyTest {
 
@@ -38,7 +38,7 @@ class SpecValidationPolicyTest {
     }
     String message =
         new io.acko.domain.failure.Failure.InvalidSpec(
-                Finding.errors(
+                ValidationFinding.errors(
                     ConfigValidator.findings(
                         withConfig(Clusters.config().with("service", service.build())),
                         new ObjectNames(Clusters.KEY))))
@@ -166,6 +166,6 @@ class SpecValidationPolicyTest {
   }
 
   private static PolicyResult examine(ObservedCluster view) {
-    return new SpecValidationPolicy().examine(new ReconcileContext(view, Clusters.NOON));
+    return new SpecValidationPolicy().evaluate(new ReconcileContext(view, Clusters.NOON));
   }
 }

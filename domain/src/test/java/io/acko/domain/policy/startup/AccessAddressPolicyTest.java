@@ -82,7 +82,7 @@ class AccessAddressPolicyTest {
                 + " {service: {access-address: 192.0.2.1}}}}");
 
     assertThat(file(spec)).contains("\taccess-address 192.0.2.1\n");
-    assertThat(ServerConfig.of(spec, spec.racks().getFirst()).told(spec)).isEmpty();
+    assertThat(ServerConfig.of(spec, spec.racks().getFirst()).injectedAddresses(spec)).isEmpty();
   }
 
   /** A takeover must not restart pods. */
@@ -128,12 +128,12 @@ class AccessAddressPolicyTest {
     JsonObject renamed =
         Clusters.config().list("namespaces").maps().getFirst().with("name", JsonValue.of("other"));
     JsonObject config = Clusters.config().with("namespaces", JsonArray.of(renamed));
-    cluster.wantingOnly(
+    cluster.withUnappliedSpec(
         ClusterSpec.read(cluster.spec().document().with("aerospikeConfig", config)));
 
-    ReconcileDecision decision = cluster.pass();
+    ReconcileDecision decision = cluster.reconcile();
 
-    assertThat(((ReconcileMode.Active) decision.course()).awaited().getFirst().reason())
+    assertThat(((ReconcileMode.Active) decision.mode()).waits().getFirst().reason())
         .isEqualTo("SpecWouldLoseData");
     assertThat(decision.plan().steps())
         .last()
@@ -157,7 +157,7 @@ class AccessAddressPolicyTest {
     TestCluster cluster = waiting(EXTERNAL).hosted(POD, host(Optional.empty(), Map.of()));
 
     assertThat(told(cluster)).isEmpty();
-    assertThat(known(cluster).truth()).isEqualTo(Status.FALSE);
+    assertThat(known(cluster).status()).isEqualTo(Status.FALSE);
     assertThat(known(cluster).reason()).isEqualTo("AddressUnknown");
     assertThat(known(cluster).message()).contains(POD, "Kubernetes node n1 has no ExternalIP");
   }
@@ -219,8 +219,8 @@ class AccessAddressPolicyTest {
 
   @Test
   void reportsChangedAddressWithoutUpdatingPod() {
-    TestCluster cluster = TestCluster.calm(spec(wish("hostInternal", "NodePort")));
-    cluster.podNames().forEach(name -> cluster.pod(name).told("MY_ACCESS_PORT=31000"));
+    TestCluster cluster = TestCluster.stable(spec(wish("hostInternal", "NodePort")));
+    cluster.podNames().forEach(name -> cluster.pod(name).withAddresses("MY_ACCESS_PORT=31000"));
     cluster.withObject(service("{spec: {ports: [{name: service, port: 3000, nodePort: 31234}]}}"));
 
     assertThat(told(cluster)).isEmpty();
@@ -231,26 +231,26 @@ class AccessAddressPolicyTest {
 
   @Test
   void removesConditionWhenNoLongerNeeded() {
-    TestCluster cluster = TestCluster.calm(3);
-    cluster.pass();
-    assertThat(cluster.status().condition(ConditionType.ADDRESSES_KNOWN)).isEmpty();
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.reconcile();
+    assertThat(cluster.status().condition(ConditionType.ADDRESSES_RESOLVED)).isEmpty();
   }
 
   @Test
   void statusReportsNodePort() {
-    TestCluster cluster = TestCluster.calm(spec(wish("hostInternal", "NodePort")));
-    cluster.podNames().forEach(name -> cluster.pod(name).told("MY_ACCESS_PORT=31234"));
+    TestCluster cluster = TestCluster.stable(spec(wish("hostInternal", "NodePort")));
+    cluster.podNames().forEach(name -> cluster.pod(name).withAddresses("MY_ACCESS_PORT=31234"));
     cluster.withObject(service("{spec: {ports: [{name: service, port: 3000, nodePort: 31234}]}}"));
-    cluster.pass();
+    cluster.reconcile();
 
     assertThat(cluster.status().pods().get(POD).servicePort()).isEqualTo(31234);
     assertThat(cluster.status().pods().get(POD).podPort()).isEqualTo(3000);
   }
 
   private static TestCluster waiting(String desired) {
-    TestCluster cluster = TestCluster.calm(spec(desired));
+    TestCluster cluster = TestCluster.stable(spec(desired));
     cluster.withoutObject(ObjectNames.podService(POD));
-    cluster.pod(POD).server(ServerContainerState.ABSENT).told("");
+    cluster.pod(POD).server(ServerContainerState.ABSENT).withAddresses("");
     return cluster;
   }
 
@@ -272,7 +272,7 @@ class AccessAddressPolicyTest {
 
   private static List<String> told(TestCluster cluster) {
     List<Step> steps =
-        new AccessAddressPolicy().examine(cluster.situation()) instanceof PolicyResult.Apply act
+        new AccessAddressPolicy().evaluate(cluster.context()) instanceof PolicyResult.Apply act
             ? act.steps()
             : List.of();
     return steps.stream()
@@ -282,8 +282,8 @@ class AccessAddressPolicyTest {
   }
 
   private static Condition known(TestCluster cluster) {
-    cluster.pass();
-    return cluster.status().condition(ConditionType.ADDRESSES_KNOWN).orElseThrow();
+    cluster.reconcile();
+    return cluster.status().condition(ConditionType.ADDRESSES_RESOLVED).orElseThrow();
   }
 
   private static String wish(String type, String via) {
@@ -304,7 +304,7 @@ class AccessAddressPolicyTest {
   }
 
   private static JsonObject template(ClusterSpec spec) {
-    return TestCluster.fresh(spec).view().objects().values().stream()
+    return TestCluster.fresh(spec).observed().objects().values().stream()
         .filter(object -> object.ref().kind() == ObjectKind.STATEFUL_SET)
         .map(object -> object.body().map("spec").map("template").map("spec"))
         .findFirst()

@@ -28,7 +28,7 @@ class ReadinessGatePolicyTest {
 
   /** Returns a stable cluster whose pods have the readiness gate. */
   private static TestCluster gated(int size, boolean opened) {
-    TestCluster cluster = TestCluster.calm(gatedSpec(size));
+    TestCluster cluster = TestCluster.stable(gatedSpec(size));
     cluster.podNames().forEach(name -> cluster.pod(name).gated(opened));
     return cluster;
   }
@@ -43,23 +43,23 @@ class ReadinessGatePolicyTest {
     return decision.plan().steps().stream()
         .filter(Step.SetReadinessGate.class::isInstance)
         .map(step -> (Step.SetReadinessGate) step)
-        .map(vouch -> vouch.pod() + "=" + vouch.holds())
+        .map(vouch -> vouch.pod() + "=" + vouch.satisfied())
         .toList();
   }
 
   @Test
   void setsGateOnceForMembers() {
     TestCluster cluster = gated(3, false);
-    assertThat(words(cluster.pass()))
+    assertThat(words(cluster.reconcile()))
         .containsExactly("demo-0-0=true", "demo-0-1=true", "demo-0-2=true");
 
     cluster.podNames().forEach(name -> cluster.pod(name).gated(true));
-    assertThat(words(cluster.pass())).isEmpty();
+    assertThat(words(cluster.reconcile())).isEmpty();
   }
 
   @Test
   void doesNothingWithoutReadinessGate() {
-    assertThat(words(TestCluster.calm(3).pass())).isEmpty();
+    assertThat(words(TestCluster.stable(3).reconcile())).isEmpty();
   }
 
   @ParameterizedTest
@@ -75,8 +75,8 @@ class ReadinessGatePolicyTest {
   void waitsUntilJoinedAndMigrated(String fact) {
     TestCluster cluster = gated(3, false);
     String[] parts = fact.split("=", 2);
-    cluster.pod(FIRST).answers().set(parts[0], parts[1]);
-    assertThat(words(cluster.pass())).containsExactly("demo-0-1=true", "demo-0-2=true");
+    cluster.pod(FIRST).responses().set(parts[0], parts[1]);
+    assertThat(words(cluster.reconcile())).containsExactly("demo-0-1=true", "demo-0-2=true");
   }
 
   @ParameterizedTest
@@ -92,8 +92,8 @@ class ReadinessGatePolicyTest {
   void unknownValueChangesNothing(String fact) {
     for (boolean before : List.of(true, false)) {
       TestCluster cluster = gated(3, before);
-      cluster.pod(FIRST).answers().forget(fact);
-      assertThat(words(cluster.pass())).noneMatch(word -> word.startsWith(FIRST));
+      cluster.pod(FIRST).responses().omit(fact);
+      assertThat(words(cluster.reconcile())).noneMatch(word -> word.startsWith(FIRST));
     }
   }
 
@@ -101,8 +101,8 @@ class ReadinessGatePolicyTest {
   void unreachableNodeKeepsCondition() {
     for (boolean before : List.of(true, false)) {
       TestCluster cluster = gated(3, before);
-      cluster.pod(FIRST).silent();
-      assertThat(words(cluster.pass())).noneMatch(word -> word.startsWith(FIRST));
+      cluster.pod(FIRST).unreachable();
+      assertThat(words(cluster.reconcile())).noneMatch(word -> word.startsWith(FIRST));
     }
   }
 
@@ -117,17 +117,17 @@ class ReadinessGatePolicyTest {
             name ->
                 cluster
                     .pod(name)
-                    .answers()
+                    .responses()
                     .set("statistics/migrate_partitions_remaining", "4096")
                     .set("statistics/migrate_allowed", "false"));
-    assertThat(words(cluster.pass())).isEmpty();
+    assertThat(words(cluster.reconcile())).isEmpty();
   }
 
   @Test
   void clearsGateOfIsolatedNode() {
     TestCluster cluster = gated(3, true);
     apart(cluster);
-    assertThat(words(cluster.pass())).containsExactly("demo-0-0=false");
+    assertThat(words(cluster.reconcile())).containsExactly("demo-0-0=false");
   }
 
   @Test
@@ -136,21 +136,21 @@ class ReadinessGatePolicyTest {
     apart(cluster);
     cluster
         .pod(FIRST)
-        .answers()
+        .responses()
         .set("statistics/cluster_is_member", "false")
         .set("statistics/cluster_key", "0")
         .set("statistics/cluster_size", "0");
-    assertThat(words(cluster.pass())).containsExactly("demo-0-0=false");
+    assertThat(words(cluster.reconcile())).containsExactly("demo-0-0=false");
   }
 
   private static void apart(TestCluster cluster) {
     cluster
         .pod(FIRST)
-        .answers()
+        .responses()
         .set("statistics/cluster_key", OTHER)
         .set("statistics/cluster_size", "1");
     for (String name : List.of("demo-0-1", "demo-0-2")) {
-      cluster.pod(name).answers().set("statistics/cluster_size", "2");
+      cluster.pod(name).responses().set("statistics/cluster_size", "2");
     }
   }
 
@@ -158,8 +158,8 @@ class ReadinessGatePolicyTest {
   @Test
   void keepsGateDuringClusterChange() {
     TestCluster cluster = gated(3, true);
-    cluster.pod(FIRST).answers().set("statistics/cluster_key", OTHER);
-    assertThat(words(cluster.pass())).isEmpty();
+    cluster.pod(FIRST).responses().set("statistics/cluster_key", OTHER);
+    assertThat(words(cluster.reconcile())).isEmpty();
   }
 
   /**
@@ -179,7 +179,7 @@ class ReadinessGatePolicyTest {
         rest /= ways;
       }
       long shut =
-          new ReadinessGatePolicy().examine(cluster.situation())
+          new ReadinessGatePolicy().evaluate(cluster.context())
                   instanceof io.acko.domain.policy.PolicyResult.Apply act
               ? act.steps().size()
               : 0;
@@ -190,12 +190,12 @@ class ReadinessGatePolicyTest {
   private static void say(
       TestCluster cluster, String name, int way, List<String> keys, List<String> sizes) {
     if (way == keys.size() * sizes.size()) {
-      cluster.pod(name).silent();
+      cluster.pod(name).unreachable();
     } else {
       String key = keys.get(way / sizes.size());
       cluster
           .pod(name)
-          .answers()
+          .responses()
           .set("statistics/cluster_key", key)
           .set("statistics/cluster_is_member", String.valueOf(!key.equals("0")))
           .set("statistics/cluster_size", sizes.get(way % sizes.size()));
@@ -207,7 +207,7 @@ class ReadinessGatePolicyTest {
   void firstOrderedReadyPodBecomesReadyAlone() {
     TestCluster cluster = gated(3, false);
     cluster.without("demo-0-1").without("demo-0-2").joined(TestCluster.KEY);
-    assertThat(words(cluster.pass())).containsExactly("demo-0-0=true");
+    assertThat(words(cluster.reconcile())).containsExactly("demo-0-0=true");
   }
 
   @Test
@@ -215,7 +215,7 @@ class ReadinessGatePolicyTest {
     TestCluster cluster = gated(3, false);
     cluster.pod(FIRST).server(ServerContainerState.RUNNING);
     cluster.pod("demo-0-1").terminating();
-    assertThat(words(cluster.pass())).noneMatch(word -> !word.startsWith("demo-0-2"));
+    assertThat(words(cluster.reconcile())).noneMatch(word -> !word.startsWith("demo-0-2"));
   }
 
   /** No watch event signals that the nodes have formed a cluster. */
@@ -223,15 +223,15 @@ class ReadinessGatePolicyTest {
   void requeuesWhileGatesAreUnsatisfied() {
     TestCluster cluster = gated(3, false);
     cluster.podNames().forEach(name -> apartFromAll(cluster, name));
-    cluster.pass();
-    assertThat(cluster.settled().requeue().at().orElseThrow())
+    cluster.reconcile();
+    assertThat(cluster.lastResult().requeue().at().orElseThrow())
         .isBefore(cluster.now().plus(Duration.ofSeconds(30)));
   }
 
   private static void apartFromAll(TestCluster cluster, String name) {
     cluster
         .pod(name)
-        .answers()
+        .responses()
         .set("statistics/cluster_key", "AB" + name.hashCode())
         .set("statistics/cluster_size", "1");
   }
@@ -239,28 +239,28 @@ class ReadinessGatePolicyTest {
   @Test
   void setsGateWhilePaused() {
     TestCluster cluster = gated(3, true);
-    cluster.wanting(ClusterSpec.read(gatedSpec(3).document().overlaidBy(Doc.of("{paused: true}"))));
+    cluster.withSpec(ClusterSpec.read(gatedSpec(3).document().overlaidBy(Doc.of("{paused: true}"))));
     cluster.pod(FIRST).gated(false);
-    assertThat(words(cluster.pass())).containsExactly("demo-0-0=true");
-    assertThat(cluster.settled().requeue()).isNotEqualTo(Requeue.ON_CHANGE);
+    assertThat(words(cluster.reconcile())).containsExactly("demo-0-0=true");
+    assertThat(cluster.lastResult().requeue()).isNotEqualTo(Requeue.ON_CHANGE);
   }
 
   /** An invalid spec does not affect a healthy pod. */
   @Test
   void setsGateWhileCircuitBreakerIsOpen() {
     TestCluster cluster = gated(3, true);
-    cluster.wantingOnly(
+    cluster.withUnappliedSpec(
         ClusterSpec.read(gatedSpec(3).document().overlaidBy(Doc.of("{image: ''}"))));
-    cluster.pass();
+    cluster.reconcile();
     Reconciler operator = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
-    assertThat(operator.inquiry(cluster.view(), cluster.now())).isEmpty();
+    assertThat(operator.nodesToQuery(cluster.observed(), cluster.now())).isEmpty();
 
     cluster.pod(FIRST).gated(false);
-    assertThat(operator.inquiry(cluster.view(), cluster.now()))
+    assertThat(operator.nodesToQuery(cluster.observed(), cluster.now()))
         .extracting(AerospikeEndpoint::pod)
         .containsExactlyElementsOf(new TreeSet<>(cluster.podNames()));
-    assertThat(words(cluster.pass())).containsExactly("demo-0-0=true");
-    assertThat(cluster.settled().requeue().at().orElseThrow())
+    assertThat(words(cluster.reconcile())).containsExactly("demo-0-0=true");
+    assertThat(cluster.lastResult().requeue().at().orElseThrow())
         .isBefore(cluster.now().plus(Duration.ofMinutes(2)));
   }
 
@@ -268,10 +268,10 @@ class ReadinessGatePolicyTest {
   @Test
   void failedGateUpdateBlocksNothingElse() {
     TestCluster cluster = gated(3, false);
-    cluster.wanting(TestCluster.changed(cluster.spec()));
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
     boolean taken = false;
     for (int i = 0; i < 8 && !taken; i++) {
-      ReconcileDecision decision = cluster.pass();
+      ReconcileDecision decision = cluster.reconcile();
       assertThat(words(decision)).hasSize(3);
       taken = decision.plan().steps().stream().anyMatch(Step::disrupts);
       cluster.later(Duration.ofSeconds(6));
@@ -282,22 +282,22 @@ class ReadinessGatePolicyTest {
   @Test
   void rolloutCompletesWithReadinessGates() {
     TestCluster cluster = gated(3, true);
-    cluster.wanting(TestCluster.changed(cluster.spec()));
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
     List<String> taken = new ArrayList<>();
     for (int i = 0; i < 60 && taken.size() < 3; i++) {
-      ReconcileDecision decision = cluster.pass();
+      ReconcileDecision decision = cluster.reconcile();
       for (Step step : decision.plan().steps()) {
         if (step instanceof Step.SetReadinessGate vouch) {
-          cluster.pod(vouch.pod()).gated(vouch.holds());
+          cluster.pod(vouch.pod()).gated(vouch.satisfied());
         } else if (step.disrupts()) {
           taken.add(step.target().name());
-          cluster.born(step.target().name(), 0, "AB" + taken.size()).gated(false);
+          cluster.addPod(step.target().name(), 0, "AB" + taken.size()).gated(false);
           cluster.joined("AB" + taken.size());
         }
       }
       cluster.later(Duration.ofSeconds(6));
     }
     assertThat(taken).containsExactly("demo-0-2", "demo-0-1", "demo-0-0");
-    cluster.pass();
+    cluster.reconcile();
   }
 }

@@ -2,8 +2,13 @@ package io.acko.domain.policy.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import io.acko.domain.Clusters;
-import io.acko.domain.StoredClaims;
+import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -21,26 +26,21 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.VolumeInitMarker;
 import io.acko.domain.state.storage.VolumeInitState;
-import java.util.List;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class VolumeInitPolicyTest {
   private static final ObjectRef SET = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
-  private static final ObjectRef CLAIM = ObjectNames.claim("data", "demo-0-2");
+  private static final ObjectRef CLAIM = ObjectNames.pvc("data", "demo-0-2");
   private static final ObjectRef POD = new ObjectRef(ObjectKind.POD, "demo-0-2");
   private static final Uid UID = new Uid("uid-demo-0-2");
 
   @Test
   void addsNothingWithoutInitOrWipeMethod() {
-    TestCluster cluster = TestCluster.calm(spec("none", "none")).claimed();
+    TestCluster cluster = TestCluster.stable(spec("none", "none")).withPvcs();
     assertThat(steps(cluster)).isEmpty();
     JsonObject template = template(cluster);
     assertThat(template.map("spec").list("initContainers").items()).hasSize(1);
-    assertThat(template.toString()).doesNotContain("aerospike-order", ObjectNames.CLAIM_MARK);
-    assertThat(cluster.view().object(CLAIM).orElseThrow().body().toString())
+    assertThat(template.toString()).doesNotContain("aerospike-order", ObjectNames.VOLUME_INIT_ID);
+    assertThat(cluster.observed().object(CLAIM).orElseThrow().body().toString())
         .doesNotContain(ObjectNames.VOLUME_STATE);
   }
 
@@ -115,12 +115,12 @@ class VolumeInitPolicyTest {
   /** As after a takeover from ACKO, or when the method was added later. */
   @Test
   void unmarkedStatefulSetStaysUnmarked() {
-    TestCluster cluster = TestCluster.calm(spec("none", "none")).claimed();
+    TestCluster cluster = TestCluster.stable(spec("none", "none")).withPvcs();
     JsonObject before = template(cluster);
-    cluster.wanting(spec("deleteFiles", "deleteFiles"));
+    cluster.withSpec(spec("deleteFiles", "deleteFiles"));
 
     assertThat(template(cluster)).isEqualTo(before);
-    assertThat(cluster.copy().pass().plan().steps()).isEmpty();
+    assertThat(cluster.copy().reconcile().plan().steps()).isEmpty();
   }
 
   @Test
@@ -128,7 +128,7 @@ class VolumeInitPolicyTest {
     TestCluster cluster = world("deleteFiles", "none");
     bearing(cluster, new VolumeInitState.Pending(VolumeInitState.Task.INIT, mark(cluster)));
     JsonObject before = template(cluster);
-    cluster.wanting(spec("none", "none"));
+    cluster.withSpec(spec("none", "none"));
 
     assertThat(template(cluster)).isEqualTo(before);
     cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
@@ -144,7 +144,7 @@ class VolumeInitPolicyTest {
 
   @Test
   void updatesMethodUntilErased() {
-    TestCluster cluster = TestCluster.calm(block("dd")).claimed();
+    TestCluster cluster = TestCluster.stable(block("dd")).withPvcs();
     bearing(cluster, new VolumeInitState.InProgress(VolumeInitState.Task.INIT, mark(cluster), UID));
     cluster.pod("demo-0-2").waiting(mark(cluster), "prepare 1 data=blkdiscard", false);
 
@@ -167,10 +167,10 @@ class VolumeInitPolicyTest {
     TestCluster cluster = world("deleteFiles", "none");
     bearing(cluster, new VolumeInitState.InUse(UID));
     cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
-    cluster.wantingOnly(
+    cluster.withUnappliedSpec(
         ClusterSpec.read(cluster.spec().document().with("paused", JsonValue.of(true))));
 
-    assertThat(cluster.pass().plan().steps()).containsExactly(order("start"));
+    assertThat(cluster.reconcile().plan().steps()).containsExactly(order("start"));
   }
 
   @Test
@@ -178,13 +178,13 @@ class VolumeInitPolicyTest {
     TestCluster cluster = world("deleteFiles", "none");
     bearing(cluster, new VolumeInitState.InUse(UID));
     cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
-    cluster.wantingOnly(
+    cluster.withUnappliedSpec(
         ClusterSpec.read(cluster.spec().document().with("image", JsonValue.of("not an image"))));
-    assertThat(cluster.pass().course()).isInstanceOf(ReconcileMode.Invalid.class);
+    assertThat(cluster.reconcile().mode()).isInstanceOf(ReconcileMode.Invalid.class);
 
-    ReconcileDecision open = cluster.pass();
+    ReconcileDecision open = cluster.reconcile();
 
-    assertThat(open.course()).isInstanceOf(ReconcileMode.BreakerBlocked.class);
+    assertThat(open.mode()).isInstanceOf(ReconcileMode.BreakerBlocked.class);
     assertThat(open.plan().steps()).containsExactly(order("start"));
   }
 
@@ -198,7 +198,7 @@ class VolumeInitPolicyTest {
                 "securityContext", JsonObject.build().put("runAsUser", 1000).build()));
     for (ClusterSpec desired : List.of(spec("deleteFiles", "none"), block("dd"))) {
       TestCluster cluster =
-          TestCluster.calm(ClusterSpec.read(desired.document().with("podSpec", secured)));
+          TestCluster.stable(ClusterSpec.read(desired.document().with("podSpec", secured)));
       List<JsonObject> containers = template(cluster).map("spec").list("initContainers").maps();
       assertThat(containers)
           .extracting(one -> one.text("name").orElse(""))
@@ -207,15 +207,15 @@ class VolumeInitPolicyTest {
       assertThat(preparing.text("securityContext", "runAsUser")).contains("1000");
       assertThat(preparing.toString()).contains("/volumes/data");
       assertThat(preparing.list("volumeDevices").items())
-          .hasSize(desired.storage().claims().getFirst().isBlock() ? 1 : 0);
-      assertThat(cluster.view().object(new ObjectRef(ObjectKind.CONFIG_MAP, "demo-0-config")))
+          .hasSize(desired.storage().pvcVolumes().getFirst().isBlock() ? 1 : 0);
+      assertThat(cluster.observed().object(new ObjectRef(ObjectKind.CONFIG_MAP, "demo-0-config")))
           .hasValueSatisfying(
               map -> assertThat(map.body().map("data").text("aerospike-volumes.sh")).isPresent());
     }
   }
 
   private static TestCluster world(String init, String wipe) {
-    return TestCluster.calm(spec(init, wipe)).claimed();
+    return TestCluster.stable(spec(init, wipe)).withPvcs();
   }
 
   private static ClusterSpec spec(String init, String wipe) {
@@ -225,20 +225,20 @@ class VolumeInitPolicyTest {
             .document()
             .with(
                 "storage",
-                StoredClaims.storage("1Gi", false).with("filesystemVolumePolicy", policy)));
+                PvcFixtures.storage("1Gi", false).with("filesystemVolumePolicy", policy)));
   }
 
   private static ClusterSpec block(String init) {
     return ClusterSpec.read(
-        TestCluster.spec(3).document().with("storage", StoredClaims.device("1Gi", init)));
+        TestCluster.spec(3).document().with("storage", PvcFixtures.device("1Gi", init)));
   }
 
   private static String mark(TestCluster cluster) {
-    return VolumeInitMarker.on(cluster.view().object(SET).orElseThrow()).orElseThrow().text();
+    return VolumeInitMarker.on(cluster.observed().object(SET).orElseThrow()).orElseThrow().text();
   }
 
   private static JsonObject template(TestCluster cluster) {
-    return cluster.view().object(SET).orElseThrow().body().map("spec").map("template");
+    return cluster.observed().object(SET).orElseThrow().body().map("spec").map("template");
   }
 
   private static void bearing(TestCluster cluster, VolumeInitState state) {
@@ -248,18 +248,18 @@ class VolumeInitPolicyTest {
   /** Sets the state of the last PVC and marks the others as in use. */
   private static void bearing(TestCluster cluster, String state) {
     for (String pod : List.of("demo-0-0", "demo-0-1")) {
-      put(cluster, ObjectNames.claim("data", pod), "used uid-" + pod);
+      put(cluster, ObjectNames.pvc("data", pod), "used uid-" + pod);
     }
     put(cluster, CLAIM, state);
   }
 
   private static void put(TestCluster cluster, ObjectRef pvc, String state) {
-    ObservedObject seen = cluster.view().object(pvc).orElseThrow();
-    cluster.withObject(StoredClaims.annotated(seen, ObjectNames.VOLUME_STATE, state));
+    ObservedObject seen = cluster.observed().object(pvc).orElseThrow();
+    cluster.withObject(PvcFixtures.annotated(seen, ObjectNames.VOLUME_STATE, state));
   }
 
   private static Step state(TestCluster cluster, VolumeInitState state) {
-    ObservedObject pvc = cluster.view().object(CLAIM).orElseThrow();
+    ObservedObject pvc = cluster.observed().object(CLAIM).orElseThrow();
     return new Step.Annotate(
         CLAIM,
         ObjectNames.VOLUME_STATE,
@@ -270,13 +270,13 @@ class VolumeInitPolicyTest {
   private static Step order(String text) {
     return new Step.Annotate(
         POD,
-        ObjectNames.VOLUME_ORDER,
+        ObjectNames.VOLUME_INIT_COMMAND,
         text,
         new WritePrecondition(UID, Clusters.pod("demo-0-2", true, Clusters.spec(1)).version()));
   }
 
   private static List<Step> steps(TestCluster cluster) {
-    return new VolumeInitPolicy().examine(cluster.situation()) instanceof PolicyResult.Apply act
+    return new VolumeInitPolicy().evaluate(cluster.context()) instanceof PolicyResult.Apply act
         ? act.steps()
         : List.of();
   }

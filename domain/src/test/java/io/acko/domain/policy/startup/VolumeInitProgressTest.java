@@ -24,16 +24,16 @@ class VolumeInitProgressTest {
   @Tag("B029")
   @Tag("F060")
   void neverErasesDataAndEveryPodStarts(boolean takenOver, VolumeInitMethod method, int operators) {
-    Set<HandoverWorld> known = new HashSet<>();
-    Deque<HandoverWorld> open = new ArrayDeque<>();
-    open.add(HandoverWorld.start(takenOver, operators));
+    Set<VolumeInitModel> known = new HashSet<>();
+    Deque<VolumeInitModel> open = new ArrayDeque<>();
+    open.add(VolumeInitModel.start(takenOver, operators));
     while (!open.isEmpty()) {
-      HandoverWorld cluster = open.poll();
+      VolumeInitModel cluster = open.poll();
       assertThat(cluster.harmed()).as("%s", cluster).isEmpty();
-      HandoverWorld later = cluster.settled(method);
+      VolumeInitModel later = cluster.settled(method);
       assertThat(later.pod().phase())
           .as("%s comes to %s", cluster, later)
-          .isEqualTo(HandoverWorld.Phase.RUNNING);
+          .isEqualTo(VolumeInitModel.Phase.RUNNING);
       cluster.next(method, true).stream().filter(known::add).forEach(open::add);
     }
     assertThat(known).hasSizeGreaterThan(1_000);
@@ -42,14 +42,14 @@ class VolumeInitProgressTest {
   /** Shows that the test above can fail. */
   @Test
   void losesDataWithoutVersionPrecondition() {
-    assertThat(harm(new HashSet<>(), HandoverWorld.start(false, 2))).isPresent();
+    assertThat(harm(new HashSet<>(), VolumeInitModel.start(false, 2))).isPresent();
   }
 
-  private static Optional<String> harm(Set<HandoverWorld> known, HandoverWorld start) {
-    Deque<HandoverWorld> open = new ArrayDeque<>();
+  private static Optional<String> harm(Set<VolumeInitModel> known, VolumeInitModel start) {
+    Deque<VolumeInitModel> open = new ArrayDeque<>();
     open.add(start);
     while (!open.isEmpty()) {
-      HandoverWorld cluster = open.poll();
+      VolumeInitModel cluster = open.poll();
       if (!cluster.harmed().isEmpty()) {
         return Optional.of(cluster.harmed());
       }

@@ -53,10 +53,10 @@ class AllConditionsTest {
       Set.of(
           ConditionType.STALLED,
           ConditionType.SPEC_WARNINGS,
-          ConditionType.CONFIG_DEGRADED,
+          ConditionType.DYNAMIC_CONFIG_DEGRADED,
           ConditionType.REVISION_PENDING,
           ConditionType.RESTARTING,
-          ConditionType.DISRUPTION_HELD,
+          ConditionType.DISRUPTION_BLOCKED,
           ConditionType.DISRUPTION_OVERDUE,
           ConditionType.DATA_AT_RISK);
 
@@ -112,7 +112,7 @@ class AllConditionsTest {
             "spec.aerospikeAccessControl",
             AllConditionsTest::withAccessControl),
         whenTrue(
-            ConditionType.CONFIG_DEGRADED,
+            ConditionType.DYNAMIC_CONFIG_DEGRADED,
             "RollbackFailed",
             "demo-0-1 has proto-fd-max 20000 instead of 15000",
             AllConditionsTest::drifted),
@@ -135,7 +135,7 @@ class AllConditionsTest {
             "demo-0-1, demo-0-2. Their number has reached the replication factor",
             cluster -> lost(lost(cluster), "demo-0-1")),
         whenTrue(
-            ConditionType.DISRUPTION_HELD,
+            ConditionType.DISRUPTION_BLOCKED,
             "PartitionsMigrating",
             "still migrating",
             cluster -> migrating(changed(cluster))),
@@ -144,7 +144,7 @@ class AllConditionsTest {
             "Applied",
             "NetworkPolicy/demo-netpol",
             cluster -> {
-              cluster.wanting(withNetworkPolicy(cluster)).pass();
+              cluster.withSpec(withNetworkPolicy(cluster)).reconcile();
               return cluster;
             }),
         whenFalse(
@@ -153,7 +153,7 @@ class AllConditionsTest {
             "CiliumNetworkPolicy",
             cluster ->
                 cluster
-                    .wanting(with(cluster, "{networkPolicyConfig: {enabled: true, type: cilium}}"))
+                    .withSpec(with(cluster, "{networkPolicyConfig: {enabled: true, type: cilium}}"))
                     .unserved(ObjectKind.CILIUM_NETWORK_POLICY)),
         whenTrue(
             ConditionType.RECONCILIATION_PAUSED,
@@ -199,8 +199,8 @@ class AllConditionsTest {
     TreeMap<ObjectRef, ObjectLookup> objects = new TreeMap<>();
     objects.put(new ObjectNames(Clusters.KEY).serviceMonitor(), found);
     return cluster
-        .wanting(ClusterSpec.read(cluster.spec().document().overlaidBy(monitoring)))
-        .surroundings(
+        .withSpec(ClusterSpec.read(cluster.spec().document().overlaidBy(monitoring)))
+        .withUnwatched(
             new UnwatchedResources(objects, new Reading.Unknown<>("not asked"), new TreeMap<>()));
   }
 
@@ -217,13 +217,13 @@ class AllConditionsTest {
   @ParameterizedTest
   @MethodSource("cases")
   void reportsStatusReasonAndMessage(Case one) {
-    TestCluster cluster = one.cluster().apply(TestCluster.calm(3));
-    cluster.pass();
-    cluster.later(Duration.ofSeconds(1)).pass();
+    TestCluster cluster = one.cluster().apply(TestCluster.stable(3));
+    cluster.reconcile();
+    cluster.later(Duration.ofSeconds(1)).reconcile();
     assertThat(condition(cluster.status(), one.type()))
         .satisfies(
             condition -> {
-              assertThat(condition.truth()).isEqualTo(one.truth());
+              assertThat(condition.status()).isEqualTo(one.truth());
               assertThat(condition.reason()).isEqualTo(one.reason());
               assertThat(condition.message()).contains(one.messagePart());
               assertThat(condition.observedGeneration())
@@ -241,13 +241,13 @@ class AllConditionsTest {
             ConditionType.REVISION_PENDING,
             ConditionType.RESTARTING, // See RolloutEventsTest.
             ConditionType.ACL_SYNCED, // Never true.
-            ConditionType.ADDRESSES_KNOWN));
+            ConditionType.ADDRESSES_RESOLVED));
     assertThat(covered).containsExactlyInAnyOrder(ConditionType.values());
     assertThat(of(Status.FALSE))
         .containsAll(
             Arrays.stream(ConditionType.values())
                 .filter(type -> !ABSENT_UNLESS_TRUE.contains(type))
-                .filter(type -> type != ConditionType.ADDRESSES_KNOWN)
+                .filter(type -> type != ConditionType.ADDRESSES_RESOLVED)
                 .toList());
   }
 
@@ -276,10 +276,10 @@ class AllConditionsTest {
 
   @Test
   void revisionIsPendingForPodsOfAnOlderOperatorVersion() {
-    TestCluster cluster = TestCluster.calm(3);
-    assertThat(pending(cluster, "rev-1").orElseThrow().truth()).isEqualTo(Status.TRUE);
+    TestCluster cluster = TestCluster.stable(3);
+    assertThat(pending(cluster, "rev-1").orElseThrow().status()).isEqualTo(Status.TRUE);
     assertThat(pending(cluster, "rev-1").orElseThrow().message()).contains("demo-0-0");
-    String made = cluster.view().pods().getFirst().revision().name().orElseThrow();
+    String made = cluster.observed().pods().getFirst().revision().name().orElseThrow();
     assertThat(pending(cluster, made)).isEmpty();
   }
 
@@ -288,7 +288,7 @@ class AllConditionsTest {
   }
 
   private static ClusterStatus withRevision(TestCluster cluster, String revision) {
-    ObservedCluster view = cluster.view();
+    ObservedCluster view = cluster.observed();
     TreeMap<ObjectRef, ObservedObject> objects = new TreeMap<>(view.objects());
     objects.replaceAll((_, object) -> revised(object, revision));
     ObservedCluster revised =
@@ -312,8 +312,8 @@ class AllConditionsTest {
 
   @Test
   void healthyClusterHasNoProblemConditions() {
-    TestCluster cluster = TestCluster.calm(3);
-    String current = cluster.view().pods().getFirst().revision().name().orElseThrow();
+    TestCluster cluster = TestCluster.stable(3);
+    String current = cluster.observed().pods().getFirst().revision().name().orElseThrow();
     assertThat(withRevision(cluster, current).conditions().keySet())
         .extracting(ConditionType::text)
         .containsExactly(
@@ -329,16 +329,16 @@ class AllConditionsTest {
 
   @Test
   void failedRollbackSetsPhaseConfigDegraded() {
-    TestCluster cluster = drifted(TestCluster.calm(3));
-    cluster.pass();
-    cluster.later(Duration.ofSeconds(1)).pass();
+    TestCluster cluster = drifted(TestCluster.stable(3));
+    cluster.reconcile();
+    cluster.later(Duration.ofSeconds(1)).reconcile();
     assertThat(cluster.status().phase()).contains(ClusterPhase.CONFIG_DEGRADED);
   }
 
   @Test
   void aclConditionIsAbsentWithoutAccessControl() {
-    TestCluster cluster = TestCluster.calm(3);
-    assertThat(compose(cluster.view(), cluster).condition(ConditionType.ACL_SYNCED)).isEmpty();
+    TestCluster cluster = TestCluster.stable(3);
+    assertThat(compose(cluster.observed(), cluster).condition(ConditionType.ACL_SYNCED)).isEmpty();
   }
 
   private static TestCluster withAccessControl(TestCluster cluster) {
@@ -349,20 +349,20 @@ class AllConditionsTest {
             .put("roles", JsonArray.ofTexts(List.of("sys-admin", "user-admin")))
             .build();
     JsonObject acl = JsonObject.EMPTY.with("users", JsonArray.of(user));
-    return cluster.wanting(
+    return cluster.withSpec(
         ClusterSpec.read(TestCluster.spec(3).document().with("aerospikeAccessControl", acl)));
   }
 
   @Test
   void overdueDisruptionStaysBlocked() {
-    TestCluster cluster = migrating(changed(TestCluster.calm(3)));
-    cluster.pass();
-    cluster.later(Duration.ofMinutes(29)).pass();
+    TestCluster cluster = migrating(changed(TestCluster.stable(3)));
+    cluster.reconcile();
+    cluster.later(Duration.ofMinutes(29)).reconcile();
     assertThat(cluster.status().condition(ConditionType.DISRUPTION_OVERDUE)).isEmpty();
-    cluster.later(Duration.ofMinutes(2)).pass();
-    assertThat(condition(cluster.status(), ConditionType.DISRUPTION_OVERDUE).truth())
+    cluster.later(Duration.ofMinutes(2)).reconcile();
+    assertThat(condition(cluster.status(), ConditionType.DISRUPTION_OVERDUE).status())
         .isEqualTo(Status.TRUE);
-    assertThat(condition(cluster.status(), ConditionType.DISRUPTION_HELD).truth())
+    assertThat(condition(cluster.status(), ConditionType.DISRUPTION_BLOCKED).status())
         .isEqualTo(Status.TRUE);
   }
 
@@ -370,42 +370,42 @@ class AllConditionsTest {
   @Test
   @Tag("B074")
   void messageChangeKeepsTheTransitionTime() {
-    TestCluster cluster = migrating(changed(TestCluster.calm(3)));
-    cluster.pass();
-    var since = condition(cluster.status(), ConditionType.DISRUPTION_HELD).since();
-    cluster.pod("demo-0-0").silent();
-    cluster.later(Duration.ofMinutes(3)).pass();
-    assertThat(condition(cluster.status(), ConditionType.DISRUPTION_HELD))
+    TestCluster cluster = migrating(changed(TestCluster.stable(3)));
+    cluster.reconcile();
+    var since = condition(cluster.status(), ConditionType.DISRUPTION_BLOCKED).lastTransitionTime();
+    cluster.pod("demo-0-0").unreachable();
+    cluster.later(Duration.ofMinutes(3)).reconcile();
+    assertThat(condition(cluster.status(), ConditionType.DISRUPTION_BLOCKED))
         .satisfies(
             condition -> {
-              assertThat(condition.since()).isEqualTo(since);
+              assertThat(condition.lastTransitionTime()).isEqualTo(since);
               assertThat(condition.message()).contains("demo-0-0 does not respond");
             });
   }
 
   private static TestCluster changed(TestCluster cluster) {
-    return cluster.wanting(TestCluster.changed(cluster.spec()));
+    return cluster.withSpec(TestCluster.changed(cluster.spec()));
   }
 
   private static TestCluster migrating(TestCluster cluster) {
-    cluster.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "90");
+    cluster.pod("demo-0-0").responses().set("statistics/migrate_partitions_remaining", "90");
     return cluster;
   }
 
   private static TestCluster silent(TestCluster cluster) {
-    cluster.pod("demo-0-0").silent();
+    cluster.pod("demo-0-0").unreachable();
     return cluster;
   }
 
   private static TestCluster paused(TestCluster cluster) {
-    return cluster.wantingOnly(
+    return cluster.withUnappliedSpec(
         ClusterSpec.read(cluster.spec().document().with("paused", JsonValue.of(true))));
   }
 
   private static TestCluster enterprise(TestCluster cluster) {
     JsonObject config =
         cluster.spec().aerospikeConfig().orElseThrow().with("xdr", JsonObject.EMPTY);
-    return cluster.wantingOnly(
+    return cluster.withUnappliedSpec(
         ClusterSpec.read(cluster.spec().document().with("aerospikeConfig", config)));
   }
 
@@ -416,12 +416,12 @@ class AllConditionsTest {
   private static TestCluster lost(TestCluster cluster, String pod) {
     cluster.pod(pod).server(ServerContainerState.RUNNING);
     LostNode loss = new LostNode(new Uid("uid-" + pod), TestCluster.KEY, Clusters.NOON);
-    return cluster.ledger(
-        cluster.ledger().withDisruption(state -> state.withLostNodes(Map.of(pod, loss))));
+    return cluster.operatorState(
+        cluster.operatorState().withDisruption(state -> state.withLostNodes(Map.of(pod, loss))));
   }
 
   private static TestCluster warned(TestCluster cluster) {
-    return cluster.wanting(
+    return cluster.withSpec(
         ClusterSpec.read(
             cluster
                 .spec()
@@ -445,12 +445,12 @@ class AllConditionsTest {
             before,
             new TreeMap<>(),
             Clusters.NOON);
-    return cluster.ledger(cluster.ledger().withDynamicConfig(Optional.of(rollout)));
+    return cluster.operatorState(cluster.operatorState().withDynamicConfig(Optional.of(rollout)));
   }
 
   private static ClusterStatus compose(ObservedCluster view, TestCluster cluster) {
     return new StatusCalculator("test")
-        .compose(
+        .calculate(
             new StatusInput(
                 view,
                 new ReconcileMode.Active(List.of()),
@@ -472,10 +472,10 @@ class AllConditionsTest {
     JsonObject racks =
         Doc.of("{racks: [{id: 1, aerospikeConfig: {service: {proto-fd-max: 20000}}}, {id: 2}]}");
     TestCluster cluster =
-        TestCluster.calm(
+        TestCluster.stable(
             ClusterSpec.read(TestCluster.spec(2).document().with("rackConfig", racks)));
-    cluster.later(Duration.ofSeconds(10)).pass();
-    assertThat(cluster.status().condition(ConditionType.CONFIG_APPLIED).orElseThrow().truth())
+    cluster.later(Duration.ofSeconds(10)).reconcile();
+    assertThat(cluster.status().condition(ConditionType.CONFIG_APPLIED).orElseThrow().status())
         .isEqualTo(Status.TRUE);
   }
 }

@@ -35,8 +35,8 @@ class EventFactoryTest {
     ClusterEvent later =
         event(resource(WRITTEN.plusSeconds(60)), type, reason, WRITTEN.plusSeconds(70));
 
-    assertThat(again.once()).isEqualTo(first.once());
-    assertThat(later.once()).isNotEqualTo(first.once());
+    assertThat(again.dedupKey()).isEqualTo(first.dedupKey());
+    assertThat(later.dedupKey()).isNotEqualTo(first.dedupKey());
   }
 
   private static ClusterEvent event(
@@ -48,7 +48,7 @@ class EventFactoryTest {
 
   private static ClusterResource resource(Instant written) {
     ClusterResource resource = Clusters.resource(Clusters.spec(3));
-    return resource.withStatus(resource.status().reconciledAt(Optional.of(written)));
+    return resource.withStatus(resource.status().withLastReconcileTime(Optional.of(written)));
   }
 
   private static ClusterStatus statusWith(ConditionType type, String reason, Instant since) {

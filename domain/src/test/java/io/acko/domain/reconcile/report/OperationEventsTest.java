@@ -29,10 +29,10 @@ class OperationEventsTest {
   private static String once(Stage end, String pendingUid, int writtenAt) {
     ClusterStatus before =
         status(Stage.IN_PROGRESS, Map.of("demo-0-0", new Uid(pendingUid)))
-            .reconciledAt(Optional.of(Clusters.NOON.plusSeconds(writtenAt)));
+            .withLastReconcileTime(Optional.of(Clusters.NOON.plusSeconds(writtenAt)));
     return OperationEvents.of(Clusters.resource(Clusters.spec(3), 1, before), status(end, Map.of()))
         .getFirst()
-        .once();
+        .dedupKey();
   }
 
   private static ClusterStatus status(Stage stage, Map<String, Uid> due) {
@@ -45,7 +45,7 @@ class OperationEventsTest {
             new TreeSet<>(),
             new TreeSet<>(),
             "");
-    return Statuses.remembering(
+    return Statuses.withOperatorState(
         ClusterStatus.NONE, OperatorState.EMPTY.withOperation(Optional.of(operation)));
   }
 }

@@ -2,15 +2,15 @@ package io.acko.domain.reconcile.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.TestCluster;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.plan.Step;
-import io.acko.domain.policy.Shrinking;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.status.PodRestart;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.plan.Step;
+import io.acko.domain.policy.ScaleDowns;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.PodRestart;
 
 class RestartHistoryTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -19,12 +19,12 @@ class RestartHistoryTest {
   @Test
   void recordsTheChangedFieldsAsTheCause() {
     TestCluster cluster = completedCluster();
-    cluster.wanting(TestCluster.changed(cluster.spec()));
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
     restart(cluster);
     assertThat(last(cluster).cause()).isEqualTo("aerospikeConfig.service.proto-fd-max");
 
     cluster = completedCluster();
-    cluster.wanting(
+    cluster.withSpec(
         ClusterSpec.read(
             cluster.spec().document().with("image", JsonValue.of("aerospike:ce-8.1.2.0"))));
     restart(cluster);
@@ -39,8 +39,8 @@ class RestartHistoryTest {
     assertThat(last(cluster).cause()).contains("outside the operator");
 
     cluster.pod("demo-0-0").down("OOMKilled");
-    cluster.pass();
-    cluster.pass();
+    cluster.reconcile();
+    cluster.reconcile();
     assertThat(last(cluster).cause()).isEqualTo("Aerospike container terminated: OOMKilled");
     assertThat(cluster.status().restarts()).as("each restart is recorded once").hasSize(2);
   }
@@ -52,20 +52,20 @@ class RestartHistoryTest {
       recreate(cluster, "demo-0-" + i % 3);
     }
     List<PodRestart> restarts = cluster.status().restarts();
-    assertThat(restarts).hasSize(RestartHistory.LENGTH);
+    assertThat(restarts).hasSize(RestartHistory.MAX_ENTRIES);
     assertThat(restarts).extracting(PodRestart::uid).doesNotHaveDuplicates();
     assertThat(restarts.getFirst().pod()).isEqualTo("demo-0-2");
 
     var before = cluster.status();
-    cluster.later(Duration.ofHours(1)).pass();
+    cluster.later(Duration.ofHours(1)).reconcile();
     assertThat(cluster.status()).isEqualTo(before);
   }
 
   /** Returns a cluster whose spec is fully applied. */
   private static TestCluster completedCluster() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     for (int i = 0; i < 5; i++) {
-      cluster.pass();
+      cluster.reconcile();
       cluster.later(Duration.ofMinutes(1));
     }
     assertThat(cluster.status().appliedSpec()).isPresent();
@@ -73,16 +73,16 @@ class RestartHistoryTest {
   }
 
   private void restart(TestCluster cluster) {
-    Step.RestartPod step = (Step.RestartPod) Shrinking.next(cluster, TIMEOUT).getLast();
+    Step.RestartPod step = (Step.RestartPod) ScaleDowns.next(cluster, TIMEOUT).getLast();
     recreate(cluster, step.pod());
   }
 
   private void recreate(TestCluster cluster, String pod) {
     keys++;
-    cluster.born(pod, 0, "AB" + keys);
+    cluster.addPod(pod, 0, "AB" + keys);
     cluster.joined("AB" + keys);
     for (int i = 0; i < 4; i++) {
-      cluster.pass();
+      cluster.reconcile();
       cluster.later(Duration.ofSeconds(10));
     }
   }

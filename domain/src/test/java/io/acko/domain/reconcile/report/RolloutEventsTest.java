@@ -18,13 +18,13 @@ class RolloutEventsTest {
 
   private static final String MIGRATIONS = "statistics/migrate_partitions_remaining";
 
-  private final TestCluster cluster = TestCluster.calm(3);
+  private final TestCluster cluster = TestCluster.stable(3);
   private final List<String> reasons = new ArrayList<>();
   private int restarts;
 
   @Test
   void rollingRestartEmitsOneStartAndOneCompletion() {
-    cluster.wanting(TestCluster.changed(cluster.spec()));
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
     reconcile(4);
     assertThat(cluster.status().trueCondition(ConditionType.RESTARTING)).isPresent();
     reconcile(40);
@@ -45,9 +45,9 @@ class RolloutEventsTest {
   @Test
   void blockedRollingRestartEmitsOneDeferral() {
     cluster
-        .wanting(TestCluster.changed(cluster.spec()))
+        .withSpec(TestCluster.changed(cluster.spec()))
         .pod("demo-0-0")
-        .answers()
+        .responses()
         .set(MIGRATIONS, "90");
     reconcile(10);
 
@@ -59,9 +59,9 @@ class RolloutEventsTest {
   @Test
   void blockedScaleDownEmitsOneDeferral() {
     cluster
-        .wantingOnly(with("size", JsonValue.of(2)))
+        .withUnappliedSpec(with("size", JsonValue.of(2)))
         .pod("demo-0-0")
-        .answers()
+        .responses()
         .set(MIGRATIONS, "90");
     reconcile(10);
 
@@ -70,9 +70,9 @@ class RolloutEventsTest {
 
   @Test
   void pauseAndResumeEmitOneEventEach() {
-    cluster.wantingOnly(with("paused", JsonValue.of(true)));
+    cluster.withUnappliedSpec(with("paused", JsonValue.of(true)));
     reconcile(5);
-    cluster.wantingOnly(with("paused", JsonValue.of(false)));
+    cluster.withUnappliedSpec(with("paused", JsonValue.of(false)));
     reconcile(5);
 
     assertThat(reasons).containsExactly("ReconciliationPaused", "ReconciliationResumed");
@@ -80,12 +80,12 @@ class RolloutEventsTest {
 
   @Test
   void rejectedDynamicChangeEmitsOneRollbackAndOneDegradation() {
-    cluster.wanting(with("enableDynamicConfigUpdate", JsonValue.of(true)));
+    cluster.withSpec(with("enableDynamicConfigUpdate", JsonValue.of(true)));
     cluster.status(Statuses.applied(cluster.status(), cluster.spec().document()));
     cluster
         .podNames()
         .forEach(pod -> cluster.pod(pod).has("set-config:context=service;proto-fd-max=", "15000"));
-    cluster.wanting(TestCluster.changed(cluster.spec()));
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
     reconcile(20);
 
     assertThat(reasons)
@@ -103,8 +103,8 @@ class RolloutEventsTest {
       for (Step step : reconcileOnce()) {
         if (step instanceof Step.RestartPod restart) {
           String key = "AB" + ++restarts;
-          cluster.born(restart.pod(), 0, key);
-          cluster.joined(key).pod(restart.pod()).answers().set(MIGRATIONS, "90");
+          cluster.addPod(restart.pod(), 0, key);
+          cluster.joined(key).pod(restart.pod()).responses().set(MIGRATIONS, "90");
           reconcileOnce();
           reconcileOnce();
           cluster.joined(key);
@@ -114,8 +114,8 @@ class RolloutEventsTest {
   }
 
   private List<Step> reconcileOnce() {
-    List<Step> steps = cluster.later(Duration.ofSeconds(6)).pass().plan().steps();
-    cluster.settled().notices().forEach(event -> reasons.add(event.reason()));
+    List<Step> steps = cluster.later(Duration.ofSeconds(6)).reconcile().plan().steps();
+    cluster.lastResult().events().forEach(event -> reasons.add(event.reason()));
     return steps;
   }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class SeedEndpointResolverTest {
 
   private static Optional<String> endpoint(String ingress, boolean terminating) {
-    ObservedCluster observed = TestCluster.calm(1).view();
+    ObservedCluster observed = TestCluster.stable(1).observed();
     ObjectRef ref = observed.resource().names().seedService();
     TreeMap<ObjectRef, ObservedObject> objects = new TreeMap<>(observed.objects());
     objects.put(
@@ -49,6 +49,6 @@ class SeedEndpointResolverTest {
   void isEmptyWithoutAnAddressOrWhileTerminating() {
     assertThat(endpoint("", false)).isEmpty();
     assertThat(endpoint("{ip: 198.51.100.1}", true)).isEmpty();
-    assertThat(SeedEndpointResolver.endpoint(TestCluster.calm(1).view())).isEmpty();
+    assertThat(SeedEndpointResolver.endpoint(TestCluster.stable(1).observed())).isEmpty();
   }
 }

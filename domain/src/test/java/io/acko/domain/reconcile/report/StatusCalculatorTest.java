@@ -2,14 +2,22 @@ package io.acko.domain.reconcile.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.Nodes;
 import io.acko.domain.TestCluster;
 import io.acko.domain.TestPod;
+import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.breaker.CircuitBreakerEvent;
-import io.acko.domain.breaker.OpenCause;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -23,14 +31,6 @@ import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.OperatorState;
 import io.acko.domain.status.PodStatus;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class StatusCalculatorTest {
   private final StatusCalculator calculator = new StatusCalculator("test");
@@ -82,21 +82,21 @@ class StatusCalculatorTest {
     ClusterStatus before = compose(stable());
     StatusInput soon = result(stable(), Duration.ofSeconds(2));
     ClusterStatus otherSize = compose(Clusters.withPods(stable(), 3, 3));
-    assertThat(StatusCalculator.patience(before, otherSize, soon)).isEqualTo(remainingDelay(2));
+    assertThat(StatusCalculator.debounce(before, otherSize, soon)).isEqualTo(remainingDelay(2));
     assertThat(
-            StatusCalculator.patience(before, otherSize, result(stable(), Duration.ofMinutes(2))))
+            StatusCalculator.debounce(before, otherSize, result(stable(), Duration.ofMinutes(2))))
         .isZero();
-    assertThat(StatusCalculator.patience(before, compose(Clusters.withPods(stable(), 3, 2)), soon))
+    assertThat(StatusCalculator.debounce(before, compose(Clusters.withPods(stable(), 3, 2)), soon))
         .isZero();
   }
 
   @Test
   void reportsAccessEndpointsOnlyForRespondingNodes() {
-    TestCluster cluster = TestCluster.calm(3);
-    cluster.pod("demo-0-1").answers().set("service-clear-std", "10.0.0.7:4000,192.0.2.7:31000");
-    cluster.pod("demo-0-2").silent();
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.pod("demo-0-1").responses().set("service-clear-std", "10.0.0.7:4000,192.0.2.7:31000");
+    cluster.pod("demo-0-2").unreachable();
 
-    Map<String, PodStatus> pods = compose(cluster.view()).pods();
+    Map<String, PodStatus> pods = compose(cluster.observed()).pods();
 
     assertThat(pods.get("demo-0-0").accessEndpoints()).containsExactly("10.0.0.1:3000");
     assertThat(pods.get("demo-0-1").accessEndpoints())
@@ -112,19 +112,19 @@ class StatusCalculatorTest {
   private static String once(int openings) {
     CircuitBreakerEvent event =
         new CircuitBreakerEvent.Opened(
-            OpenCause.PERMANENT_ERROR, FailureReason.INVALID_SPEC, "bad", Clusters.NOON, openings);
-    return EventFactory.of(event, Clusters.resource(Clusters.spec(3)), "input").once();
+            BreakerOpenCause.PERMANENT_ERROR, FailureReason.INVALID_SPEC, "bad", Clusters.NOON, openings);
+    return EventFactory.of(event, Clusters.resource(Clusters.spec(3)), "input").dedupKey();
   }
 
   private static Duration remainingDelay(int seconds) {
-    return StatusCalculator.DETAIL_DELAY.minusSeconds(seconds);
+    return StatusCalculator.DEBOUNCE_DELAY.minusSeconds(seconds);
   }
 
   private static ObservedCluster stable() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
     Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
     return Clusters.withPods(
-        Clusters.after(bare, reconciliation.decide(bare, Clusters.NOON).plan().steps()), 3, 3);
+        Clusters.after(bare, reconciliation.plan(bare, Clusters.NOON).plan().steps()), 3, 3);
   }
 
   private static ObservedCluster withStatistics(String original, String replacement) {
@@ -141,7 +141,7 @@ class StatusCalculatorTest {
   }
 
   private ClusterStatus compose(ObservedCluster view) {
-    return calculator.compose(result(view, Duration.ZERO));
+    return calculator.calculate(result(view, Duration.ZERO));
   }
 
   private static StatusInput result(ObservedCluster view, Duration later) {

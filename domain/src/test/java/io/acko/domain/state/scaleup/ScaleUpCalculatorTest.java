@@ -20,8 +20,8 @@ class ScaleUpCalculatorTest {
     for (int from = 2; from <= 8; from++) {
       for (int racks = 1; racks <= 3; racks++) {
         for (int to = Math.max(2, racks); to <= 8; to++) {
-          TestCluster cluster = TestCluster.calm(from).wantingOnly(racks(to, racks));
-          List<Integer> replicas = ScaleUpCalculator.replicas(cluster.view());
+          TestCluster cluster = TestCluster.stable(from).withUnappliedSpec(racks(to, racks));
+          List<Integer> replicas = ScaleUpCalculator.replicas(cluster.observed());
           int sum = replicas.stream().mapToInt(Integer::intValue).sum();
           assertThat(from + sum)
               .as("%d in rack 0 and %s in %d racks of %d", from, replicas, racks, to)
@@ -33,19 +33,19 @@ class ScaleUpCalculatorTest {
 
   @Test
   void terminatingPodCountsTowardLimit() {
-    TestCluster cluster = TestCluster.calm(8).replicas("demo-0", 7).wantingOnly(racks(8, 1));
-    assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(0);
+    TestCluster cluster = TestCluster.stable(8).replicas("demo-0", 7).withUnappliedSpec(racks(8, 1));
+    assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(0);
     cluster.without("demo-0-7");
-    assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(1);
+    assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(1);
   }
 
   @Test
   void addsOnlyMissingReplicas() {
     assertThat(
-            ScaleUpCalculator.replicas(TestCluster.calm(5).wantingOnly(TestCluster.spec(3)).view()))
+            ScaleUpCalculator.replicas(TestCluster.stable(5).withUnappliedSpec(TestCluster.spec(3)).observed()))
         .containsExactly(5);
     assertThat(
-            ScaleUpCalculator.replicas(TestCluster.calm(3).wantingOnly(TestCluster.spec(5)).view()))
+            ScaleUpCalculator.replicas(TestCluster.stable(3).withUnappliedSpec(TestCluster.spec(5)).observed()))
         .containsExactly(5);
   }
 
@@ -58,11 +58,11 @@ class ScaleUpCalculatorTest {
             TestCluster.spec(3),
             TestCluster.spec(5),
             ClusterSpec.read(TestCluster.spec(5).document().with("lifecycle", asleep)))) {
-      TestCluster cluster = TestCluster.calm(5).wantingOnly(desired);
+      TestCluster cluster = TestCluster.stable(5).withUnappliedSpec(desired);
       cluster.withoutObject(new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0"));
       cluster.podNames().forEach(cluster::without);
 
-      cluster.pass();
+      cluster.reconcile();
 
       assertThat(cluster.replicasOf("demo-0")).as("desired size %d", desired.size()).isEqualTo(5);
     }
@@ -71,11 +71,11 @@ class ScaleUpCalculatorTest {
   /** A timed-out write may have created another StatefulSet. */
   @Test
   void scaleUpOfOnlyVisibleRackNeedsFreshRead() {
-    TestCluster cluster = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.stable(3);
     ObjectRef set = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
 
-    assertThat(ScaleUpCalculator.takesSharedRoom(cluster.view(), set, setOf(4))).isTrue();
-    assertThat(ScaleUpCalculator.takesSharedRoom(cluster.view(), set, setOf(3))).isFalse();
+    assertThat(ScaleUpCalculator.scalesUpExistingCluster(cluster.observed(), set, setOf(4))).isTrue();
+    assertThat(ScaleUpCalculator.scalesUpExistingCluster(cluster.observed(), set, setOf(3))).isFalse();
   }
 
   private static JsonObject setOf(int replicas) {

@@ -42,8 +42,8 @@ class PodRevisionsTest {
   private static final String PEERS = "9f86d081884c7d65";
 
   private static Map<String, RestartReason> superseded(JsonObject changed) {
-    TestCluster cluster = TestCluster.calm(1).wanting(ClusterSpec.read(changed));
-    return PodRevisions.of(cluster.view()).superseded();
+    TestCluster cluster = TestCluster.stable(1).withSpec(ClusterSpec.read(changed));
+    return PodRevisions.of(cluster.observed()).outdated();
   }
 
   private static JsonObject document() {
@@ -78,18 +78,18 @@ class PodRevisionsTest {
 
   @Test
   void mismatchedFileOutdatesPodOnlyWhenConfigMapMatches() {
-    TestCluster first = TestCluster.calm(1);
+    TestCluster first = TestCluster.stable(1);
     String madeFor = ServerConfig.of(first.spec(), Rack.IMPLICIT).hash();
     ClusterSpec changed = TestCluster.changed(first.spec());
     first
         .pod("demo-0-0")
         .marked(madeFor + "+" + ServerConfig.of(changed, Rack.IMPLICIT).hash(), "run-1");
-    ObservedCluster second = first.copy().wanting(changed).view();
+    ObservedCluster second = first.copy().withSpec(changed).observed();
     ObservedObject file = second.object(second.resource().names().configMap(0)).orElseThrow();
 
-    assertThat(PodRevisions.of(first.copy().withObject(file).view()).superseded()).isEmpty();
-    for (ObservedCluster agreed : List.of(first.view(), second)) {
-      assertThat(PodRevisions.of(agreed).superseded())
+    assertThat(PodRevisions.of(first.copy().withObject(file).observed()).outdated()).isEmpty();
+    for (ObservedCluster agreed : List.of(first.observed(), second)) {
+      assertThat(PodRevisions.of(agreed).outdated())
           .containsEntry("demo-0-0", RestartReason.CONFIG_CHANGED);
     }
   }
@@ -120,9 +120,9 @@ class PodRevisionsTest {
 
   @Test
   void operatorUpgradeIsPendingWithoutRestart() {
-    TestCluster cluster = TestCluster.calm(2);
-    PodRevisions revisions = PodRevisions.of(cluster.view());
-    assertThat(revisions.superseded()).isEmpty();
+    TestCluster cluster = TestCluster.stable(2);
+    PodRevisions revisions = PodRevisions.of(cluster.observed());
+    assertThat(revisions.outdated()).isEmpty();
     // The pods have an older revision than the StatefulSet.
     assertThat(revisions.pending()).containsExactly("demo-0-0", "demo-0-1");
   }
@@ -131,7 +131,7 @@ class PodRevisionsTest {
   void takeoverCausesNoRestartButLaterChangeDoes() {
     ObservedCluster peers = ofThePeer(ClusterStatus.NONE);
     ObservedCluster ours = taken(peers);
-    assertThat(PodRevisions.of(ours).superseded()).isEmpty();
+    assertThat(PodRevisions.of(ours).outdated()).isEmpty();
 
     ObservedCluster again = taken(ours);
     assertThat(again.objects()).as("nothing is written twice").isEqualTo(ours.objects());
@@ -139,7 +139,7 @@ class PodRevisionsTest {
     JsonObject pod = JsonObject.build().put("serviceAccountName", "db").build();
     ClusterSpec other = ClusterSpec.read(Clusters.specDocument(2).with("podSpec", pod));
     ObservedCluster changed = taken(ours.withResource(Clusters.resource(other)));
-    assertThat(PodRevisions.of(changed).superseded())
+    assertThat(PodRevisions.of(changed).outdated())
         .containsOnlyKeys("demo-0-0", "demo-0-1")
         .containsValue(RestartReason.POD_SPEC_CHANGED);
   }
@@ -149,7 +149,7 @@ class PodRevisionsTest {
     JsonObject pod = JsonObject.build().put("serviceAccountName", "db").build();
     JsonObject last = Clusters.specDocument(2).with("podSpec", pod);
     ClusterStatus applied = Statuses.applied(ClusterStatus.NONE, last);
-    assertThat(PodRevisions.of(taken(ofThePeer(applied))).superseded())
+    assertThat(PodRevisions.of(taken(ofThePeer(applied))).outdated())
         .containsOnlyKeys("demo-0-0", "demo-0-1");
   }
 
@@ -158,7 +158,7 @@ class PodRevisionsTest {
     JsonObject last =
         Clusters.specDocument(2).overlaidBy(Doc.of("{rackConfig: {racks: [{id: 0, zone: a}]}}"));
     ClusterStatus applied = Statuses.applied(ClusterStatus.NONE, last);
-    assertThat(PodRevisions.of(taken(ofThePeer(applied))).superseded())
+    assertThat(PodRevisions.of(taken(ofThePeer(applied))).outdated())
         .containsOnlyKeys("demo-0-0", "demo-0-1");
   }
 
@@ -173,7 +173,7 @@ class PodRevisionsTest {
             .with("templateRef", JsonObject.build().put("name", "small").build());
     JsonObject values = JsonObject.build().put("image", whole.get("image")).put("size", 2).build();
     TemplateSnapshot copy = new TemplateSnapshot("small", "7", Clusters.NOON, true, values);
-    ObservedCluster peers = ofThePeer(Statuses.keeping(ClusterStatus.NONE, copy));
+    ObservedCluster peers = ofThePeer(Statuses.withTemplateSnapshot(ClusterStatus.NONE, copy));
     ClusterStatus told = Statuses.applied(peers.resource().status(), written);
     ClusterResource resource =
         Clusters.resource(ClusterSpec.read(written), 1, told)
@@ -181,7 +181,7 @@ class PodRevisionsTest {
 
     ObservedCluster ours = taken(peers.withResource(resource));
 
-    assertThat(PodRevisions.of(ours).superseded()).isEmpty();
+    assertThat(PodRevisions.of(ours).outdated()).isEmpty();
     assertThat(resource.with(new TemplateResolution.Applied(copy))).isEqualTo(resource);
   }
 
@@ -189,7 +189,7 @@ class PodRevisionsTest {
   private static ObservedCluster taken(ObservedCluster before) {
     List<Step> steps =
         new Reconciler("test", CircuitBreakerConfig.DEFAULT)
-            .decide(before, Clusters.NOON)
+            .plan(before, Clusters.NOON)
             .plan()
             .steps();
     return Clusters.after(before, steps);

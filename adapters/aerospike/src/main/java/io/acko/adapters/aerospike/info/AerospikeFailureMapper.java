@@ -18,7 +18,7 @@ final class AerospikeFailureMapper {
 
   static String why(Throwable thrown, Duration timeout) {
     return switch (innermost(thrown)) {
-      case UnusableAnswerException unusable -> text(unusable);
+      case InvalidResponseException unusable -> text(unusable);
       case SocketTimeoutException _, CancellationException _ ->
           "no response within " + timeout.toMillis() + " ms";
       case ConnectException refused -> "connection refused: " + text(refused);

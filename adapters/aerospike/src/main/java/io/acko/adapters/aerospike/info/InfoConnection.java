@@ -23,7 +23,7 @@ final class InfoConnection implements Closeable {
   }
 
   /** Sends a request, without retries, and reads the responses. */
-  InfoResponses ask(InfoRequest request) throws IOException {
+  InfoResponses send(InfoRequest request) throws IOException {
     String body = request.body();
     if (body.isEmpty()) {
       return request.read("");

@@ -37,10 +37,10 @@ final class InfoFrame {
     long header = ByteBuffer.wrap(exactly(HEADER_BYTES, in)).getLong();
     long length = header & ~KIND;
     if ((header & KIND) != HEADER) {
-      throw new UnusableAnswerException("the response is not an info protocol frame");
+      throw new InvalidResponseException("the response is not an info protocol frame");
     }
     if (length > LONGEST) {
-      throw new UnusableAnswerException("the response is too large: " + length + " bytes");
+      throw new InvalidResponseException("the response is too large: " + length + " bytes");
     }
     // Invalid UTF-8, which a set name may contain, is decoded to replacement characters.
     return new String(exactly((int) length, in), UTF_8);

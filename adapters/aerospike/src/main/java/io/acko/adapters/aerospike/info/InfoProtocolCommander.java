@@ -20,24 +20,24 @@ import java.util.TreeMap;
 public final class InfoProtocolCommander implements AerospikeCommander {
 
   @Override
-  public SortedMap<String, InfoCommandOutcome> order(
+  public SortedMap<String, InfoCommandOutcome> execute(
       List<AerospikeEndpoint> nodes, AdminCommand order, Duration timeout) {
     InfoCommand<OkResponse> command = order.command();
     SortedMap<String, InfoCommandOutcome> outcomes = new TreeMap<>();
-    ParallelInfoExecutor.ask(
-            nodes, timeout, server -> server.ask(InfoRequest.of(command)).to(command))
+    ParallelInfoExecutor.query(
+            nodes, timeout, server -> server.send(InfoRequest.of(command)).to(command))
         .forEach((pod, answer) -> outcomes.put(pod, InfoCommandOutcome.of(answer)));
     return outcomes;
   }
 
   @Override
-  public SortedMap<String, Reading<InfoFields>> settings(
+  public SortedMap<String, Reading<InfoFields>> getConfig(
       List<AerospikeEndpoint> nodes, ConfigContext context, Duration timeout) {
     InfoCommand<InfoFields> command = ConfigInfoCommands.getConfig(context);
     SortedMap<String, Reading<InfoFields>> settings = new TreeMap<>();
-    ParallelInfoExecutor.ask(
-            nodes, timeout, server -> server.ask(InfoRequest.of(command)).reading(command))
-        .forEach((pod, reading) -> settings.put(pod, reading.then(read -> read)));
+    ParallelInfoExecutor.query(
+            nodes, timeout, server -> server.send(InfoRequest.of(command)).reading(command))
+        .forEach((pod, reading) -> settings.put(pod, reading.flatMap(read -> read)));
     return settings;
   }
 }

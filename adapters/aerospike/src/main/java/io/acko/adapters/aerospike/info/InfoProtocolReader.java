@@ -14,15 +14,15 @@ import java.util.SortedMap;
 public final class InfoProtocolReader implements AerospikeInfoReader {
 
   @Override
-  public SortedMap<String, Reading<AerospikeNodeInfo>> ask(
+  public SortedMap<String, Reading<AerospikeNodeInfo>> read(
       List<AerospikeEndpoint> nodes, Duration timeout) {
     NodeInfoQuery query = new NodeInfoQuery(nodes.size());
-    return ParallelInfoExecutor.ask(
+    return ParallelInfoExecutor.query(
         nodes,
         timeout,
         server -> {
-          InfoResponses first = server.ask(query.first());
-          return query.read(first, server.ask(query.second(first)));
+          InfoResponses first = server.send(query.first());
+          return query.read(first, server.send(query.second(first)));
         });
   }
 }

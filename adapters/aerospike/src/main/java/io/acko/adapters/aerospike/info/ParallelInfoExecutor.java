@@ -29,7 +29,7 @@ final class ParallelInfoExecutor {
   private ParallelInfoExecutor() {}
 
   /** Returns one reading per pod. Never throws. */
-  static <T> SortedMap<String, Reading<T>> ask(
+  static <T> SortedMap<String, Reading<T>> query(
       List<AerospikeEndpoint> nodes, Duration timeout, NodeQuery<T> query) {
     Deadline deadline = Deadline.in(timeout);
     SortedMap<String, Reading<T>> readings = new TreeMap<>();
@@ -37,7 +37,7 @@ final class ParallelInfoExecutor {
     ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     try {
       List<Callable<T>> tasks = new ArrayList<>();
-      nodes.forEach(node -> tasks.add(() -> ask(node, deadline, query)));
+      nodes.forEach(node -> tasks.add(() -> query(node, deadline, query)));
       List<Future<T>> responses =
           executor.invokeAll(tasks, deadline.nanosLeft(), TimeUnit.NANOSECONDS);
       for (int i = 0; i < nodes.size(); i++) {
@@ -53,7 +53,7 @@ final class ParallelInfoExecutor {
     return readings;
   }
 
-  private static <T> T ask(AerospikeEndpoint node, Deadline deadline, NodeQuery<T> query)
+  private static <T> T query(AerospikeEndpoint node, Deadline deadline, NodeQuery<T> query)
       throws Exception {
     InetSocketAddress address = new InetSocketAddress(node.host(), node.port());
     try (InfoConnection server = InfoConnection.open(address, deadline)) {

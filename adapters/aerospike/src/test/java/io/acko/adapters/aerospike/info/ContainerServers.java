@@ -17,7 +17,7 @@ import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
 
 /** Three containers of the official Community Edition image. */
-final class ContainerServers implements ServerTrio {
+final class ContainerServers implements ThreeNodeCluster {
   private static final String IMAGE = "aerospike/aerospike-server:8.1.2.0";
   private static final String CONF = "/etc/acko/aerospike.conf";
   private static final int PORT = 3000;
@@ -36,7 +36,7 @@ final class ContainerServers implements ServerTrio {
     ContainerServers servers = new ContainerServers();
     try {
       NODES.forEach(servers::startOne);
-      Joining.await(servers.addresses, servers::log);
+      ClusterFormationWait.await(servers.addresses, servers::log);
     } catch (RuntimeException failed) {
       servers.close();
       throw failed;
@@ -51,7 +51,7 @@ final class ContainerServers implements ServerTrio {
     container
         .withNetwork(network)
         .withNetworkAliases(host(id))
-        .withCopyToContainer(Transferable.of(Conf.of(id, "", "any", seeds, "")), CONF)
+        .withCopyToContainer(Transferable.of(ServerConfFile.of(id, "", "any", seeds, "")), CONF)
         .withCommand("--config-file", CONF)
         .withExposedPorts(PORT)
         .start();
@@ -75,7 +75,7 @@ final class ContainerServers implements ServerTrio {
   }
 
   @Override
-  public Duration patience() {
+  public Duration timeout() {
     return Duration.ofSeconds(3);
   }
 

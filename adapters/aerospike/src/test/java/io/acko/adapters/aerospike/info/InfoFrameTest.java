@@ -103,7 +103,7 @@ class InfoFrameTest {
   @CsvSource({"1, 1", "3, 1", "0, 1", "255, 1", "2, 0", "2, 2", "2, 3", "2, 255"})
   void rejectsWrongVersionOrType(int version, int type) {
     assertThatThrownBy(() -> InfoFrame.read(of(header(version, type, 0))))
-        .isInstanceOf(UnusableAnswerException.class)
+        .isInstanceOf(InvalidResponseException.class)
         .hasMessage("the response is not an info protocol frame");
   }
 
@@ -112,7 +112,7 @@ class InfoFrameTest {
   @ValueSource(longs = {InfoFrame.LONGEST + 1L, 1L << 31, 1L << 32, (1L << 48) - 1})
   void rejectsOversizedFrameBeforeAllocating(long length) {
     assertThatThrownBy(() -> InfoFrame.read(of(header(2, 1, length))))
-        .isInstanceOf(UnusableAnswerException.class)
+        .isInstanceOf(InvalidResponseException.class)
         .hasMessageContaining(Long.toString(length));
   }
 
@@ -133,9 +133,9 @@ class InfoFrameTest {
       garbage[0] |= 4;
       assertThatThrownBy(() -> InfoFrame.read(of(garbage)))
           .as("seed %d", seed)
-          .isInstanceOf(UnusableAnswerException.class);
+          .isInstanceOf(InvalidResponseException.class);
     }
     assertThatThrownBy(() -> InfoFrame.read(of("HTTP/1.1 400 Bad Request".getBytes(UTF_8))))
-        .isInstanceOf(UnusableAnswerException.class);
+        .isInstanceOf(InvalidResponseException.class);
   }
 }

@@ -13,7 +13,7 @@ import io.acko.domain.aerospike.info.AdminCommand.TipClear;
 import io.acko.domain.aerospike.info.HostAndPort;
 import io.acko.domain.aerospike.info.InfoCommandOutcome;
 import io.acko.domain.aerospike.info.InfoCommandOutcome.Done;
-import io.acko.domain.aerospike.info.InfoCommandOutcome.Refused;
+import io.acko.domain.aerospike.info.InfoCommandOutcome.Rejected;
 import io.acko.domain.aerospike.info.InfoCommandOutcome.Unknown;
 import io.acko.domain.aerospike.info.InfoErrorCode;
 import io.acko.domain.observation.AerospikeEndpoint;
@@ -40,7 +40,7 @@ class InfoProtocolCommanderTest {
   }
 
   private InfoCommandOutcome change(AerospikeEndpoint node) {
-    return control.order(List.of(node), CHANGE, WITHIN).get(node.pod());
+    return control.execute(List.of(node), CHANGE, WITHIN).get(node.pod());
   }
 
   /** A command without a response may have been executed. */
@@ -72,7 +72,7 @@ class InfoProtocolCommanderTest {
     assertThat(change(node)).isEqualTo(new Unknown("the response is not an info protocol frame"));
     servers.behave("A1", new ServerBehaviour.Failing("ERROR:25:enterprise only"));
     assertThat(change(node))
-        .isEqualTo(new Refused(InfoErrorCode.ENTERPRISE_ONLY, "enterprise only"));
+        .isEqualTo(new Rejected(InfoErrorCode.ENTERPRISE_ONLY, "enterprise only"));
     servers.behave("A1", new ServerBehaviour.Failing("perhaps"));
     assertThat(change(node)).isInstanceOf(Unknown.class);
     servers.behave("A1", new ServerBehaviour.Failing(""));
@@ -100,7 +100,7 @@ class InfoProtocolCommanderTest {
                 List.of(new HostAndPort("demo-0-2.demo", 3002), new HostAndPort("10.0.0.3", 3002))),
             new AlumniReset(),
             new Recluster())) {
-      assertThat(control.order(node, order, WITHIN)).isEqualTo(Map.of("any", new Done()));
+      assertThat(control.execute(node, order, WITHIN)).isEqualTo(Map.of("any", new Done()));
     }
     assertThat(received)
         .containsExactly(

@@ -2,12 +2,6 @@ package io.acko.adapters.aerospike.info;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.testkit.aerospike.InfoAnswers;
-import io.acko.adapters.testkit.aerospike.ServerBehaviour;
-import io.acko.application.port.runtime.AerospikeInfoReader;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.observation.AerospikeEndpoint;
-import io.acko.domain.observation.AerospikeNodeInfo;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -22,6 +16,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import io.acko.adapters.testkit.aerospike.InfoResponder;
+import io.acko.adapters.testkit.aerospike.ServerBehaviour;
+import io.acko.application.port.runtime.AerospikeInfoReader;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.AerospikeNodeInfo;
 
 class InfoProtocolReaderTest {
 
@@ -43,7 +43,7 @@ class InfoProtocolReaderTest {
   }
 
   private Map<String, Reading<AerospikeNodeInfo>> ask() {
-    return probe.ask(servers.addresses(), WITHIN);
+    return probe.read(servers.addresses(), WITHIN);
   }
 
   private static String why(Reading<AerospikeNodeInfo> reading) {
@@ -68,7 +68,7 @@ class InfoProtocolReaderTest {
 
   @Test
   void emptyNodeListReturnsNoReadings() {
-    assertThat(probe.ask(List.of(), WITHIN)).isEmpty();
+    assertThat(probe.read(List.of(), WITHIN)).isEmpty();
   }
 
   @Test
@@ -90,7 +90,7 @@ class InfoProtocolReaderTest {
       Thread.ofVirtual().start(() -> drip(dripping));
       long start = System.nanoTime();
       var readings =
-          probe.ask(
+          probe.read(
               List.of(
                   new AerospikeEndpoint("slow", host.getHostAddress(), dripping.getLocalPort())),
               WITHIN);
@@ -121,7 +121,7 @@ class InfoProtocolReaderTest {
   @Test
   void unresolvableHostIsUnknown() {
     var readings =
-        probe.ask(List.of(new AerospikeEndpoint("lost", "no.such.invalid", 3000)), WITHIN);
+        probe.read(List.of(new AerospikeEndpoint("lost", "no.such.invalid", 3000)), WITHIN);
     assertThat(why(readings.get("lost")))
         .containsAnyOf("unknown host", "invalid response", "no response within");
   }
@@ -130,9 +130,9 @@ class InfoProtocolReaderTest {
   void errorResponseIsUnknown() throws IOException {
     servers.behave("A1", new ServerBehaviour.Failing("ERROR:9:timeout"));
     AerospikeNodeInfo node = ask().get("pod-A1").known().orElseThrow();
-    assertThat(node.membership().size().unknown()).contains("statistics returned ERROR:9:timeout");
-    assertThat(node.nodeId().unknown()).contains("node returned ERROR:9:timeout");
-    assertThat(node.namespaces().unknown()).contains("namespaces returned ERROR:9:timeout");
+    assertThat(node.membership().size().unknownReason()).contains("statistics returned ERROR:9:timeout");
+    assertThat(node.nodeId().unknownReason()).contains("node returned ERROR:9:timeout");
+    assertThat(node.namespaces().unknownReason()).contains("namespaces returned ERROR:9:timeout");
   }
 
   @Test
@@ -149,10 +149,10 @@ class InfoProtocolReaderTest {
     "node-id, node-id"
   })
   void malformedStatisticIsUnknown(String from, String to) throws IOException {
-    InfoAnswers honest = servers.answers("A1");
+    InfoResponder honest = servers.answers("A1");
     AerospikeEndpoint address =
         servers.startOther("odd", command -> honest.answer(command).replace(from, to));
-    AerospikeNodeInfo node = probe.ask(List.of(address), WITHIN).get("odd").known().orElseThrow();
+    AerospikeNodeInfo node = probe.read(List.of(address), WITHIN).get("odd").known().orElseThrow();
     assertThat(node.membership().size().is(3)).isEqualTo(from.equals(to));
     assertThat(node.membership().member().is(true)).isTrue();
   }
@@ -171,13 +171,13 @@ class InfoProtocolReaderTest {
     }
     List<AerospikeEndpoint> eight = servers.addresses();
     Duration patience = Duration.ofSeconds(60);
-    Map<String, Reading<AerospikeNodeInfo>> warm = probe.ask(eight.subList(0, 1), patience);
+    Map<String, Reading<AerospikeNodeInfo>> warm = probe.read(eight.subList(0, 1), patience);
     assertThat(warm.get("pod-A1").known()).isPresent();
 
     long start = System.nanoTime();
-    assertThat(probe.ask(eight.subList(0, 1), patience).get("pod-A1").known()).isPresent();
+    assertThat(probe.read(eight.subList(0, 1), patience).get("pod-A1").known()).isPresent();
     long one = System.nanoTime() - start;
-    assertThat(probe.ask(eight, patience).values())
+    assertThat(probe.read(eight, patience).values())
         .hasSize(8)
         .allMatch(reading -> reading.known().isPresent());
     long all = System.nanoTime() - start - one;

@@ -17,7 +17,7 @@ final class Loopback {
     return new InetSocketAddress("127." + BLOCK + ".1." + NEXT.getAndIncrement(), 3000);
   }
 
-  static AerospikeEndpoint nobody() {
+  static AerospikeEndpoint closedPort() {
     return new AerospikeEndpoint("pod-nobody", "127." + BLOCK + ".9.9", 3000);
   }
 }

@@ -1,15 +1,5 @@
 package io.acko.adapters.aerospike.info;
 
-import io.acko.adapters.simulation.aerospike.conf.ServerConf;
-import io.acko.adapters.testkit.aerospike.FabricTiming;
-import io.acko.adapters.testkit.aerospike.InfoAnswers;
-import io.acko.adapters.testkit.aerospike.ServerAnswers;
-import io.acko.adapters.testkit.aerospike.ServerBehaviour;
-import io.acko.adapters.testkit.aerospike.ServerProfile;
-import io.acko.adapters.testkit.aerospike.SimulatedFabric;
-import io.acko.adapters.testkit.aerospike.SimulatedServer;
-import io.acko.adapters.testkit.aerospike.Traffic;
-import io.acko.domain.observation.AerospikeEndpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -19,19 +9,29 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import io.acko.adapters.simulation.aerospike.conf.ServerConf;
+import io.acko.adapters.testkit.aerospike.ClusterTiming;
+import io.acko.adapters.testkit.aerospike.ConnectionCounters;
+import io.acko.adapters.testkit.aerospike.InfoResponder;
+import io.acko.adapters.testkit.aerospike.ModelInfoResponder;
+import io.acko.adapters.testkit.aerospike.ServerBehaviour;
+import io.acko.adapters.testkit.aerospike.ServerLaunchSettings;
+import io.acko.adapters.testkit.aerospike.SharedClusterModel;
+import io.acko.adapters.testkit.aerospike.SimulatedServer;
+import io.acko.domain.observation.AerospikeEndpoint;
 
 /** Simulated Aerospike nodes that listen on TCP, by node ID. */
-final class WireServers implements ServerTrio {
+final class WireServers implements ThreeNodeCluster {
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private static final ServerConf CONF =
       ServerConf.unchecked("service {\n cluster-name lab\n}\nnamespace test {\n}\n");
 
-  private final SimulatedFabric fabric =
-      new SimulatedFabric(FabricTiming.immediate(), InstantSource.system(), 1);
+  private final SharedClusterModel fabric =
+      new SharedClusterModel(ClusterTiming.immediate(), InstantSource.system(), 1);
   private final Map<String, SimulatedServer> servers = new LinkedHashMap<>();
-  private final Map<String, InfoAnswers> answers = new LinkedHashMap<>();
+  private final Map<String, InfoResponder> answers = new LinkedHashMap<>();
   private final List<AerospikeEndpoint> addresses = new ArrayList<>();
 
   static WireServers three() {
@@ -49,23 +49,23 @@ final class WireServers implements ServerTrio {
 
   void start(String nodeId) throws IOException {
     InetSocketAddress address = Loopback.next();
-    ServerProfile profile =
-        new ServerProfile(nodeId, ServerProfile.MEASURED_BUILD, address, "mesh", CONF);
-    Traffic traffic = new Traffic();
-    answers.put(nodeId, new ServerAnswers(fabric.join(profile), traffic));
+    ServerLaunchSettings profile =
+        new ServerLaunchSettings(nodeId, ServerLaunchSettings.MEASURED_BUILD, address, "mesh", CONF);
+    ConnectionCounters traffic = new ConnectionCounters();
+    answers.put(nodeId, new ModelInfoResponder(fabric.join(profile), traffic));
     servers.put(nodeId, SimulatedServer.start(address, answers.get(nodeId), traffic));
     addresses.add(
         new AerospikeEndpoint(
             "pod-" + nodeId, address.getAddress().getHostAddress(), address.getPort()));
   }
 
-  AerospikeEndpoint startOther(String name, InfoAnswers given) throws IOException {
+  AerospikeEndpoint startOther(String name, InfoResponder given) throws IOException {
     InetSocketAddress address = Loopback.next();
     servers.put(name, SimulatedServer.start(address, given));
     return new AerospikeEndpoint(name, address.getAddress().getHostAddress(), address.getPort());
   }
 
-  InfoAnswers answers(String nodeId) {
+  InfoResponder answers(String nodeId) {
     return answers.get(nodeId);
   }
 
@@ -88,7 +88,7 @@ final class WireServers implements ServerTrio {
   }
 
   @Override
-  public Duration patience() {
+  public Duration timeout() {
     return Duration.ofMillis(700);
   }
 

@@ -79,7 +79,7 @@ public record SupportBundle(
 
   private static void addPreview(ChangePreview preview, Map<String, String> files) {
     files.put("plan.txt", page(out -> new PlanPrinter(preview, "(live cluster)").print(out)));
-    Optional<ObservedCluster> seen = preview.seen();
+    Optional<ObservedCluster> seen = preview.observed();
     files.put("pods.json", json(document(seen.map(view -> ObservationDump.document(view.pods())))));
     files.put(
         "servers.json",
@@ -131,6 +131,6 @@ public record SupportBundle(
             at,
             version,
             object.map("status").text("operatorVersion").orElse("unknown"),
-            Redaction.TAKEN);
+            Redaction.PLACEHOLDER);
   }
 }

@@ -9,17 +9,17 @@ import io.acko.application.usecase.PlanCluster;
  * The use cases that a command can run over one connection to an API server.
  *
  * @param force resets the circuit breaker
- * @param ask edits the spec
+ * @param edit edits the spec
  * @param plan previews a spec change
- * @param records reads the stored resource and its events
+ * @param reader reads the stored resource and its events
  * @param namespace the default namespace of the kubeconfig context
  * @param disconnect closes the connection
  */
 public record CliServices(
     ForceRetry force,
-    EditCluster ask,
+    EditCluster edit,
     PlanCluster plan,
-    ClusterReader records,
+    ClusterReader reader,
     String namespace,
     Runnable disconnect)
     implements AutoCloseable {

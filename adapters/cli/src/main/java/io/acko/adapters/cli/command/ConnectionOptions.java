@@ -26,7 +26,7 @@ final class ConnectionOptions {
   }
 
   /** Returns whether any API server is configured, reachable or not. */
-  boolean leadSomewhere(CliEnvironment env) {
+  boolean isConfigured(CliEnvironment env) {
     return env.connector().isConfigured(kubeconfig());
   }
 

@@ -19,13 +19,13 @@ final class EditRunner {
   }
 
   /** Returns the exit code. */
-  int ask(String name, SpecEdit edit) {
+  int run(String name, SpecEdit edit) {
     try (CliServices services = connection.open(env)) {
       ClusterKey key = connection.key(services, name);
-      return switch (services.ask().ask(key, edit)) {
+      return switch (services.edit().apply(key, edit)) {
         case EditResult.Done(String message) -> print(key, message);
-        case EditResult.Already(String why) -> print(key, why);
-        case EditResult.Refused(String why, String fix) -> {
+        case EditResult.Unchanged(String why) -> print(key, why);
+        case EditResult.Rejected(String why, String fix) -> {
           TextWriter writer = new TextWriter(line.getErr(), env.columns());
           writer.text("", key + " " + why);
           writer.text("  ", "→ " + fix);

@@ -19,8 +19,8 @@ final class FileOptions {
     return InputFiles.read(names, env.input());
   }
 
-  InputFiles look(CliEnvironment env) {
-    return InputFiles.look(names, env.input());
+  InputFiles readLeniently(CliEnvironment env) {
+    return InputFiles.readLeniently(names, env.input());
   }
 
   String text() {

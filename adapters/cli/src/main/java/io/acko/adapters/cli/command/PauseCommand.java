@@ -29,6 +29,6 @@ public final class PauseCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return new EditRunner(env, connection, spec.commandLine()).ask(name, new PauseEdit());
+    return new EditRunner(env, connection, spec.commandLine()).run(name, new PauseEdit());
   }
 }

@@ -70,7 +70,7 @@ public final class PlanCommand implements Callable<Integer> {
     if (simulate || from.isPresent()) {
       return simulated("(simulated cluster)");
     }
-    return connection.leadSomewhere(env)
+    return connection.isConfigured(env)
         ? planLive()
         : simulated("(simulated cluster, no kubeconfig found)");
   }
@@ -82,7 +82,7 @@ public final class PlanCommand implements Callable<Integer> {
           InputCluster.all(files.read(env), connection.namespace(services), files.text());
       for (InputCluster cluster : clusters) {
         all &=
-            switch (services.records().stored(cluster.key())) {
+            switch (services.reader().stored(cluster.key())) {
               case ReadResult.Unknown<JsonObject>(String why) -> unreadable(cluster.key(), why);
               case ReadResult.NotFound<JsonObject> _ ->
                   planLive(services, cluster, Optional.empty());
@@ -108,7 +108,7 @@ public final class PlanCommand implements Callable<Integer> {
                         simulator ->
                             simulator.start(
                                 cluster.key(),
-                                cluster.judging().templateValues(),
+                                cluster.validator().templateValues(),
                                 stored.map(PlanCommand::spec))),
             desired);
   }
@@ -127,16 +127,16 @@ public final class PlanCommand implements Callable<Integer> {
                         InputCluster.all(
                             InputFiles.read(List.of(name), env.input()), namespace, name),
                         given))
-            .orElseGet(() -> PlannedSpecs.among(given));
+            .orElseGet(() -> PlannedSpecs.consecutive(given));
     boolean all = true;
-    for (PlannedSpecs.Version version : versions.all()) {
+    for (PlannedSpecs.Change version : versions.all()) {
       all &= simulated(env.simulator().get(), version, how);
     }
     return all ? 0 : 1;
   }
 
-  private boolean simulated(PlanSimulator simulator, PlannedSpecs.Version version, String how) {
-    Optional<JsonObject> before = version.before().map(old -> old.completed(Optional.empty()));
+  private boolean simulated(PlanSimulator simulator, PlannedSpecs.Change version, String how) {
+    Optional<JsonObject> before = version.before().map(old -> old.withDefaults(Optional.empty()));
     ClusterSpec desired = version.after().spec(before);
     if (!isAllowed(version.after(), before)) {
       return false;
@@ -144,7 +144,7 @@ public final class PlanCommand implements Callable<Integer> {
     ClusterKey key = version.after().key();
     SimulatedCluster simulation =
         simulator.start(
-            key, version.after().judging().templateValues(), before.map(PlanCommand::spec));
+            key, version.after().validator().templateValues(), before.map(PlanCommand::spec));
     return printPlan(simulation.plan(desired), how, key, () -> Optional.of(simulation), desired);
   }
 
@@ -197,9 +197,9 @@ public final class PlanCommand implements Callable<Integer> {
   }
 
   private boolean isAllowed(InputCluster cluster, Optional<JsonObject> before) {
-    ValidationResult judged = cluster.judged(before);
+    ValidationResult judged = cluster.validate(before);
     boolean rejected = judged.errors() > 0;
-    if (!judged.remarks().isEmpty()) {
+    if (!judged.problems().isEmpty()) {
       TextWriter writer = rejected ? errors() : writer();
       if (rejected) {
         writer.line(cluster.key() + " would be rejected:");

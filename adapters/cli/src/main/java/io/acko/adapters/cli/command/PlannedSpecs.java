@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The spec changes to preview. */
-record PlannedSpecs(List<Version> all) {
+record PlannedSpecs(List<Change> all) {
 
   /** One spec change. {@code before} is empty for a new cluster. */
-  record Version(Optional<InputCluster> before, InputCluster after) {}
+  record Change(Optional<InputCluster> before, InputCluster after) {}
 
   /** Pairs old and new clusters by namespace and name. */
   static PlannedSpecs from(List<InputCluster> olds, List<InputCluster> news) {
@@ -28,23 +28,23 @@ record PlannedSpecs(List<Version> all) {
         news.stream()
             .map(
                 after ->
-                    new Version(
+                    new Change(
                         olds.stream().filter(old -> old.key().equals(after.key())).findFirst(),
                         after))
             .toList());
   }
 
   /** Pairs consecutive occurrences of the same cluster. */
-  static PlannedSpecs among(List<InputCluster> given) {
+  static PlannedSpecs consecutive(List<InputCluster> given) {
     Map<Object, List<InputCluster>> byKey = new LinkedHashMap<>();
     given.forEach(one -> byKey.computeIfAbsent(one.key(), _ -> new ArrayList<>()).add(one));
-    List<Version> versions = new ArrayList<>();
+    List<Change> versions = new ArrayList<>();
     for (List<InputCluster> same : byKey.values()) {
       if (same.size() == 1) {
-        versions.add(new Version(Optional.empty(), same.getFirst()));
+        versions.add(new Change(Optional.empty(), same.getFirst()));
       }
       for (int i = 1; i < same.size(); i++) {
-        versions.add(new Version(Optional.of(same.get(i - 1)), same.get(i)));
+        versions.add(new Change(Optional.of(same.get(i - 1)), same.get(i)));
       }
     }
     return new PlannedSpecs(versions);

@@ -68,7 +68,7 @@ public final class RenderCommand implements Callable<Integer> {
             new Reconciler(env.version(), CircuitBreakerConfig.DEFAULT),
             cluster.key(),
             desired,
-            cluster.judging()::template,
+            cluster.validator()::template,
             env.time().now());
     Optional<Failure> rejection = rendered.rejection();
     if (rejection.isPresent()) {
@@ -78,7 +78,7 @@ public final class RenderCommand implements Callable<Integer> {
       return waits(cluster, rendered);
     }
     out.println("# " + cluster.key() + ": objects applied by the first reconcile, in order.");
-    rendered.awaited().forEach(one -> out.println("# Then waits: " + one.message() + "."));
+    rendered.waitReasons().forEach(one -> out.println("# Then waits: " + one.message() + "."));
     if (desired.paused()) {
       out.println("# spec.paused is true: nothing is applied until the cluster is resumed.");
     }
@@ -99,7 +99,7 @@ public final class RenderCommand implements Callable<Integer> {
   private boolean waits(InputCluster cluster, RenderedManifests rendered) {
     TextWriter writer = new TextWriter(spec.commandLine().getErr(), env.columns());
     writer.line(cluster.key() + ": nothing is applied yet");
-    rendered.awaited().forEach(one -> writer.text("  ", "waits: " + one.message()));
+    rendered.waitReasons().forEach(one -> writer.text("  ", "waits: " + one.message()));
     writer.flush();
     return false;
   }
@@ -107,7 +107,7 @@ public final class RenderCommand implements Callable<Integer> {
   private boolean rejected(InputCluster cluster, Failure rejection) {
     TextWriter writer = new TextWriter(spec.commandLine().getErr(), env.columns());
     writer.line(cluster.key() + ": nothing would be applied");
-    ValidationResult judged = cluster.judged(Optional.empty());
+    ValidationResult judged = cluster.validate(Optional.empty());
     if (judged.errors() > 0) {
       new ValidationPrinter(List.of(judged), List.of()).print(writer);
     } else {

@@ -47,6 +47,6 @@ public final class RestartCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     String id = "cli-" + ID.format(env.time().now());
-    return new EditRunner(env, connection, spec.commandLine()).ask(name, new RestartEdit(id, pods));
+    return new EditRunner(env, connection, spec.commandLine()).run(name, new RestartEdit(id, pods));
   }
 }

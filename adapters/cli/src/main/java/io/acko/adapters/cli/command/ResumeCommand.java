@@ -29,6 +29,6 @@ public final class ResumeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return new EditRunner(env, connection, spec.commandLine()).ask(name, new ResumeEdit());
+    return new EditRunner(env, connection, spec.commandLine()).run(name, new ResumeEdit());
   }
 }

@@ -38,8 +38,8 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return new StoredCluster(env, connection, spec.commandLine())
-        .read(name, (services, key, object) -> print(object, services.records().events(key)));
+    return new StoredClusterLoader(env, connection, spec.commandLine())
+        .read(name, (services, key, object) -> print(object, services.reader().events(key)));
   }
 
   private int print(JsonObject object, Reading<List<Event>> events) {

@@ -48,7 +48,7 @@ public final class SupportBundleCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return new StoredCluster(env, connection, spec.commandLine())
+    return new StoredClusterLoader(env, connection, spec.commandLine())
         .read(name, (services, key, object) -> write(bundle(services, key, object)));
   }
 
@@ -58,14 +58,14 @@ public final class SupportBundleCommand implements Callable<Integer> {
         key,
         env.time().now(),
         object,
-        services.records().events(key),
+        services.reader().events(key),
         services.plan().plan(key, ClusterSpec.read(object.map("spec"))));
   }
 
   private int write(SupportBundle bundle) {
     Path file = to.orElseGet(() -> Path.of(name + "-support-bundle.zip"));
     try {
-      OutputFile.ARCHIVE.requireRoom(file);
+      OutputFile.ARCHIVE.requireOverwritable(file);
       try (OutputStream out = Files.newOutputStream(file)) {
         bundle.write(out);
       }

@@ -54,12 +54,12 @@ public final class ValidateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    InputFiles all = files.look(env);
+    InputFiles all = files.readLeniently(env);
     List<ParsedResource> given = all.objects();
     OfflineValidator validator = new OfflineValidator(given);
     List<ParsedResource> stored =
         from.map(name -> InputFiles.read(List.of(name), env.input())).orElse(List.of());
-    if (all.unusable().isEmpty()) {
+    if (all.errors().isEmpty()) {
       requireOneOf(given, stored);
     }
     List<ValidationResult> results = new ArrayList<>();
@@ -67,21 +67,21 @@ public final class ValidateCommand implements Callable<Integer> {
     for (ParsedResource one : given) {
       Optional<ResourceKind> kind = OfflineValidator.kind(one);
       kind.ifPresentOrElse(
-          ours -> results.add(validator.judge(one, ours, before(validator, stored, one, ours))),
+          ours -> results.add(validator.validate(one, ours, before(validator, stored, one, ours))),
           () -> others.add(one.kind() + "/" + one.name()));
     }
     if (results.isEmpty()) {
-      all.requireUsable();
+      all.requireValid();
       throw new UsageException(
           "no AerospikeCluster or AerospikeClusterTemplate in "
               + files.text()
               + "; "
-              + InputFiles.told(given));
+              + InputFiles.describe(given));
     }
     print(new ValidationPrinter(results, others));
-    all.requireUsable();
+    all.requireValid();
     boolean bad =
-        results.stream().anyMatch(one -> strict ? !one.remarks().isEmpty() : one.errors() > 0);
+        results.stream().anyMatch(one -> strict ? !one.problems().isEmpty() : one.errors() > 0);
     return bad ? 1 : 0;
   }
 
@@ -89,7 +89,7 @@ public final class ValidateCommand implements Callable<Integer> {
     if (from.isPresent() && given.stream().noneMatch(one -> stored(one, stored).isPresent())) {
       throw new UsageException(
           "--from contains none of the objects in -f (matched by kind, name and namespace); "
-              + InputFiles.told(stored));
+              + InputFiles.describe(stored));
     }
   }
 
@@ -109,7 +109,7 @@ public final class ValidateCommand implements Callable<Integer> {
       ResourceKind kind) {
     return stored(after, stored)
         .filter(old -> OfflineValidator.kind(old).equals(Optional.of(kind)))
-        .map(old -> validator.completed(old, kind, Optional.empty()));
+        .map(old -> validator.withDefaults(old, kind, Optional.empty()));
   }
 
   private void print(ValidationPrinter page) {

@@ -1,15 +1,15 @@
 package io.acko.adapters.cli.explain;
 
-import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.crd.schema.Field;
-import io.acko.adapters.crd.schema.SchemaFieldList;
-import io.acko.adapters.ui.text.TextWriter;
-import io.acko.domain.aerospike.parameter.ConfigSection;
-import io.acko.domain.aerospike.parameter.RemovedParameter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.crd.schema.CrdField;
+import io.acko.adapters.crd.schema.SchemaFieldList;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.aerospike.parameter.ConfigSection;
+import io.acko.domain.aerospike.parameter.RemovedParameter;
 
 /**
  * Looks a name up for {@code acko explain}: first among CRD fields, then Aerospike parameters,
@@ -20,7 +20,7 @@ public final class Explanation {
 
   private final SchemaFieldList clusters = SchemaFieldList.of(CustomResourceDefinitions.CLUSTERS);
   private final SchemaFieldList templates = SchemaFieldList.of(CustomResourceDefinitions.TEMPLATES);
-  private final ServerNames names = new ServerNames();
+  private final ParameterIndex names = new ParameterIndex();
   private final String name;
 
   /**
@@ -35,20 +35,20 @@ public final class Explanation {
   public boolean print(TextWriter writer) {
     return printFields(writer, name)
         || printParameters(writer)
-        || RulePage.print(name, writer)
-        || StatusPage.print(name, writer)
+        || RulePrinter.print(name, writer)
+        || StatusTermPrinter.print(name, writer)
         || printFields(writer, "spec." + name);
   }
 
   private boolean printFields(TextWriter writer, String path) {
-    Optional<Field> ofCluster = clusters.find(path);
-    Optional<Field> ofTemplate = templates.find(path);
-    ofCluster.ifPresent(field -> new FieldPage("AerospikeCluster", clusters, field).print(writer));
+    Optional<CrdField> ofCluster = clusters.find(path);
+    Optional<CrdField> ofTemplate = templates.find(path);
+    ofCluster.ifPresent(field -> new FieldPrinter("AerospikeCluster", clusters, field).print(writer));
     if (ofTemplate.isPresent() && !sameAs(ofCluster, ofTemplate.get())) {
       if (ofCluster.isPresent()) {
         writer.blank();
       }
-      new FieldPage("AerospikeClusterTemplate", templates, ofTemplate.get()).print(writer);
+      new FieldPrinter("AerospikeClusterTemplate", templates, ofTemplate.get()).print(writer);
     }
     return ofCluster.isPresent() || ofTemplate.isPresent();
   }
@@ -57,15 +57,15 @@ public final class Explanation {
   public List<String> similar() {
     List<String> similar = new ArrayList<>(clusters.similar(name));
     similar.addAll(names.similar(name.substring(name.lastIndexOf('.') + 1)));
-    similar.addAll(RulePage.similar(name));
+    similar.addAll(RulePrinter.similar(name));
     if (similar.isEmpty()) {
       similar.addAll(clusters.similar("spec." + name));
     }
-    similar.addAll(StatusPage.similar(name));
+    similar.addAll(StatusTermPrinter.similar(name));
     return similar.stream().distinct().limit(8).toList();
   }
 
-  private static boolean sameAs(Optional<Field> one, Field other) {
+  private static boolean sameAs(Optional<CrdField> one, CrdField other) {
     return one.filter(field -> field.description().equals(other.description())).isPresent();
   }
 
@@ -75,8 +75,8 @@ public final class Explanation {
     List<ConfigSection> sections = names.sections(written);
     List<RemovedParameter> removed = places.isEmpty() ? names.removed(written) : List.of();
     List<Runnable> pages = new ArrayList<>();
-    sections.forEach(one -> pages.add(() -> new SectionPage(names, one).print(writer)));
-    places.forEach(place -> pages.add(() -> new ParameterPage(names, place).print(writer)));
+    sections.forEach(one -> pages.add(() -> new SectionPrinter(names, one).print(writer)));
+    places.forEach(place -> pages.add(() -> new ParameterPrinter(names, place).print(writer)));
     removed.forEach(one -> pages.add(() -> printRemoved(writer, one)));
     for (int i = 0; i < pages.size(); i++) {
       if (i > 0) {
@@ -88,7 +88,7 @@ public final class Explanation {
   }
 
   private void printRemoved(TextWriter writer, RemovedParameter one) {
-    writer.line(String.join(".", names.written(one.context(), one.name())));
+    writer.line(String.join(".", names.specPath(one.context(), one.name())));
     writer.text("  ", "removed: Aerospike rejects this parameter");
     writer.text("  ", "→ " + one.hint());
   }

@@ -23,7 +23,7 @@ public final class InstallManifest {
   }
 
   /** Returns the ServiceAccount, roles and bindings, cluster-wide or for the watched namespaces. */
-  public String role() {
+  public String rbac() {
     String account = filled("role.yaml") + SEPARATOR;
     return settings.watchedNamespaces().isEmpty()
         ? account + filled("binding.yaml")

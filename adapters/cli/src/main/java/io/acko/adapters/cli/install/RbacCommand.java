@@ -22,7 +22,7 @@ public final class RbacCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Installer.Settings settings = installer.settings(spec);
-    spec.commandLine().getOut().print(new InstallManifest(settings).role());
+    spec.commandLine().getOut().print(new InstallManifest(settings).rbac());
     spec.commandLine().getOut().flush();
     return 0;
   }

@@ -1,7 +1,12 @@
 package io.acko.adapters.cli.output;
 
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.crd.schema.Field;
+import io.acko.adapters.crd.schema.CrdField;
 import io.acko.adapters.crd.schema.SchemaFieldList;
 import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.plan.ChangePreview;
@@ -19,11 +24,6 @@ import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WaitReason;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Prints a change preview: the spec diff, the planned steps, the effect on pods and the risks. */
 public final class PlanPrinter {
@@ -57,12 +57,12 @@ public final class PlanPrinter {
               writer.line("following reconcile");
               decision(writer, then);
             });
-    new PlanPods(preview).print(writer);
+    new PodImpactPrinter(preview).print(writer);
     dangers(writer);
   }
 
   private String seen() {
-    return preview.seen().map(PlanPrinter::seen).orElse("nothing: the cluster would be created");
+    return preview.observed().map(PlanPrinter::seen).orElse("nothing: the cluster would be created");
   }
 
   private static String seen(ObservedCluster cluster) {
@@ -98,12 +98,12 @@ public final class PlanPrinter {
   }
 
   private void differences(TextWriter writer) {
-    if (preview.seen().isEmpty()) {
+    if (preview.observed().isEmpty()) {
       return;
     }
     List<SpecDiffPrinter.Difference> all =
         SpecDiffPrinter.between(
-            preview.seen().get().resource().spec().document(), preview.wanted().document());
+            preview.observed().get().resource().spec().document(), preview.desired().document());
     writer.blank();
     if (all.isEmpty()) {
       writer.line("no spec changes");
@@ -122,14 +122,14 @@ public final class PlanPrinter {
   }
 
   private static String effect(SchemaFieldList fields, String path) {
-    Optional<Field> field = fields.find(path).or(() -> fields.openAbove(path));
+    Optional<CrdField> field = fields.find(path).or(() -> fields.enclosingFreeFormField(path));
     return field
-        .map(one -> fields.effects(one).size() > 1 ? "varies" : one.effect().words())
+        .map(one -> fields.effects(one).size() > 1 ? "varies" : one.effect().label())
         .orElse("");
   }
 
   private void decision(TextWriter writer, ReconcileDecision decision) {
-    switch (decision.course()) {
+    switch (decision.mode()) {
       case ReconcileMode.Deleting _ -> writer.line("  the cluster is being deleted");
       case ReconcileMode.Paused _ -> writer.line("  does nothing: spec.paused is true");
       case ReconcileMode.BreakerBlocked(Instant until) ->
@@ -157,13 +157,13 @@ public final class PlanPrinter {
 
   private static boolean isIdle(ReconcileDecision decision) {
     return decision.plan().steps().isEmpty()
-        && decision.course() instanceof ReconcileMode.Active(List<WaitReason> awaited)
+        && decision.mode() instanceof ReconcileMode.Active(List<WaitReason> awaited)
         && awaited.isEmpty();
   }
 
   /** Whether the second reconcile only waits for the same things as the first. */
   private boolean keepsWaiting(ReconcileDecision then) {
-    return then.plan().steps().isEmpty() && then.course().equals(preview.next().course());
+    return then.plan().steps().isEmpty() && then.mode().equals(preview.next().mode());
   }
 
   private String text(Step step) {
@@ -203,11 +203,11 @@ public final class PlanPrinter {
 
   private String applied(Manifest manifest) {
     Optional<JsonValue> there =
-        preview.seen().flatMap(cluster -> cluster.object(manifest.ref())).map(ObservedObject::body);
+        preview.observed().flatMap(cluster -> cluster.object(manifest.ref())).map(ObservedObject::body);
     if (there.isEmpty()) {
       return "create " + manifest.ref();
     }
-    List<String> paths = SpecDiffPrinter.toApply(there.get(), manifest.body());
+    List<String> paths = SpecDiffPrinter.changedPaths(there.get(), manifest.body());
     return "update "
         + manifest.ref()
         + ": "
@@ -216,8 +216,8 @@ public final class PlanPrinter {
   }
 
   private void dangers(TextWriter writer) {
-    dangers(writer, ChangeRisk.Type.SERVICE, "CAUSES DOWNTIME");
-    if (!dangers(writer, ChangeRisk.Type.RECORDS, "COULD LOSE DATA")) {
+    dangers(writer, ChangeRisk.Type.DOWNTIME, "CAUSES DOWNTIME");
+    if (!dangers(writer, ChangeRisk.Type.DATA_LOSS, "COULD LOSE DATA")) {
       writer.blank();
       writer.line("no risk of data loss found");
     }
@@ -225,7 +225,7 @@ public final class PlanPrinter {
 
   private boolean dangers(TextWriter writer, ChangeRisk.Type harm, String heading) {
     List<ChangeRisk> found =
-        preview.dangers().stream().filter(risk -> risk.harm() == harm).toList();
+        preview.risks().stream().filter(risk -> risk.type() == harm).toList();
     if (!found.isEmpty()) {
       writer.blank();
       writer.line(heading);

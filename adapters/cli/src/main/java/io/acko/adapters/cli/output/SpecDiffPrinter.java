@@ -46,7 +46,7 @@ final class SpecDiffPrinter {
    * Returns the paths that an apply would change. Fields that only the observed object has are
    * ignored.
    */
-  static List<String> toApply(JsonValue observed, JsonValue desired) {
+  static List<String> changedPaths(JsonValue observed, JsonValue desired) {
     List<String> paths = new ArrayList<>();
     below("", observed, desired, paths);
     return paths;

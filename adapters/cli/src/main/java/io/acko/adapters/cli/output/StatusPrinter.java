@@ -1,29 +1,29 @@
 package io.acko.adapters.cli.output;
 
-import io.acko.adapters.crd.mapping.StatusMapping;
-import io.acko.adapters.ui.text.RelativeTime;
-import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.port.kubernetes.ClusterReader.Event;
-import io.acko.domain.breaker.CircuitBreaker;
-import io.acko.domain.breaker.Closed;
-import io.acko.domain.breaker.HalfOpen;
-import io.acko.domain.breaker.Open;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.plan.ClusterEvent;
-import io.acko.domain.spec.TemplateSnapshot;
-import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition.Status;
-import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.MigrationStatus;
-import io.acko.domain.status.OperationState;
-import io.acko.domain.status.PodRestart;
-import io.acko.domain.status.PodStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
+import io.acko.adapters.crd.mapping.StatusMapping;
+import io.acko.adapters.ui.text.RelativeTime;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.breaker.ClosedState;
+import io.acko.domain.breaker.HalfOpenState;
+import io.acko.domain.breaker.OpenState;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.spec.TemplateSnapshot;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.MigrationStatus;
+import io.acko.domain.status.OperationState;
+import io.acko.domain.status.PodRestart;
+import io.acko.domain.status.PodStatus;
 
 /**
  * Prints the status of one cluster for a terminal.
@@ -60,13 +60,13 @@ public final class StatusPrinter {
     breaker(out);
     status
         .condition(ConditionType.RECONCILING)
-        .filter(condition -> condition.truth() == Status.TRUE)
-        .ifPresent(c -> entry(out, "progress", c.message() + " (since " + age(c.since()) + ")"));
+        .filter(condition -> condition.status() == Status.TRUE)
+        .ifPresent(c -> entry(out, "progress", c.message() + " (since " + age(c.lastTransitionTime()) + ")"));
     if (!stored.isEmpty()) {
       entry(out, "aerospike", nodes() + status.migration().map(this::migration).orElse(""));
     }
     status.templateSnapshot().ifPresent(snapshot -> entry(out, "template", template(snapshot)));
-    status.ledger().operation().ifPresent(run -> entry(out, "operation", operation(run)));
+    status.operatorState().operation().ifPresent(run -> entry(out, "operation", operation(run)));
     entry(out, "restarts", list("pending: ", status.pendingRestartPods()));
     pods(out);
     restarts(out);
@@ -103,19 +103,19 @@ public final class StatusPrinter {
       return; // The status has no breaker, for example because ACKO wrote it.
     }
     switch (status.breaker().state()) {
-      case Closed closed when closed.failures() == 0 -> entry(out, "breaker", "Closed");
-      case Closed closed -> {
+      case ClosedState closed when closed.failures() == 0 -> entry(out, "breaker", "Closed");
+      case ClosedState closed -> {
         String next = closed.nextAttempt().map(at -> ", next attempt " + age(at)).orElse("");
         entry(out, "breaker", "Closed, " + closed.failures() + " consecutive failures" + next);
         entry(out, "", closed.message());
       }
-      case Open open -> openBreaker(out, open, "OPEN", "fix the cause, or wait");
-      case HalfOpen(Open open) ->
+      case OpenState open -> openBreaker(out, open, "OPEN", "fix the cause, or wait");
+      case HalfOpenState(OpenState open) ->
           openBreaker(out, open, "HALFOPEN", "a trial reconcile is in progress");
     }
   }
 
-  private void openBreaker(TextWriter out, Open open, String state, String advice) {
+  private void openBreaker(TextWriter out, OpenState open, String state, String advice) {
     entry(
         out,
         "breaker",
@@ -153,7 +153,7 @@ public final class StatusPrinter {
   private static String operation(OperationState run) {
     return "%s %s: %s, done on ".formatted(run.kind().text(), run.id(), run.stage().text())
         + ValidationPrinter.counted(run.completed().size(), "pod")
-        + list(", remaining: ", run.due().keySet())
+        + list(", remaining: ", run.pendingPods().keySet())
         + list(", failed on ", run.failed())
         + (run.message().isEmpty() ? "" : "; " + run.message());
   }

@@ -1,7 +1,7 @@
 package io.acko.adapters.cli.output;
 
 import io.acko.adapters.ui.file.ValidationResult;
-import io.acko.adapters.ui.file.ValidationResult.Remark;
+import io.acko.adapters.ui.file.ValidationResult.Problem;
 import io.acko.adapters.ui.text.TextWriter;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
@@ -23,11 +23,11 @@ public final class ValidationPrinter {
   /** Prints every finding with its location, in file order. */
   public void print(TextWriter writer) {
     for (ValidationResult result : all) {
-      String subject = result.given().kind() + " " + result.given().name();
-      if (result.remarks().isEmpty()) {
-        writer.line(result.given().place("") + "  ok  " + subject);
+      String subject = result.resource().kind() + " " + result.resource().name();
+      if (result.problems().isEmpty()) {
+        writer.line(result.resource().location("") + "  ok  " + subject);
       }
-      result.remarks().forEach(remark -> print(writer, result, remark));
+      result.problems().forEach(remark -> print(writer, result, remark));
     }
     if (!skipped.isEmpty()) {
       writer.line("skipped: " + String.join(", ", skipped));
@@ -37,9 +37,9 @@ public final class ValidationPrinter {
     writer.flush();
   }
 
-  private static void print(TextWriter writer, ValidationResult result, Remark remark) {
+  private static void print(TextWriter writer, ValidationResult result, Problem remark) {
     writer.line(
-        result.given().place(remark.path())
+        result.resource().location(remark.path())
             + "  "
             + (remark.isError() ? "error" : "warning")
             + "  "
@@ -73,24 +73,24 @@ public final class ValidationPrinter {
 
   private static JsonObject document(ValidationResult result) {
     List<JsonObject> findings =
-        result.remarks().stream()
+        result.problems().stream()
             .map(
                 remark ->
                     JsonObject.build()
                         .put("severity", remark.isError() ? "error" : "warning")
                         .put("rule", remark.rule())
                         .put("path", remark.path())
-                        .put("line", result.given().lines().of(remark.path()))
+                        .put("line", result.resource().lines().of(remark.path()))
                         .put("value", remark.value())
                         .put("message", remark.message())
                         .put("fix", remark.fix())
                         .build())
             .toList();
     return JsonObject.build()
-        .put("file", result.given().file())
-        .put("line", result.given().lines().of(""))
-        .put("kind", result.given().kind())
-        .put("name", result.given().name())
+        .put("file", result.resource().file())
+        .put("line", result.resource().lines().of(""))
+        .put("kind", result.resource().kind())
+        .put("name", result.resource().name())
         .put("findings", JsonArray.of(findings))
         .build();
   }

@@ -3,20 +3,7 @@ package io.acko.adapters.cli.bundle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.acko.adapters.crd.yaml.UnreadableTextException;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.adapters.simulation.operator.OperatorProcess;
-import io.acko.adapters.simulation.scenario.story.PlanSimulation;
-import io.acko.application.plan.PreviewResult;
 import io.acko.application.port.kubernetes.ClusterReader.Event;
-import io.acko.application.usecase.PlanCluster;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.plan.ClusterEvent;
-import io.acko.domain.reconcile.Reconciler;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ClusterSpec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -34,6 +21,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.simulation.operator.OperatorProcess;
+import io.acko.adapters.simulation.scenario.demo.PlanSimulation;
+import io.acko.application.plan.PreviewResult;
+import io.acko.application.usecase.PlanCluster;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
 
 class SupportBundleTest {
   private static final ClusterKey KEY = new ClusterKey("data", "memory-3");
@@ -71,7 +71,7 @@ class SupportBundleTest {
         circuitBreaker: {state: Open, message: "-----BEGIN RSA PRIVATE KEY-----\\nhunter2-l"}
       """;
 
-  private static SupportBundle hostile() throws UnreadableTextException {
+  private static SupportBundle hostile() throws InvalidYamlException {
     return new SupportBundle(
         "1.2.3",
         KEY,
@@ -88,7 +88,7 @@ class SupportBundleTest {
   }
 
   @Test
-  void redactsSecretsButKeepsSecretNames() throws UnreadableTextException {
+  void redactsSecretsButKeepsSecretNames() throws InvalidYamlException {
     Map<String, String> files = hostile().files();
     assertThat(files)
         .allSatisfy(
@@ -137,7 +137,7 @@ class SupportBundleTest {
         "annotations: {client-secret: hunter2, secret-key: hunter2, secretName: kept}"
       })
   void redactsEverySecretFormatAndKeepsSurroundingText(String field)
-      throws UnreadableTextException {
+      throws InvalidYamlException {
     JsonObject object = YamlCodec.read("given", "spec: {" + field + "}").getFirst().object();
     SupportBundle bundle =
         new SupportBundle("1.2.3", KEY, NOON, object, new Reading.Unknown<>("not asked"), UNSEEN);
@@ -167,14 +167,14 @@ class SupportBundleTest {
     ClusterSpec spec = ClusterSpec.read(object.map("spec"));
     PlanSimulation simulation = new PlanSimulation(KEY, 1);
     simulation.create(spec.document());
-    OperatorProcess ports = simulation.onlooker();
+    OperatorProcess ports = simulation.readOnlyPorts();
     PreviewResult outlook =
         new PlanCluster(
                 new Reconciler("test", CircuitBreakerConfig.DEFAULT),
                 ports.observer(),
                 ports.templates(),
-                ports.probe(),
-                ports.control(),
+                ports.infoReader(),
+                ports.commander(),
                 ports.time())
             .plan(KEY, spec);
     Map<String, String> files =
@@ -188,7 +188,7 @@ class SupportBundleTest {
   }
 
   @Test
-  void redactsSecretsAcrossWrappedLines() throws UnreadableTextException {
+  void redactsSecretsAcrossWrappedLines() throws InvalidYamlException {
     List<Event> events =
         IntStream.range(0, 50)
             .mapToObj(words -> "x ".repeat(words) + "--password hunter2")

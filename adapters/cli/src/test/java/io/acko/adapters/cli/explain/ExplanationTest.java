@@ -2,20 +2,6 @@ package io.acko.adapters.cli.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.crd.schema.Field;
-import io.acko.adapters.crd.schema.SchemaFieldList;
-import io.acko.adapters.ui.text.TextWriter;
-import io.acko.domain.admission.rules.RuleCatalog;
-import io.acko.domain.admission.rules.ValidationRule;
-import io.acko.domain.aerospike.parameter.ConfigParameter;
-import io.acko.domain.aerospike.parameter.ConfigSection;
-import io.acko.domain.aerospike.parameter.ParameterTable;
-import io.acko.domain.aerospike.parameter.RemovedParameter;
-import io.acko.domain.aerospike.parameter.ServerVersion;
-import io.acko.domain.breaker.OpenCause;
-import io.acko.domain.disruption.SafetyCheck;
-import io.acko.domain.status.ConditionType;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -27,6 +13,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.crd.schema.CrdField;
+import io.acko.adapters.crd.schema.SchemaFieldList;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.admission.rules.RuleCatalog;
+import io.acko.domain.admission.rules.ValidationRule;
+import io.acko.domain.aerospike.parameter.ConfigParameter;
+import io.acko.domain.aerospike.parameter.ConfigSection;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.aerospike.parameter.RemovedParameter;
+import io.acko.domain.aerospike.parameter.ServerVersion;
+import io.acko.domain.breaker.BreakerOpenCause;
+import io.acko.domain.disruption.SafetyCheck;
+import io.acko.domain.status.ConditionType;
 
 class ExplanationTest {
   private static final ParameterTable NEWEST = ParameterTable.of(ServerVersion.NEWEST);
@@ -47,7 +47,7 @@ class ExplanationTest {
             .map(found -> found.group(1))
             .distinct()
             .toList();
-    assertThat(new StatusWords().kinds()).containsOnlyKeys(words);
+    assertThat(new StatusGlossary().kinds()).containsOnlyKeys(words);
     words.forEach(ExplanationTest::explains);
   }
 
@@ -59,7 +59,7 @@ class ExplanationTest {
 
   @ParameterizedTest
   @EnumSource
-  void explainsEveryCircuitBreakerCause(OpenCause cause) {
+  void explainsEveryCircuitBreakerCause(BreakerOpenCause cause) {
     explains(cause.text());
   }
 
@@ -76,7 +76,7 @@ class ExplanationTest {
   @ParameterizedTest
   @EnumSource
   void everyFieldIsExplained(CustomResourceDefinitions definition) {
-    for (Field field : SchemaFieldList.of(definition).all()) {
+    for (CrdField field : SchemaFieldList.of(definition).all()) {
       assertThat(explanation(field.path())).as(field.path()).startsWith(field.path() + "\n");
     }
   }
@@ -90,7 +90,7 @@ class ExplanationTest {
           .contains("on change");
     }
     for (ConfigSection one : NEWEST.sections()) {
-      assertThat(explanation(one.inside())).as(one.inside()).contains(one.name());
+      assertThat(explanation(one.innerContext())).as(one.innerContext()).contains(one.name());
     }
     for (RemovedParameter one : NEWEST.obsolete()) {
       assertThat(explanation(one.context() + "/" + one.name()))

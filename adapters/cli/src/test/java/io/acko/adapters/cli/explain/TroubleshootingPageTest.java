@@ -41,7 +41,7 @@ class TroubleshootingPageTest {
   }
 
   private static String render() {
-    StatusWords terms = new StatusWords();
+    StatusGlossary terms = new StatusGlossary();
     SortedMap<String, String> rowsByKind = new TreeMap<>();
     terms
         .kinds()
@@ -52,7 +52,7 @@ class TroubleshootingPageTest {
                     "| `"
                         + term
                         + "` | "
-                        + sentence(terms.says(term))
+                        + sentence(terms.meaning(term))
                         + " | "
                         + sentence(terms.fix(term))
                         + " |\n",

@@ -2,13 +2,7 @@ package io.acko.adapters.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.crd.yaml.PrettyJson;
-import io.acko.adapters.crd.yaml.UnreadableTextException;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.port.kubernetes.ClusterReader.Event;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.ClusterEvent.Severity;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -21,6 +15,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.PrettyJson;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
 
 /** Compares the output with golden files. Regenerate them with {@code -Dpages.write=true}. */
 class StatusPrinterTest {
@@ -43,7 +43,7 @@ class StatusPrinterTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"status-open", "status-waiting", "status-none"})
-  void matchesGoldenFile(String name) throws IOException, UnreadableTextException {
+  void matchesGoldenFile(String name) throws IOException, InvalidYamlException {
     StringWriter out = new StringWriter();
     new StatusPrinter(given(name), EVENTS, NOON).print(new TextWriter(new PrintWriter(out), 100));
 
@@ -55,7 +55,7 @@ class StatusPrinterTest {
   }
 
   @Test
-  void reportsUnreadableEventsAsUnknown() throws IOException, UnreadableTextException {
+  void reportsUnreadableEventsAsUnknown() throws IOException, InvalidYamlException {
     StringWriter out = new StringWriter();
     new StatusPrinter(given("status-none"), new Reading.Unknown<>("events is forbidden"), NOON)
         .print(new TextWriter(new PrintWriter(out), 100));
@@ -64,7 +64,7 @@ class StatusPrinterTest {
   }
 
   @Test
-  void printsPhasesAndConditionsThatThisVersionDoesNotDefine() throws UnreadableTextException {
+  void printsPhasesAndConditionsThatThisVersionDoesNotDefine() throws InvalidYamlException {
     String yaml =
         """
         status:
@@ -79,7 +79,7 @@ class StatusPrinterTest {
   }
 
   @Test
-  void jsonContainsFullStatus() throws IOException, UnreadableTextException {
+  void jsonContainsFullStatus() throws IOException, InvalidYamlException {
     JsonObject object = given("status-open");
 
     JsonObject document = StatusDocument.of(object, EVENTS);
@@ -90,7 +90,7 @@ class StatusPrinterTest {
         .isEqualTo(document);
   }
 
-  private static JsonObject given(String name) throws IOException, UnreadableTextException {
+  private static JsonObject given(String name) throws IOException, InvalidYamlException {
     Path file = RESOURCES.resolve("given/" + name + ".yaml");
     return YamlCodec.read(name, Files.readString(file)).getFirst().object();
   }

@@ -19,24 +19,24 @@ public enum ChangeEffect {
   STATUS("written by the operator; manual changes are overwritten"),
   NO_EFFECT("accepted for compatibility; has no effect");
 
-  private final String sentence;
+  private final String description;
 
   ChangeEffect(String sentence) {
-    this.sentence = sentence;
+    this.description = sentence;
   }
 
   /** Returns the description shown to users. */
-  public String sentence() {
-    return sentence;
+  public String description() {
+    return description;
   }
 
   /** Returns the short label used in the field reference. */
-  public String words() {
+  public String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
   /** Returns the name used in {@code field-effects.properties}. */
-  String word() {
+  String propertyValue() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

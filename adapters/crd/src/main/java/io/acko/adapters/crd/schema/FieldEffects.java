@@ -48,7 +48,7 @@ final class FieldEffects {
 
   private static Optional<ChangeEffect> effect(String word) {
     return Arrays.stream(ChangeEffect.values())
-        .filter(effect -> effect.word().equals(word.strip()))
+        .filter(effect -> effect.propertyValue().equals(word.strip()))
         .findFirst();
   }
 }

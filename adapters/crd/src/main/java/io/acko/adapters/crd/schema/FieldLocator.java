@@ -46,7 +46,7 @@ final class FieldLocator {
   }
 
   private void search(String path, Schema schema) {
-    boolean freeForm = schema.isOpen() && path.contains(".");
+    boolean freeForm = schema.isFreeForm() && path.contains(".");
     if (freeForm || EXCLUDED.contains(path)) {
       return;
     }
@@ -57,7 +57,7 @@ final class FieldLocator {
         if (known.equals(CONFIG)) {
           found.add(here + "." + name);
         }
-      } else if (known.equals(name) && ScalarCheck.fault(inner, value).isEmpty()) {
+      } else if (known.equals(name) && ValueValidator.violation(inner, value).isEmpty()) {
         found.add(here);
       }
       search(here, inner);

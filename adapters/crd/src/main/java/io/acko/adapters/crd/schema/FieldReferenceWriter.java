@@ -27,9 +27,9 @@ public final class FieldReferenceWriter {
         .forEach(
             effect ->
                 page.append("| ")
-                    .append(effect.words())
+                    .append(effect.label())
                     .append(" | ")
-                    .append(effect.sentence())
+                    .append(effect.description())
                     .append(" |\n"));
     page.append("| by field | depends on the nested field |\n");
     section(page, "AerospikeCluster: spec", CustomResourceDefinitions.CLUSTERS, "spec.");
@@ -61,28 +61,28 @@ public final class FieldReferenceWriter {
     return path.startsWith(RACK_STORAGE) || path.startsWith(OVERRIDES) || path.startsWith(SNAPSHOT);
   }
 
-  private static String row(Field field, Set<ChangeEffect> effects) {
+  private static String row(CrdField field, Set<ChangeEffect> effects) {
     return List.of(
             "`" + field.path() + "`" + (field.required() ? " *" : ""),
             field.type(),
             values(field),
-            effects.size() > 1 ? "by field" : field.effect().words(),
+            effects.size() > 1 ? "by field" : field.effect().label(),
             field.description())
         .stream()
         .map(cell -> cell.replace("|", "\\|"))
         .collect(Collectors.joining(" | ", "| ", " |\n"));
   }
 
-  private static String values(Field field) {
+  private static String values(CrdField field) {
     List<String> values = new ArrayList<>();
-    if (!field.choices().isEmpty()) {
-      values.add(String.join(", ", field.choices()));
+    if (!field.allowedValues().isEmpty()) {
+      values.add(String.join(", ", field.allowedValues()));
     }
     field
         .limits()
         .map(limits -> limits.replaceFirst("matching .*", "fixed format"))
         .ifPresent(values::add);
-    field.fallback().ifPresent(value -> values.add("default " + value));
+    field.defaultValue().ifPresent(value -> values.add("default " + value));
     return String.join("; ", values);
   }
 }

@@ -1,16 +1,16 @@
 package io.acko.adapters.crd.schema;
 
-import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.crd.yaml.UnreadableTextException;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 
 /** The OpenAPI schema of one CRD field. */
 record Schema(JsonObject node) {
@@ -57,7 +57,7 @@ record Schema(JsonObject node) {
   private static JsonObject parsed(String text) {
     try {
       return YamlCodec.read("definition", text).getFirst().object();
-    } catch (UnreadableTextException e) {
+    } catch (InvalidYamlException e) {
       throw new IllegalStateException("cannot parse the generated CRD: " + e.getMessage());
     }
   }
@@ -89,16 +89,16 @@ record Schema(JsonObject node) {
     return node.list("required").texts();
   }
 
-  List<String> choices() {
+  List<String> allowedValues() {
     return node.list("enum").texts();
   }
 
   /** Whether unknown fields are preserved. */
-  boolean isOpen() {
+  boolean isFreeForm() {
     return isTrue("x-kubernetes-preserve-unknown-fields");
   }
 
-  Optional<JsonValue> fallback() {
+  Optional<JsonValue> defaultValue() {
     return node.get("default");
   }
 

@@ -11,17 +11,17 @@ public final class SchemaDefaults {
   private SchemaDefaults() {}
 
   /** Returns the object with a default for every missing field whose parent exists. */
-  public static JsonObject complete(CustomResourceDefinitions definition, JsonObject object) {
+  public static JsonObject apply(CustomResourceDefinitions definition, JsonObject object) {
     return map(Schema.of(definition), object);
   }
 
-  private static JsonValue complete(Schema schema, JsonValue value) {
+  private static JsonValue apply(Schema schema, JsonValue value) {
     if (value instanceof JsonObject map) {
       return map(schema, map);
     }
     Optional<Schema> item = schema.items();
     return value instanceof JsonArray list && item.isPresent()
-        ? JsonArray.of(list.items().stream().map(one -> complete(item.get(), one)).toList())
+        ? JsonArray.of(list.items().stream().map(one -> apply(item.get(), one)).toList())
         : value;
   }
 
@@ -29,15 +29,15 @@ public final class SchemaDefaults {
     JsonObject result = map;
     for (String name : schema.properties().entries().keySet()) {
       Optional<Schema> inner = schema.property(name);
-      Optional<JsonValue> value = map.get(name).or(() -> inner.flatMap(Schema::fallback));
+      Optional<JsonValue> value = map.get(name).or(() -> inner.flatMap(Schema::defaultValue));
       if (inner.isPresent() && value.isPresent()) {
-        result = result.with(name, complete(inner.get(), value.get()));
+        result = result.with(name, apply(inner.get(), value.get()));
       }
     }
     Optional<Schema> free = schema.values();
     if (free.isPresent()) {
       for (var entry : map.entries().entrySet()) {
-        result = result.with(entry.getKey(), complete(free.get(), entry.getValue()));
+        result = result.with(entry.getKey(), apply(free.get(), entry.getValue()));
       }
     }
     return result;

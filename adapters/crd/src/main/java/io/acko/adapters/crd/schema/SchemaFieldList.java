@@ -14,7 +14,7 @@ import java.util.Set;
 /** All fields of one CRD, parents before their children. */
 public final class SchemaFieldList {
   private final String kind;
-  private final List<Field> all = new ArrayList<>();
+  private final List<CrdField> all = new ArrayList<>();
 
   private SchemaFieldList(String kind) {
     this.kind = kind;
@@ -32,27 +32,27 @@ public final class SchemaFieldList {
     return fields;
   }
 
-  public List<Field> all() {
+  public List<CrdField> all() {
     return List.copyOf(all);
   }
 
   /** Finds a field by its path, ignoring list indexes and markers. */
-  public Optional<Field> find(String input) {
+  public Optional<CrdField> find(String input) {
     String path = plain(input);
     return all.stream().filter(field -> field.plainPath().equals(path)).findFirst();
   }
 
   /** Finds the free-form field that contains this path. */
-  public Optional<Field> openAbove(String input) {
+  public Optional<CrdField> enclosingFreeFormField(String input) {
     String path = plain(input);
     return all.stream()
-        .filter(Field::open)
+        .filter(CrdField::freeForm)
         .filter(field -> path.startsWith(field.plainPath() + "."))
         .findFirst();
   }
 
   /** Returns the direct children of a field. */
-  public List<Field> inside(Field outer) {
+  public List<CrdField> children(CrdField outer) {
     String prefix = outer.path();
     return all.stream()
         .filter(field -> field.path().startsWith(prefix) && !field.path().equals(prefix))
@@ -62,7 +62,7 @@ public final class SchemaFieldList {
   }
 
   /** Returns the change effects of a field and all its descendants. */
-  public Set<ChangeEffect> effects(Field outer) {
+  public Set<ChangeEffect> effects(CrdField outer) {
     EnumSet<ChangeEffect> effects = EnumSet.of(outer.effect());
     all.stream()
         .filter(field -> field.path().startsWith(outer.path()))
@@ -74,7 +74,7 @@ public final class SchemaFieldList {
   /** Suggests paths with the same last segment or, if there are none, with a similar spelling. */
   public List<String> similar(String input) {
     String path = plain(input);
-    List<String> known = all.stream().map(Field::plainPath).distinct().toList();
+    List<String> known = all.stream().map(CrdField::plainPath).distinct().toList();
     String last = path.substring(path.lastIndexOf('.') + 1);
     List<String> sameEnd = known.stream().filter(one -> ("." + one).endsWith("." + last)).toList();
     return sameEnd.isEmpty() ? NameSuggestions.nearest(path, known) : sameEnd;
@@ -94,7 +94,7 @@ public final class SchemaFieldList {
   }
 
   private void addChildren(String path, Schema schema) {
-    if (schema.isOpen() && path.contains(".")) {
+    if (schema.isFreeForm() && path.contains(".")) {
       return; // Free-form, or an embedded Kubernetes type.
     }
     addProperties(path, schema);
@@ -102,15 +102,15 @@ public final class SchemaFieldList {
     schema.values().ifPresent(value -> addChildren(path + "{}", value));
   }
 
-  private Field field(String path, Schema schema, boolean required) {
-    return new Field(
+  private CrdField field(String path, Schema schema, boolean required) {
+    return new CrdField(
         path,
         type(schema),
-        schema.fallback().map(SchemaFieldList::shown),
-        schema.choices(),
-        Limits.of(schema),
+        schema.defaultValue().map(SchemaFieldList::shown),
+        schema.allowedValues(),
+        ConstraintDescription.of(schema),
         required,
-        schema.isOpen(),
+        schema.isFreeForm(),
         schema.text("description").orElse(""),
         FieldEffects.of(kind, path));
   }

@@ -41,7 +41,7 @@ public record LineIndex(Map<String, Integer> byPath) {
   }
 
   /** Whether the document is within the depth limit, which rules out recursive aliases. */
-  static boolean canBeFollowed(Node document) {
+  static boolean isWithinDepthLimit(Node document) {
     return isAtMost(MAX_DEPTH, document);
   }
 

@@ -33,12 +33,12 @@ public record ParsedResource(String file, JsonObject object, LineIndex lines) {
    * @param path such as {@code events[1].change}
    * @param inside the object at that path, or one derived from it
    */
-  public ParsedResource part(String path, JsonObject inside) {
+  public ParsedResource nested(String path, JsonObject inside) {
     return new ParsedResource(file, inside, lines.below(path));
   }
 
   /** Returns the location of a field, such as {@code cluster.yaml:12}. */
-  public String place(String path) {
+  public String location(String path) {
     return file + ":" + lines.of(path);
   }
 }

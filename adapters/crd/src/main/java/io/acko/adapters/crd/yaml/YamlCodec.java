@@ -45,7 +45,7 @@ public final class YamlCodec {
    *
    * @param file the file name for error messages
    */
-  public static List<ParsedResource> read(String file, String text) throws UnreadableTextException {
+  public static List<ParsedResource> read(String file, String text) throws InvalidYamlException {
     LoadSettings settings =
         LoadSettings.builder()
             .setLabel(file)
@@ -55,8 +55,8 @@ public final class YamlCodec {
     List<ParsedResource> found = new ArrayList<>();
     try {
       for (Node document : new Compose(settings).composeAllFromString(text)) {
-        if (!LineIndex.canBeFollowed(document)) {
-          throw new UnreadableTextException(file + ": " + TOO_DEEP);
+        if (!LineIndex.isWithinDepthLimit(document)) {
+          throw new InvalidYamlException(file + ": " + TOO_DEEP);
         }
         // A constructor retains its objects, so each document gets a new one.
         Object plain =
@@ -64,29 +64,29 @@ public final class YamlCodec {
         add(file, JsonConverter.read(plain), LineIndex.of(document), found);
       }
     } catch (MarkedYamlEngineException e) {
-      throw new UnreadableTextException(YamlErrorExplainer.message(file, text, e));
+      throw new InvalidYamlException(YamlErrorExplainer.message(file, text, e));
     } catch (ReaderException e) {
-      throw new UnreadableTextException(YamlErrorExplainer.message(file, text, e));
+      throw new InvalidYamlException(YamlErrorExplainer.message(file, text, e));
     } catch (YamlEngineException e) {
-      throw new UnreadableTextException(
+      throw new InvalidYamlException(
           file
               + ": "
               + (e.getCause() instanceof IllegalArgumentException
                   ? "a value does not match its '!!' type tag; remove the tag"
                   : e.getMessage()));
     } catch (StackOverflowError deep) { // The library has no depth limit.
-      throw new UnreadableTextException(file + ": " + TOO_DEEP);
+      throw new InvalidYamlException(file + ": " + TOO_DEEP);
     }
     return found;
   }
 
   private static void add(String file, JsonValue value, LineIndex lines, List<ParsedResource> found)
-      throws UnreadableTextException {
+      throws InvalidYamlException {
     if (value.isEmpty()) {
       return;
     }
     if (!(value instanceof JsonObject object)) {
-      throw new UnreadableTextException(
+      throw new InvalidYamlException(
           file
               + ":"
               + lines.of("")

@@ -113,9 +113,9 @@ class ClusterMappingTest {
             .toList();
     for (int seed = 0; seed < 300; seed++) {
       GenericKubernetesResource resource = new GenericKubernetesResource();
-      JsonObject spec = new Chance(seed).mapOf(names, 2);
+      JsonObject spec = new RandomStatusGenerator(seed).mapOf(names, 2);
       resource.setAdditionalProperty("spec", JsonConverter.toJava(spec));
-      resource.setAdditionalProperty("status", JsonConverter.toJava(new Chance(seed).value(3)));
+      resource.setAdditionalProperty("status", JsonConverter.toJava(new RandomStatusGenerator(seed).value(3)));
       assertThat(ClusterMapping.read(resource).spec().document())
           .as("seed %d", seed)
           .isEqualTo(spec);

@@ -20,7 +20,7 @@ class JsonConverterTest {
   @Test
   void randomDocumentsRoundTrip() {
     for (int seed = 0; seed < 2000; seed++) {
-      JsonValue document = new Chance(seed).value(4);
+      JsonValue document = new RandomStatusGenerator(seed).value(4);
       assertThat(JsonConverter.read(JsonConverter.toTree(document)))
           .as("seed %d", seed)
           .isEqualTo(document);

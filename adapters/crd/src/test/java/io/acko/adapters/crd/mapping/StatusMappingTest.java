@@ -2,9 +2,15 @@ package io.acko.adapters.crd.mapping;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import io.acko.adapters.crd.SchemaFields;
 import io.acko.domain.breaker.CircuitBreaker;
-import io.acko.domain.breaker.Open;
+import io.acko.domain.breaker.OpenState;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -14,12 +20,6 @@ import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.OperationState;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
 
 class StatusMappingTest {
   private static final SortedMap<String, SortedMap<String, String>> SCHEMA =
@@ -28,7 +28,7 @@ class StatusMappingTest {
   @Test
   void randomStatusesRoundTrip() {
     for (int seed = 0; seed < 2000; seed++) {
-      ClusterStatus status = new Chance(seed).status();
+      ClusterStatus status = new RandomStatusGenerator(seed).status();
       assertThat(StatusMapping.read(StatusMapping.write(status)))
           .as("seed %d", seed)
           .isEqualTo(status);
@@ -38,7 +38,7 @@ class StatusMappingTest {
   @Test
   void writtenStatusMatchesTheSchema() {
     for (int seed = 0; seed < 2000; seed++) {
-      JsonObject written = StatusMapping.write(new Chance(seed).status());
+      JsonObject written = StatusMapping.write(new RandomStatusGenerator(seed).status());
       written.entries().forEach((name, value) -> assertFits(name, value));
     }
   }
@@ -51,7 +51,7 @@ class StatusMappingTest {
             .distinct()
             .toList();
     for (int seed = 0; seed < 1000; seed++) {
-      ClusterStatus status = StatusMapping.read(new Chance(seed).mapOf(names, 2));
+      ClusterStatus status = StatusMapping.read(new RandomStatusGenerator(seed).mapOf(names, 2));
       assertThat(StatusMapping.read(StatusMapping.write(status)))
           .as("seed %d", seed)
           .isEqualTo(status);
@@ -75,13 +75,13 @@ class StatusMappingTest {
             .put("failedPods", JsonArray.ofTexts(List.of("demo-0-1", "demo-0-1")))
             .build();
     JsonObject status = JsonObject.EMPTY.with("operationStatus", stored);
-    OperationState run = StatusMapping.read(status).ledger().operation().orElseThrow();
+    OperationState run = StatusMapping.read(status).operatorState().operation().orElseThrow();
 
-    assertThat(run.isUnderWay()).isTrue();
+    assertThat(run.isInProgress()).isTrue();
     assertThat(run.kind()).isEqualTo(OperationKind.WARM_RESTART);
     assertThat(run.completed()).containsExactly("demo-0-0");
     assertThat(run.failed()).containsExactly("demo-0-1");
-    assertThat(run.due()).isEmpty();
+    assertThat(run.pendingPods()).isEmpty();
   }
 
   @Test
@@ -96,7 +96,7 @@ class StatusMappingTest {
         StatusMapping.read(JsonObject.EMPTY.with("circuitBreaker", stored)).breaker();
     assertThat(breaker.state())
         .isInstanceOfSatisfying(
-            Open.class,
+            OpenState.class,
             open -> {
               assertThat(open.nextTrial()).isEqualTo(Instant.EPOCH);
               assertThat(open.failures()).isZero();
@@ -139,7 +139,7 @@ class StatusMappingTest {
           "current": {"type": "Restart", "reason": "Unknown"}}}
         """);
 
-    DisruptionState state = StatusMapping.read(stored).ledger().disruption();
+    DisruptionState state = StatusMapping.read(stored).operatorState().disruption();
 
     assertThat(state.lastStable()).isEmpty();
     assertThat(state.current()).isEmpty();

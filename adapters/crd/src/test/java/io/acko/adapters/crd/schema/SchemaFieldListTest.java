@@ -32,7 +32,7 @@ class SchemaFieldListTest {
     "spec.monitoring.metricLabels, map of strings, RESTART"
   })
   void findsFieldsWithOrWithoutListIndexes(String path, String type, ChangeEffect effect) {
-    Field field = CLUSTER.find(path).orElseThrow();
+    CrdField field = CLUSTER.find(path).orElseThrow();
     assertThat(field.type()).isEqualTo(type);
     assertThat(field.effect()).isEqualTo(effect);
     assertThat(field.description()).isNotEmpty();
@@ -40,9 +40,9 @@ class SchemaFieldListTest {
 
   @Test
   void findsTheEnclosingFreeFormField() {
-    assertThat(CLUSTER.openAbove("spec.aerospikeConfig.service.proto-fd-max").map(Field::path))
+    assertThat(CLUSTER.enclosingFreeFormField("spec.aerospikeConfig.service.proto-fd-max").map(CrdField::path))
         .contains("spec.aerospikeConfig");
-    assertThat(CLUSTER.openAbove("spec.size")).isEmpty();
+    assertThat(CLUSTER.enclosingFreeFormField("spec.size")).isEmpty();
   }
 
   @Test
@@ -54,9 +54,9 @@ class SchemaFieldListTest {
 
   @Test
   void listsDirectChildren() {
-    Field racks = CLUSTER.find("spec.rackConfig.racks").orElseThrow();
-    assertThat(CLUSTER.inside(racks))
-        .extracting(Field::path)
+    CrdField racks = CLUSTER.find("spec.rackConfig.racks").orElseThrow();
+    assertThat(CLUSTER.children(racks))
+        .extracting(CrdField::path)
         .contains("spec.rackConfig.racks[].id")
         .doesNotContain("spec.rackConfig.racks[].podSpec.affinity");
   }

@@ -63,16 +63,16 @@ class SpecFieldsTest {
       SchemaFieldList.of(CustomResourceDefinitions.CLUSTERS);
 
   /** The template merge turns {@code spec.overrides} into other fields before the parser runs. */
-  private static final List<Field> LEAVES =
+  private static final List<CrdField> LEAVES =
       FIELDS.all().stream()
           .filter(field -> field.path().matches("spec\\.(?!overrides).*"))
-          .filter(field -> FIELDS.inside(field).isEmpty())
+          .filter(field -> FIELDS.children(field).isEmpty())
           .toList();
 
   private static final Map<String, List<Object>> BASE_COMPONENTS =
       components(ClusterSpec.read(BASE));
 
-  private static final Map<Field, Set<String>> CHANGED_COMPONENTS =
+  private static final Map<CrdField, Set<String>> CHANGED_COMPONENTS =
       LEAVES.stream().collect(Collectors.toMap(field -> field, SpecFieldsTest::changedBy));
 
   @Test
@@ -137,7 +137,7 @@ class SpecFieldsTest {
         Doc.of("{all: [null, true, -1, 99999999999, \"\", text, [], [null, 1, []], {}, {a: []}]}")
             .list("all")
             .items();
-    for (Field field : FIELDS.all()) {
+    for (CrdField field : FIELDS.all()) {
       if (field.path().startsWith("spec.")) {
         assertThat(malformed)
             .as(field.path())
@@ -146,15 +146,15 @@ class SpecFieldsTest {
     }
   }
 
-  private static List<String> paths(Predicate<Field> condition) {
-    return LEAVES.stream().filter(condition).map(Field::path).toList();
+  private static List<String> paths(Predicate<CrdField> condition) {
+    return LEAVES.stream().filter(condition).map(CrdField::path).toList();
   }
 
-  private static boolean restartsPods(Field field) {
+  private static boolean restartsPods(CrdField field) {
     return PodSpecHash.restartsPods(field.plainPath().substring("spec.".length()));
   }
 
-  private static boolean changes(Field field, BiFunction<ClusterSpec, Rack, Object> result) {
+  private static boolean changes(CrdField field, BiFunction<ClusterSpec, Rack, Object> result) {
     return variants(field)
             .map(spec -> spec.racks().stream().map(rack -> result.apply(spec, rack)).toList())
             .distinct()
@@ -175,7 +175,7 @@ class SpecFieldsTest {
   }
 
   /** The components of the parsed spec whose values depend on a field. */
-  private static Set<String> changedBy(Field field) {
+  private static Set<String> changedBy(CrdField field) {
 
     Set<String> changed = new TreeSet<>();
     for (ClusterSpec spec : variants(field).toList()) {
@@ -218,11 +218,11 @@ class SpecFieldsTest {
     }
   }
 
-  private static Stream<ClusterSpec> variants(Field field) {
+  private static Stream<ClusterSpec> variants(CrdField field) {
     String values =
         switch (field.type()) {
           case "string" ->
-              field.choices().isEmpty() ? "[a, 1s, \"22:00\"]" : field.choices().toString();
+              field.allowedValues().isEmpty() ? "[a, 1s, \"22:00\"]" : field.allowedValues().toString();
           case "integer" -> "[3, 4]";
           case "boolean" -> "[true, false]";
           case "int-or-string" -> "[3, \"50%\"]";
@@ -233,7 +233,7 @@ class SpecFieldsTest {
         .map(value -> specWith(field, value));
   }
 
-  private static ClusterSpec specWith(Field field, JsonValue value) {
+  private static ClusterSpec specWith(CrdField field, JsonValue value) {
     List<String> path = List.of(field.path().substring("spec.".length()).split("\\."));
     return ClusterSpec.read(put(BASE, path, value).asMap());
   }

@@ -10,33 +10,33 @@ import org.junit.jupiter.api.Test;
 class YamlCodecTest {
 
   @Test
-  void readsAllDocumentsAndSkipsEmptyOnes() throws UnreadableTextException {
+  void readsAllDocumentsAndSkipsEmptyOnes() throws InvalidYamlException {
     List<ParsedResource> found =
         YamlCodec.read("f", "---\nkind: A\n---\n---\n# none\n---\nkind: B\n");
     assertThat(found).extracting(ParsedResource::kind).containsExactly("A", "B");
   }
 
   @Test
-  void reportsLineOfFieldOrNearestAncestor() throws UnreadableTextException {
+  void reportsLineOfFieldOrNearestAncestor() throws InvalidYamlException {
     ParsedResource given =
         YamlCodec.read("c.yaml", "# a remark\nkind: A\nspec:\n  list:\n    - id: 1\n    - id: 2\n")
             .getFirst();
-    assertThat(given.place("spec.list[1].id")).isEqualTo("c.yaml:6");
-    assertThat(given.place("spec.list[1].size")).isEqualTo("c.yaml:6");
-    assertThat(given.place("spec.other.deep[3].x")).isEqualTo("c.yaml:3");
-    assertThat(given.place("")).isEqualTo("c.yaml:2");
+    assertThat(given.location("spec.list[1].id")).isEqualTo("c.yaml:6");
+    assertThat(given.location("spec.list[1].size")).isEqualTo("c.yaml:6");
+    assertThat(given.location("spec.other.deep[3].x")).isEqualTo("c.yaml:3");
+    assertThat(given.location("")).isEqualTo("c.yaml:2");
   }
 
   @Test
-  void expandsListsAndKeepsLineNumbers() throws UnreadableTextException {
+  void expandsListsAndKeepsLineNumbers() throws InvalidYamlException {
     List<ParsedResource> found =
         YamlCodec.read("f", "kind: List\nitems:\n- kind: A\n- kind: B\n  spec:\n    size: 3\n");
     assertThat(found).extracting(ParsedResource::kind).containsExactly("A", "B");
-    assertThat(found.getLast().place("spec.size")).isEqualTo("f:6");
+    assertThat(found.getLast().location("spec.size")).isEqualTo("f:6");
   }
 
   @Test
-  void readsJson() throws UnreadableTextException {
+  void readsJson() throws InvalidYamlException {
     assertThat(YamlCodec.read("f", "{\"kind\": \"A\", \"n\": 1}").getFirst().object().text("n"))
         .contains("1");
   }
@@ -44,13 +44,13 @@ class YamlCodecTest {
   @Test
   void reportsTheLocationOfErrors() {
     assertThatThrownBy(() -> YamlCodec.read("c.yaml", "kind: A\n  spec: {\n"))
-        .isInstanceOf(UnreadableTextException.class)
+        .isInstanceOf(InvalidYamlException.class)
         .hasMessageStartingWith("c.yaml:2:7: ");
     assertThatThrownBy(() -> YamlCodec.read("c.yaml", "kind: A\nkind: B\n"))
-        .isInstanceOf(UnreadableTextException.class)
+        .isInstanceOf(InvalidYamlException.class)
         .hasMessageContaining("kind");
     assertThatThrownBy(() -> YamlCodec.read("c.yaml", "just words"))
-        .isInstanceOf(UnreadableTextException.class)
+        .isInstanceOf(InvalidYamlException.class)
         .hasMessageContaining("c.yaml:1")
         .hasMessageContaining("just words");
   }
@@ -58,11 +58,11 @@ class YamlCodecTest {
   @Test
   void rejectsRecursiveAliases() {
     assertThatThrownBy(() -> YamlCodec.read("c.yaml", "&a {x: *a}"))
-        .isInstanceOf(UnreadableTextException.class);
+        .isInstanceOf(InvalidYamlException.class);
   }
 
   @Test
-  void writesKindFirstAndMultilineStringsAsBlocks() throws UnreadableTextException {
+  void writesKindFirstAndMultilineStringsAsBlocks() throws InvalidYamlException {
     String text =
         "---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndata:\n  f: |\n    one {\n"
             + "    \ttwo \"3\"\n    }\n  n: '3'\n";

@@ -43,7 +43,7 @@ class YamlErrorExplainerTest {
           """)
   void reportsPositionAndFix(String text, String error) {
     assertThatThrownBy(() -> YamlCodec.read("f", text.replace('/', '\n').replace('~', '\t')))
-        .isInstanceOf(UnreadableTextException.class)
+        .isInstanceOf(InvalidYamlException.class)
         .hasMessageStartingWith("f:" + error);
   }
 
@@ -73,7 +73,7 @@ class YamlErrorExplainerTest {
     try {
       YamlCodec.read("f", text);
       return Optional.empty();
-    } catch (UnreadableTextException broken) {
+    } catch (InvalidYamlException broken) {
       return Optional.of(String.valueOf(broken.getMessage()));
     }
   }

@@ -29,7 +29,7 @@ public record ApiPath(String text) {
   }
 
   /** Returns the path of a cluster-scoped object. */
-  public static ApiPath ofNoNamespace(String apiVersion, String plural, String name) {
+  public static ApiPath clusterScoped(String apiVersion, String plural, String name) {
     return new ApiPath(root(apiVersion) + "/" + plural).below(name);
   }
 

@@ -17,7 +17,7 @@ public sealed interface ApiResponse {
   }
 
   /** An error response from the API server or a proxy. */
-  record Rejected(int code, Optional<Duration> waiting, JsonObject status) implements ApiResponse {
+  record Rejected(int code, Optional<Duration> retryAfterHeader, JsonObject status) implements ApiResponse {
 
     public String reason() {
       return status.text("reason").orElse("");
@@ -42,7 +42,7 @@ public sealed interface ApiResponse {
 
     /** Returns the Retry-After delay from the header or the body. */
     Optional<Duration> retryAfter() {
-      return waiting.or(
+      return retryAfterHeader.or(
           () ->
               status
                   .map("details")
@@ -53,5 +53,5 @@ public sealed interface ApiResponse {
   }
 
   /** No response arrived. The request may have been applied. */
-  record Unanswered(Throwable cause) implements ApiResponse {}
+  record NoResponse(Throwable cause) implements ApiResponse {}
 }

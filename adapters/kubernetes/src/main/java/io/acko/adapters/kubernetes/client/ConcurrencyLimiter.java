@@ -40,8 +40,8 @@ public final class ConcurrencyLimiter {
   }
 
   /** Waits for a permit, then sends the request with the remaining timeout. */
-  ApiResponse inTurn(Duration timeout, Function<Duration, ApiResponse> request) {
-    boolean requiresLease = leaderOnly || leadership.holds();
+  ApiResponse execute(Duration timeout, Function<Duration, ApiResponse> request) {
+    boolean requiresLease = leaderOnly || leadership.isLeader();
     long begin = System.nanoTime();
     try {
       // Leave half of the timeout for the response. A request sent any later would only add load.
@@ -50,10 +50,10 @@ public final class ConcurrencyLimiter {
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-      return new ApiResponse.Unanswered(stopped);
+      return new ApiResponse.NoResponse(stopped);
     }
     try {
-      if (requiresLease && !leadership.holds()) {
+      if (requiresLease && !leadership.isLeader()) {
         return unsent("the Lease has expired");
       }
       Duration left = timeout.minusMillis(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
@@ -64,6 +64,6 @@ public final class ConcurrencyLimiter {
   }
 
   private static ApiResponse unsent(String why) {
-    return new ApiResponse.Unanswered(new TimeoutException("the request was not sent: " + why));
+    return new ApiResponse.NoResponse(new TimeoutException("the request was not sent: " + why));
   }
 }

@@ -40,7 +40,7 @@ public final class KubernetesClients {
   }
 
   /** Returns whether a kubeconfig or an in-cluster configuration is available. */
-  static boolean leadsSomewhere(Optional<Path> kubeconfig) {
+  static boolean isConfigured(Optional<Path> kubeconfig) {
     return kubeconfig.isPresent() || !isFallback(autoConfigured());
   }
 

@@ -49,10 +49,10 @@ public final class KubernetesFailureMapper {
         case ApiResponse.Accepted done ->
             new StepOutcome.Done(done.version().orElse(ResourceVersion.ZERO));
         case Rejected response -> outcome(response);
-        case ApiResponse.Unanswered unanswered -> outcome(unanswered);
+        case ApiResponse.NoResponse unanswered -> outcome(unanswered);
       };
     } catch (RuntimeException e) {
-      return outcome(new ApiResponse.Unanswered(e));
+      return outcome(new ApiResponse.NoResponse(e));
     }
   }
 
@@ -74,7 +74,7 @@ public final class KubernetesFailureMapper {
     };
   }
 
-  public StepOutcome outcome(ApiResponse.Unanswered unanswered) {
+  public StepOutcome outcome(ApiResponse.NoResponse unanswered) {
     return failed(failure(unanswered.cause()));
   }
 
@@ -105,7 +105,7 @@ public final class KubernetesFailureMapper {
   private static StepOutcome badRequest(Rejected response) {
     boolean invalidBody = response.code() == 413 || MALFORMED.matcher(response.message()).find();
     return invalidBody
-        ? rejected(FailureReason.REFUSED_BY_API_SERVER, response)
+        ? rejected(FailureReason.REJECTED_BY_API_SERVER, response)
         : unexpected(response);
   }
 
@@ -114,7 +114,7 @@ public final class KubernetesFailureMapper {
       return new StepOutcome.Conflict(truncate(response.message()));
     }
     if (response.message().contains(NOT_RESIZABLE)) {
-      return rejected(FailureReason.REFUSED_BY_API_SERVER, response);
+      return rejected(FailureReason.REJECTED_BY_API_SERVER, response);
     }
     boolean quota =
         response.message().contains("exceeded quota")
@@ -148,7 +148,7 @@ public final class KubernetesFailureMapper {
         ? new StepOutcome.Conflict(truncate(response.message()))
         : failed(
             new Failure.Rejected(
-                FailureReason.REFUSED_BY_API_SERVER,
+                FailureReason.REJECTED_BY_API_SERVER,
                 truncate(
                     response.causes().isEmpty() ? response.message() : causes(response).strip())));
   }
@@ -167,7 +167,7 @@ public final class KubernetesFailureMapper {
     boolean internal = response.message().startsWith("Internal error occurred: ");
     return rejected(
         !internal && MALFORMED.matcher(response.message()).find()
-            ? FailureReason.REFUSED_BY_API_SERVER
+            ? FailureReason.REJECTED_BY_API_SERVER
             : FailureReason.API_SERVER_ERROR,
         response);
   }

@@ -42,12 +42,12 @@ public record KubernetesSettings(
   }
 
   /** Returns whether a kubeconfig or an in-cluster configuration is available. */
-  public static boolean leadsSomewhere(Optional<Path> kubeconfig) {
-    return KubernetesClients.leadsSomewhere(kubeconfig);
+  public static boolean isConfigured(Optional<Path> kubeconfig) {
+    return KubernetesClients.isConfigured(kubeconfig);
   }
 
   /** Returns the defaults: all namespaces and a request timeout of 10 seconds. */
-  public static KubernetesSettings usual(
+  public static KubernetesSettings defaults(
       Optional<Path> kubeconfig, LeaseSettings lease, String version) {
     return new KubernetesSettings(
         kubeconfig,
@@ -62,7 +62,7 @@ public record KubernetesSettings(
   }
 
   /** Returns a copy with a different request timeout. */
-  public KubernetesSettings within(Duration timeout) {
+  public KubernetesSettings withRequestTimeout(Duration timeout) {
     return new KubernetesSettings(
         kubeconfig,
         namespaces,
@@ -139,7 +139,7 @@ public record KubernetesSettings(
     }
 
     /** Returns the defaults: duration 15 s, renew deadline 10 s, retry period 2 s. */
-    public static LeaseSettings usual(String namespace, String identity) {
+    public static LeaseSettings defaults(String namespace, String identity) {
       return new LeaseSettings(
           namespace,
           NAME,

@@ -21,7 +21,7 @@ public final class RequestMetrics {
 
   /** Receives the counters. */
   @FunctionalInterface
-  public interface Teller {
+  public interface CountConsumer {
 
     /**
      * Receives one counter.
@@ -30,14 +30,14 @@ public final class RequestMetrics {
      * @param resource the resource and subresource
      * @param code the HTTP status code, or {@code none} if there was no response
      */
-    void tell(String verb, String resource, String code, long count);
+    void accept(String verb, String resource, String code, long count);
   }
 
   /** Passes every counter to the consumer. */
-  public void each(Teller consumer) {
+  public void each(CountConsumer consumer) {
     counts.forEach(
         (row, count) ->
-            consumer.tell(row.kind().verb(), row.kind().resource(), row.code(), count.sum()));
+            consumer.accept(row.kind().verb(), row.kind().resource(), row.code(), count.sum()));
   }
 
   Interceptor interceptor() {

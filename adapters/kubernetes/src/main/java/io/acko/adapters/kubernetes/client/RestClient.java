@@ -96,7 +96,7 @@ public final class RestClient {
   }
 
   private ApiResponse inTurn(HttpRequest.Builder request) {
-    return limit.inTurn(
+    return limit.execute(
         timeout,
         left -> execute(request.timeout(left.toMillis(), TimeUnit.MILLISECONDS).build(), left));
   }
@@ -107,14 +107,14 @@ public final class RestClient {
     try {
       return convert(sent.get(left.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS));
     } catch (ExecutionException failed) {
-      return new ApiResponse.Unanswered(Optional.ofNullable(failed.getCause()).orElse(failed));
+      return new ApiResponse.NoResponse(Optional.ofNullable(failed.getCause()).orElse(failed));
     } catch (TimeoutException late) {
       sent.cancel(true);
-      return new ApiResponse.Unanswered(late);
+      return new ApiResponse.NoResponse(late);
     } catch (InterruptedException stopped) {
       sent.cancel(true);
       Thread.currentThread().interrupt();
-      return new ApiResponse.Unanswered(stopped);
+      return new ApiResponse.NoResponse(stopped);
     }
   }
 

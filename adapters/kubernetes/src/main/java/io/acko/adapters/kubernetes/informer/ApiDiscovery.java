@@ -29,12 +29,12 @@ final class ApiDiscovery {
   }
 
   boolean isServed(ObjectKind kind) {
-    return !kind.mayBeUnserved() || servedByKind.getOrDefault(kind, false);
+    return !kind.mayBeUninstalled() || servedByKind.getOrDefault(kind, false);
   }
 
   /** Returns true only if the kind is known to be unserved. */
   boolean isUnserved(ObjectKind kind) {
-    return kind.mayBeUnserved() && !servedByKind.getOrDefault(kind, true);
+    return kind.mayBeUninstalled() && !servedByKind.getOrDefault(kind, true);
   }
 
   Set<ObjectKind> unserved() {
@@ -42,9 +42,9 @@ final class ApiDiscovery {
   }
 
   /** Checks a kind, and returns whether the result differs from an earlier one. */
-  boolean ask(ObjectKind kind) {
+  boolean discover(ObjectKind kind) {
     try {
-      factory.glanceAt(kind);
+      factory.listOne(kind);
       return update(kind, true);
     } catch (KubernetesClientException e) {
       if (e.getCode() == NOT_FOUND || e.getCode() == FORBIDDEN) {

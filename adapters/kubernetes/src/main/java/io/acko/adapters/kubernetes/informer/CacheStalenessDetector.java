@@ -16,23 +16,23 @@ import java.util.TreeMap;
  */
 final class CacheStalenessDetector {
   /** How long a watch may be idle before the cache is compared with a list. */
-  static final Duration QUIET = Duration.ofMinutes(5);
+  static final Duration MAX_IDLE = Duration.ofMinutes(5);
 
   /** The interval between lists. A watch event normally arrives in less than a second. */
-  static final Duration AGAIN = Duration.ofMinutes(1);
+  static final Duration LIST_INTERVAL = Duration.ofMinutes(1);
 
   private Instant verifiedAt;
   private Instant compared = Instant.MIN;
   private String version = "";
   private Map<String, String> missed = Map.of();
-  private Optional<String> behind = Optional.empty();
+  private Optional<String> staleObject = Optional.empty();
 
   CacheStalenessDetector(Instant begin) {
     verifiedAt = begin;
   }
 
   /** Records the informer's last synced resource version. */
-  synchronized void at(String seen, Instant now) {
+  synchronized void onSync(String seen, Instant now) {
     if (!seen.equals(version)) {
       version = seen;
       markVerified(now);
@@ -40,8 +40,8 @@ final class CacheStalenessDetector {
   }
 
   synchronized boolean isDue(Instant now) {
-    return !now.isBefore(verifiedAt.plus(QUIET))
-        && (compared.equals(Instant.MIN) || !now.isBefore(compared.plus(AGAIN)));
+    return !now.isBefore(verifiedAt.plus(MAX_IDLE))
+        && (compared.equals(Instant.MIN) || !now.isBefore(compared.plus(LIST_INTERVAL)));
   }
 
   /** Compares the listed resource versions, by object name, with those cached after the list. */
@@ -62,7 +62,7 @@ final class CacheStalenessDetector {
       markVerified(now);
       return;
     }
-    behind =
+    staleObject =
         differs.entrySet().stream()
             .filter(one -> one.getValue().equals(missed.get(one.getKey())))
             .map(Map.Entry::getKey)
@@ -73,7 +73,7 @@ final class CacheStalenessDetector {
   private void markVerified(Instant now) {
     verifiedAt = now;
     missed = Map.of();
-    behind = Optional.empty();
+    staleObject = Optional.empty();
   }
 
   /** Returns the time since the cache was last known to be up to date. */
@@ -83,7 +83,7 @@ final class CacheStalenessDetector {
   }
 
   /** Returns an object whose cached version is known to be stale. */
-  synchronized Optional<String> behind() {
-    return behind;
+  synchronized Optional<String> staleObject() {
+    return staleObject;
   }
 }

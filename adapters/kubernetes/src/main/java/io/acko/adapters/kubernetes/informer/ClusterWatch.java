@@ -20,7 +20,7 @@ public interface ClusterWatch extends AutoCloseable {
   boolean synced();
 
   /** Returns whether every informer currently has an open watch. */
-  boolean following();
+  boolean isWatching();
 
   /** Returns, by kind, the time since the cache was last known to be up to date. */
   SortedMap<String, Duration> ages();
@@ -29,7 +29,7 @@ public interface ClusterWatch extends AutoCloseable {
    * Returns an object whose updates do not reach the cache, which indicates a dead watch. Empty if
    * none is known, including while the API server is unreachable.
    */
-  Optional<String> behind();
+  Optional<String> staleObject();
 
   /**
    * Returns whether the cluster exists and matches this operator's label selector. Other clusters

@@ -29,8 +29,8 @@ public final class CompositeWatch implements ClusterWatch {
   }
 
   @Override
-  public boolean following() {
-    return clusters.following() && templates.following();
+  public boolean isWatching() {
+    return clusters.isWatching() && templates.isWatching();
   }
 
   @Override
@@ -39,8 +39,8 @@ public final class CompositeWatch implements ClusterWatch {
   }
 
   @Override
-  public Optional<String> behind() {
-    return clusters.behind();
+  public Optional<String> staleObject() {
+    return clusters.staleObject();
   }
 
   @Override

@@ -66,7 +66,7 @@ public final class InformerClusterObserver implements ClusterObserver {
   }
 
   /** Returns the cluster with only its pods. */
-  static ObservedCluster glance(
+  static ObservedCluster withPodsOnly(
       GenericKubernetesResource cluster, NamespaceInformers caches, ConversionCache conversions) {
     ClusterResource resource = conversions.cluster(cluster);
     return ObservedCluster.of(
@@ -83,19 +83,19 @@ public final class InformerClusterObserver implements ClusterObserver {
     List<ObservedPod> pods = pods(resource.uid(), caches, conversions);
     return ObservedCluster.of(resource, objects(resource, caches), pods, seenUpTo)
         .withUnserved(caches.unserved())
-        .withHosts(nodeAddresses.hosts(pods));
+        .withHosts(nodeAddresses.nodeAddresses(pods));
   }
 
   private SortedMap<ObjectRef, ObservedObject> objects(
       ClusterResource cluster, NamespaceInformers caches) {
     SortedMap<ObjectRef, ObservedObject> objects = new TreeMap<>();
-    for (ObjectKind kind : ObjectKind.followed()) {
+    for (ObjectKind kind : ObjectKind.watched()) {
       for (HasMetadata object : caches.ownedBy(cluster.uid(), kind)) {
         ObservedObject observed = conversions.read(kind, object);
         objects.put(observed.ref(), observed);
       }
     }
-    for (HasMetadata pvc : caches.claimsOf(cluster.key())) {
+    for (HasMetadata pvc : caches.pvcsOf(cluster.key())) {
       ObservedObject observed = conversions.read(ObjectKind.PERSISTENT_VOLUME_CLAIM, pvc);
       objects.put(observed.ref(), observed);
     }

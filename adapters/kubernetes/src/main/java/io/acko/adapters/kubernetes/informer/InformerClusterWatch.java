@@ -57,7 +57,7 @@ public final class InformerClusterWatch implements ClusterWatch {
         .forEach(
             caches -> handlers.put(caches, new EnqueueOwnerHandler(caches, conversions, listener)));
     handlers.forEach(NamespaceInformers::start);
-    healthChecker.start(() -> handlers.forEach(NamespaceInformers::invite), this::sweep);
+    healthChecker.start(() -> handlers.forEach(NamespaceInformers::discoverOptionalKinds), this::sweep);
   }
 
   /**
@@ -77,8 +77,8 @@ public final class InformerClusterWatch implements ClusterWatch {
   }
 
   @Override
-  public boolean following() {
-    return all().stream().allMatch(caches -> caches.unfollowed().isEmpty());
+  public boolean isWatching() {
+    return all().stream().allMatch(caches -> caches.unwatched().isEmpty());
   }
 
   @Override
@@ -95,8 +95,8 @@ public final class InformerClusterWatch implements ClusterWatch {
   }
 
   @Override
-  public Optional<String> behind() {
-    return all().stream().flatMap(caches -> caches.behind().stream()).findFirst();
+  public Optional<String> staleObject() {
+    return all().stream().flatMap(caches -> caches.staleObject().stream()).findFirst();
   }
 
   @Override
@@ -118,7 +118,7 @@ public final class InformerClusterWatch implements ClusterWatch {
             caches ->
                 caches
                     .clusters()
-                    .map(one -> InformerClusterObserver.glance(one, caches, conversions)))
+                    .map(one -> InformerClusterObserver.withPodsOnly(one, caches, conversions)))
         .filter(cluster -> isSelected(cluster.resource().key()))
         .toList();
   }

@@ -125,7 +125,7 @@ final class InformerFactory {
   }
 
   /** Lists at most one object. Throws if the API server rejects the request. */
-  void glanceAt(ObjectKind kind) {
+  void listOne(ObjectKind kind) {
     page(kind, "", 1);
   }
 

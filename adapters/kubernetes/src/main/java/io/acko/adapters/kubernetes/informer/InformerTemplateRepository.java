@@ -43,7 +43,7 @@ public final class InformerTemplateRepository implements TemplateRepository {
   public void start(Consumer<String> changed) {
     informer
         .addEventHandler(new ChangeHandler(changed))
-        .itemStore(new StrippingStore<>())
+        .itemStore(new ManagedFieldsStrippingStore<>())
         // By default, an informer stops if the API server is down at startup.
         .exceptionHandler((started, failure) -> true)
         .start();
@@ -53,7 +53,7 @@ public final class InformerTemplateRepository implements TemplateRepository {
     return informer.hasSynced();
   }
 
-  boolean following() {
+  boolean isWatching() {
     return informer.isWatching();
   }
 

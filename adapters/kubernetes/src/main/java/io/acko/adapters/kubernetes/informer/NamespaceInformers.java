@@ -58,7 +58,7 @@ final class NamespaceInformers {
   NamespaceInformers(InformerFactory factory, Instant begin) {
     this.factory = factory;
     served = new ApiDiscovery(factory);
-    for (ObjectKind kind : ObjectKind.followed()) {
+    for (ObjectKind kind : ObjectKind.watched()) {
       detectors.put(kind, new CacheStalenessDetector(begin));
     }
     clusters = factory.clusters();
@@ -66,7 +66,7 @@ final class NamespaceInformers {
     pods = factory.owned(Pod.class);
     claims = factory.owned(PersistentVolumeClaim.class);
     informers = new EnumMap<>(ObjectKind.class);
-    for (ObjectKind kind : ObjectKind.followed()) {
+    for (ObjectKind kind : ObjectKind.watched()) {
       informers.put(
           kind,
           switch (kind) {
@@ -89,19 +89,19 @@ final class NamespaceInformers {
     informers.forEach(
         (kind, informer) -> {
           if (kind != ObjectKind.AEROSPIKE_CLUSTER) {
-            prepare(informer, new StrippingStore<>(), handler);
+            prepare(informer, new ManagedFieldsStrippingStore<>(), handler);
           }
         });
-    prepare(clusters, new StrippingStore<>(), handler);
+    prepare(clusters, new ManagedFieldsStrippingStore<>(), handler);
     clusters.exceptionHandler((_, failure) -> factory.retriesAfter(failure));
     Function<GenericKubernetesResource, List<String>> template =
         cluster ->
-            TemplateResolver.nameIn(ClusterMapping.read(cluster).written()).stream().toList();
+            TemplateResolver.nameIn(ClusterMapping.read(cluster).rawSpec()).stream().toList();
     clusters.addIndexers(Map.of(BY_TEMPLATE, template));
     Function<PersistentVolumeClaim, List<String>> instance = NamespaceInformers::instance;
     claims.addIndexers(Map.of(BY_INSTANCE, instance));
     // Runs before the informers start, so that their lists reuse its connection.
-    invite(handler);
+    discoverOptionalKinds(handler);
     informers.keySet().stream().filter(served::isServed).forEach(this::begin);
   }
 
@@ -116,10 +116,10 @@ final class NamespaceInformers {
    * Starts informers for optional kinds that are now served. Enqueues all clusters if the set of
    * served kinds has changed.
    */
-  void invite(ResourceEventHandler<HasMetadata> handler) {
+  void discoverOptionalKinds(ResourceEventHandler<HasMetadata> handler) {
     boolean changed = false;
     for (ObjectKind kind : informers.keySet()) {
-      if (kind.mayBeUnserved() && !isWatched(kind)) {
+      if (kind.mayBeUninstalled() && !isWatched(kind)) {
         changed |= ask(kind);
       }
     }
@@ -140,7 +140,7 @@ final class NamespaceInformers {
 
   private static <T extends HasMetadata> void prepare(
       SharedIndexInformer<T> informer,
-      StrippingStore<T> store,
+      ManagedFieldsStrippingStore<T> store,
       ResourceEventHandler<HasMetadata> handler) {
     Function<T, List<String>> owner = ControllingOwner::indexKey;
     informer
@@ -170,7 +170,7 @@ final class NamespaceInformers {
   }
 
   private boolean ask(ObjectKind kind) {
-    boolean changed = served.ask(kind);
+    boolean changed = served.discover(kind);
     if (served.isServed(kind)) {
       begin(kind);
     }
@@ -178,7 +178,7 @@ final class NamespaceInformers {
   }
 
   /** Returns a kind without an open watch. */
-  Optional<ObjectKind> unfollowed() {
+  Optional<ObjectKind> unwatched() {
     return firstThat(informer -> !informer.isWatching());
   }
 
@@ -204,12 +204,12 @@ final class NamespaceInformers {
   }
 
   /** Returns the kind and name of an object whose cached version is stale. */
-  Optional<String> behind() {
+  Optional<String> staleObject() {
     return detectors.entrySet().stream()
         .filter(entry -> served.isServed(entry.getKey()))
         .flatMap(
             entry ->
-                entry.getValue().behind().stream().map(name -> entry.getKey().kind() + " " + name))
+                entry.getValue().staleObject().stream().map(name -> entry.getKey().kind() + " " + name))
         .findFirst();
   }
 
@@ -228,7 +228,7 @@ final class NamespaceInformers {
     CacheStalenessDetector detector =
         detectors.computeIfAbsent(kind, _ -> new CacheStalenessDetector(now));
     Optional.ofNullable(informer.lastSyncResourceVersion())
-        .ifPresent(seen -> detector.at(seen, now));
+        .ifPresent(seen -> detector.onSync(seen, now));
     if (!informer.hasSynced() || !detector.isDue(now)) {
       return;
     }
@@ -301,7 +301,7 @@ final class NamespaceInformers {
   }
 
   /** Returns the PVCs with the cluster's instance label. The caller must verify ownership. */
-  List<PersistentVolumeClaim> claimsOf(ClusterKey cluster) {
+  List<PersistentVolumeClaim> pvcsOf(ClusterKey cluster) {
     return claims
         .getIndexer()
         .byIndex(BY_INSTANCE, Cache.namespaceKeyFunc(cluster.namespace(), cluster.name()));

@@ -5,7 +5,7 @@ import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.ApiResponse;
 import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
 import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
-import io.acko.adapters.kubernetes.client.ApiResponse.Unanswered;
+import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
 import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.domain.json.JsonObject;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
@@ -26,28 +26,28 @@ public final class ApiLeaseStore implements LeaseStore {
   }
 
   @Override
-  public Answer read() {
+  public Result read() {
     return answer(api.get(leases().below(name)));
   }
 
   @Override
-  public Answer create(Lease lease) {
+  public Result create(Lease lease) {
     return answer(api.create(leases(), body(lease, null)));
   }
 
   @Override
-  public Answer replace(Lease lease) {
+  public Result replace(Lease lease) {
 
     return answer(api.replace(leases().below(name), body(lease, lease.version().text())));
   }
 
-  private static Answer answer(ApiResponse answer) {
+  private static Result answer(ApiResponse answer) {
     return switch (answer) {
       case Accepted(JsonObject body) -> new Present(Lease.read(body));
       case Rejected rejected when rejected.code() == 404 -> new Absent();
-      case Rejected rejected when rejected.code() == 409 -> new Raced();
+      case Rejected rejected when rejected.code() == 409 -> new Conflict();
       case Rejected rejected -> new Unknown(rejected.message());
-      case Unanswered(Throwable cause) -> new Unknown(String.valueOf(cause));
+      case NoResponse(Throwable cause) -> new Unknown(String.valueOf(cause));
     };
   }
 

@@ -9,7 +9,7 @@ public interface LeaderElection extends AutoCloseable {
    * @param started called once, when this replica first becomes the leader
    * @param lost called once, when leadership is lost; the process must then exit
    */
-  void begin(Runnable started, Runnable lost);
+  void start(Runnable started, Runnable lost);
 
   /**
    * Releases the Lease, so that another replica can take over immediately. Call it after the last

@@ -29,12 +29,12 @@ public final class LeaderElectionLoop implements LeaderStatus, LeaderElection {
   }
 
   @Override
-  public boolean holds() {
-    return elector.holds();
+  public boolean isLeader() {
+    return elector.isLeader();
   }
 
   @Override
-  public void begin(Runnable onStarted, Runnable onLost) {
+  public void start(Runnable onStarted, Runnable onLost) {
     thread.execute(() -> keepTrying(onStarted, onLost));
   }
 
@@ -69,7 +69,7 @@ public final class LeaderElectionLoop implements LeaderStatus, LeaderElection {
       switch (elector.attempt()) {
         case ElectionState.Leading _ -> onLeading(onStarted);
         case ElectionState.Following(String holder) -> info("The Lease is held by " + holder);
-        case ElectionState.Doubtful(String why) ->
+        case ElectionState.Uncertain(String why) ->
             warn("Cannot acquire or renew the Lease: " + why);
         case ElectionState.Lost(String holder) -> onLeaseLost(holder, onLost);
       }

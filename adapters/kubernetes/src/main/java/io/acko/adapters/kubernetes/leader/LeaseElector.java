@@ -2,9 +2,9 @@ package io.acko.adapters.kubernetes.leader;
 
 import io.acko.adapters.kubernetes.client.KubernetesSettings.LeaseSettings;
 import io.acko.adapters.kubernetes.leader.LeaseStore.Absent;
-import io.acko.adapters.kubernetes.leader.LeaseStore.Answer;
+import io.acko.adapters.kubernetes.leader.LeaseStore.Result;
 import io.acko.adapters.kubernetes.leader.LeaseStore.Present;
-import io.acko.adapters.kubernetes.leader.LeaseStore.Raced;
+import io.acko.adapters.kubernetes.leader.LeaseStore.Conflict;
 import io.acko.adapters.kubernetes.leader.LeaseStore.Unknown;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
@@ -52,13 +52,13 @@ public final class LeaseElector implements LeaderStatus {
 
     record Following(String holder) implements ElectionState {}
 
-    record Doubtful(String why) implements ElectionState {}
+    record Uncertain(String why) implements ElectionState {}
 
     record Lost(String holder) implements ElectionState {}
   }
 
   @Override
-  public boolean holds() {
+  public boolean isLeader() {
     return isYoungerThan(settings.renewDeadline());
   }
 
@@ -93,7 +93,7 @@ public final class LeaseElector implements LeaderStatus {
   private synchronized void releaseLease() {
     HeldLease held = heldLease;
     heldLease = null;
-    if (held != null && store.replace(held.lease.released(time.now())) instanceof Raced) {
+    if (held != null && store.replace(held.lease.released(time.now())) instanceof Conflict) {
       releaseAfterLostResponse();
     }
   }
@@ -110,8 +110,8 @@ public final class LeaseElector implements LeaderStatus {
     Lease renewal = held.lease.renewedAt(settings.duration(), time.now());
     return switch (store.replace(renewal)) {
       case Present(Lease lease) -> leads(lease, sent);
-      case Raced _, Absent _ -> reread(held);
-      case Unknown(String why) -> new ElectionState.Doubtful(why);
+      case Conflict _, Absent _ -> reread(held);
+      case Unknown(String why) -> new ElectionState.Uncertain(why);
     };
   }
 
@@ -120,17 +120,17 @@ public final class LeaseElector implements LeaderStatus {
     return switch (store.read()) {
       case Present(Lease lease) when lease.isHeldBy(settings.identity()) -> {
         heldLease = new HeldLease(lease, held.renewed);
-        yield new ElectionState.Doubtful("the response to an earlier renewal was lost");
+        yield new ElectionState.Uncertain("the response to an earlier renewal was lost");
       }
       case Present(Lease lease) -> lost(lease.holder());
       case Absent _ -> lost("");
-      case Raced _ -> new ElectionState.Doubtful("unexpected conflict on a read");
-      case Unknown(String why) -> new ElectionState.Doubtful(why);
+      case Conflict _ -> new ElectionState.Uncertain("unexpected conflict on a read");
+      case Unknown(String why) -> new ElectionState.Uncertain(why);
     };
   }
 
   private ElectionState tryToTake() {
-    Answer answer = store.read();
+    Result answer = store.read();
     long sent = nanos.getAsLong();
     return switch (answer) {
       case Absent _ ->
@@ -142,8 +142,8 @@ public final class LeaseElector implements LeaderStatus {
               store.replace(lease.takenBy(settings.identity(), settings.duration(), time.now())),
               sent);
       case Present(Lease lease) -> new ElectionState.Following(lease.holder());
-      case Raced _ -> new ElectionState.Doubtful("unexpected conflict on a read");
-      case Unknown(String why) -> new ElectionState.Doubtful(why);
+      case Conflict _ -> new ElectionState.Uncertain("unexpected conflict on a read");
+      case Unknown(String why) -> new ElectionState.Uncertain(why);
     };
   }
 
@@ -164,20 +164,20 @@ public final class LeaseElector implements LeaderStatus {
   }
 
   /** A 404 for a create means that the namespace does not exist. */
-  private ElectionState created(Answer answer, long sent) {
+  private ElectionState created(Result answer, long sent) {
     return answer instanceof Absent
-        ? new ElectionState.Doubtful(
+        ? new ElectionState.Uncertain(
             "its namespace '"
                 + settings.namespace()
                 + "' does not exist; create it, or specify another with --lease-namespace")
         : taken(answer, sent);
   }
 
-  private ElectionState taken(Answer answer, long sent) {
+  private ElectionState taken(Result answer, long sent) {
     return switch (answer) {
       case Present(Lease lease) -> leads(lease, sent);
-      case Raced _, Absent _ -> new ElectionState.Following("another replica");
-      case Unknown(String why) -> new ElectionState.Doubtful(why);
+      case Conflict _, Absent _ -> new ElectionState.Following("another replica");
+      case Unknown(String why) -> new ElectionState.Uncertain(why);
     };
   }
 

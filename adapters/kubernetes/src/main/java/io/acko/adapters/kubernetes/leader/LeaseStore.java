@@ -3,24 +3,24 @@ package io.acko.adapters.kubernetes.leader;
 /** Stores the Lease. A write fails if the Lease has changed since it was read. */
 public interface LeaseStore {
 
-  Answer read();
+  Result read();
 
-  Answer create(Lease lease);
+  Result create(Lease lease);
 
-  Answer replace(Lease lease);
+  Result replace(Lease lease);
 
   /** The result of a request. */
-  sealed interface Answer {}
+  sealed interface Result {}
 
   /** The current Lease. */
-  record Present(Lease lease) implements Answer {}
+  record Present(Lease lease) implements Result {}
 
   /** The Lease does not exist. */
-  record Absent() implements Answer {}
+  record Absent() implements Result {}
 
   /** Another replica wrote first. */
-  record Raced() implements Answer {}
+  record Conflict() implements Result {}
 
   /** The request failed, and the state of the Lease is unknown. */
-  record Unknown(String why) implements Answer {}
+  record Unknown(String why) implements Result {}
 }

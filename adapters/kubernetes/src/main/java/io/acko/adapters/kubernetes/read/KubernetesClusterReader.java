@@ -1,14 +1,5 @@
 package io.acko.adapters.kubernetes.read;
 
-import io.acko.adapters.kubernetes.client.ApiPath;
-import io.acko.adapters.kubernetes.client.SingleRequest;
-import io.acko.application.port.kubernetes.ClusterReader;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.plan.ClusterEvent;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ObjectKind;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -16,12 +7,21 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import io.acko.adapters.kubernetes.client.ApiPath;
+import io.acko.adapters.kubernetes.client.UncachedReader;
+import io.acko.application.port.kubernetes.ClusterReader;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
 
 /** Reads a cluster and its Events with one request each. */
 public final class KubernetesClusterReader implements ClusterReader {
-  private final SingleRequest reader;
+  private final UncachedReader reader;
 
-  public KubernetesClusterReader(SingleRequest reader) {
+  public KubernetesClusterReader(UncachedReader reader) {
     this.reader = reader;
   }
 

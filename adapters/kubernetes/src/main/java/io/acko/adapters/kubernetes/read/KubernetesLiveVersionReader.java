@@ -3,7 +3,7 @@ package io.acko.adapters.kubernetes.read;
 import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
 import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
-import io.acko.adapters.kubernetes.client.ApiResponse.Unanswered;
+import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.application.port.kubernetes.LiveVersionReader;
@@ -42,7 +42,7 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
   }
 
   @Override
-  public Latest of(ClusterKey key, ObservedResourceVersions seen) {
+  public Result read(ClusterKey key, ObservedResourceVersions seen) {
     try {
       return switch (api.get(ApiPath.of(key))) {
         case Accepted(JsonObject cluster) ->
@@ -50,17 +50,17 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
                 named(key, ObjectKind.POD),
                 pods -> withStatefulSets(key, seen, sets -> stored(key, cluster, sets, pods)));
         case Rejected gone when gone.code() == NOT_FOUND ->
-            new Stored(ObservedResourceVersions.NONE);
+            new Read(ObservedResourceVersions.NONE);
         case Rejected rejected -> failed(mapper.outcome(rejected));
-        case Unanswered unanswered -> failed(mapper.outcome(unanswered));
+        case NoResponse unanswered -> failed(mapper.outcome(unanswered));
       };
     } catch (RuntimeException e) {
-      return new Unread(mapper.failure(e));
+      return new Failed(mapper.failure(e));
     }
   }
 
-  private Latest withStatefulSets(
-      ClusterKey key, ObservedResourceVersions seen, Function<List<JsonObject>, Latest> then) {
+  private Result withStatefulSets(
+      ClusterKey key, ObservedResourceVersions seen, Function<List<JsonObject>, Result> then) {
     List<ObjectRef> known =
         seen.all().keySet().stream().filter(ref -> ref.kind() == ObjectKind.STATEFUL_SET).toList();
     return listed(
@@ -68,11 +68,11 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
   }
 
   /** Reads by name any StatefulSet whose label was changed. It still belongs to the cluster. */
-  private Latest withRelabeled(
+  private Result withRelabeled(
       ClusterKey key,
       List<ObjectRef> known,
       List<JsonObject> sets,
-      Function<List<JsonObject>, Latest> then) {
+      Function<List<JsonObject>, Result> then) {
     List<JsonObject> all = new ArrayList<>(sets);
     for (ObjectRef ref : known) {
       if (sets.stream().noneMatch(set -> ref(ref.kind(), set).equals(ref))) {
@@ -82,7 +82,7 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
           case Rejected rejected -> {
             return failed(mapper.outcome(rejected));
           }
-          case Unanswered unanswered -> {
+          case NoResponse unanswered -> {
             return failed(mapper.outcome(unanswered));
           }
         }
@@ -91,7 +91,7 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
     return then.apply(all);
   }
 
-  private Latest stored(
+  private Result stored(
       ClusterKey key, JsonObject cluster, List<JsonObject> sets, List<JsonObject> pods) {
     List<JsonObject> own = ownedBy(List.of(cluster), sets);
     TreeMap<ObjectRef, ResourceVersion> versions = new TreeMap<>();
@@ -100,24 +100,24 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
     ownedBy(own, pods).forEach(pod -> versions.put(ref(ObjectKind.POD, pod), version(pod)));
     return isDeleting(cluster)
         ? withPvcs(key, versions)
-        : new Stored(new ObservedResourceVersions(versions));
+        : new Read(new ObservedResourceVersions(versions));
   }
 
-  private Latest withPvcs(ClusterKey key, TreeMap<ObjectRef, ResourceVersion> versions) {
+  private Result withPvcs(ClusterKey key, TreeMap<ObjectRef, ResourceVersion> versions) {
     ObjectKind kind = ObjectKind.PERSISTENT_VOLUME_CLAIM;
     return listed(
         named(key, kind),
         pvcs -> {
           pvcs.forEach(pvc -> versions.put(ref(kind, pvc), version(pvc)));
-          return new Stored(new ObservedResourceVersions(versions));
+          return new Read(new ObservedResourceVersions(versions));
         });
   }
 
-  private Latest listed(ApiPath path, Function<List<JsonObject>, Latest> then) {
+  private Result listed(ApiPath path, Function<List<JsonObject>, Result> then) {
     return switch (api.get(path)) {
       case Accepted(JsonObject list) -> then.apply(list.list("items").maps());
       case Rejected rejected -> failed(mapper.outcome(rejected));
-      case Unanswered unanswered -> failed(mapper.outcome(unanswered));
+      case NoResponse unanswered -> failed(mapper.outcome(unanswered));
     };
   }
 
@@ -142,8 +142,8 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
         .with("labelSelector", selector);
   }
 
-  private static Latest failed(StepOutcome outcome) {
-    return new Unread(
+  private static Result failed(StepOutcome outcome) {
+    return new Failed(
         outcome instanceof StepOutcome.Failed(Failure failure)
             ? failure
             : new Failure.Unexpected("the cached state could not be verified: " + outcome));

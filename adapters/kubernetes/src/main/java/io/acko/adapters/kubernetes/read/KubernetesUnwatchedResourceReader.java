@@ -1,11 +1,18 @@
 package io.acko.adapters.kubernetes.read;
 
-import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
 import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
-import io.acko.adapters.kubernetes.client.ApiResponse.Unanswered;
+import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Semaphore;
+import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.RestClient;
-import io.acko.adapters.kubernetes.client.SingleRequest;
+import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
@@ -18,13 +25,6 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.concurrent.Semaphore;
 
 /** Reads resources that have no informer directly from the API server. */
 public final class KubernetesUnwatchedResourceReader implements UnwatchedResourceReader {
@@ -34,22 +34,22 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
   private static final String PAGE = "50";
 
   private final RestClient api;
-  private final SingleRequest reader;
+  private final UncachedReader reader;
 
   /** Limits memory use: one failed Kubernetes node makes many clusters list Nodes at once. */
   private final Semaphore listings = new Semaphore(2, true);
 
-  public KubernetesUnwatchedResourceReader(RestClient api, SingleRequest reader) {
+  public KubernetesUnwatchedResourceReader(RestClient api, UncachedReader reader) {
     this.api = api;
     this.reader = reader;
   }
 
   @Override
-  public UnwatchedResources survey(ClusterKey cluster, UnwatchedResourceQuery query) {
+  public UnwatchedResources read(ClusterKey cluster, UnwatchedResourceQuery query) {
     TreeMap<ObjectRef, ObjectLookup> objects = new TreeMap<>();
     query.objects().forEach(ref -> objects.put(ref, lookup(cluster, ref)));
     Reading<List<JsonObject>> nodes =
-        query.machines() ? listNodesThrottled() : new Reading.Unknown<>("not requested");
+        query.listNodes() ? listNodesThrottled() : new Reading.Unknown<>("not requested");
     TreeMap<String, Reading<SortedSet<String>>> reach = new TreeMap<>();
     for (String volume : query.volumes()) {
       reach(volume, nodes).ifPresent(from -> reach.put(volume, from));
@@ -62,16 +62,16 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
     try {
       return switch (api.get(ApiPath.of(cluster, ref))) {
         case Accepted(JsonObject body) ->
-            new ObjectLookup.Found(object(ref, SingleRequest.stripped(body)));
+            new ObjectLookup.Found(object(ref, UncachedReader.stripped(body)));
         case Rejected rejected when rejected.code() == NOT_FOUND ->
             rejected.isStatus() && rejected.status().text("details", "name").isPresent()
                 ? new ObjectLookup.Absent()
                 : new ObjectLookup.KindUnknown();
-        case Rejected rejected -> new ObjectLookup.Unclear(rejected.message());
-        case Unanswered(Throwable cause) -> new ObjectLookup.Unclear(String.valueOf(cause));
+        case Rejected rejected -> new ObjectLookup.Failed(rejected.message());
+        case NoResponse(Throwable cause) -> new ObjectLookup.Failed(String.valueOf(cause));
       };
     } catch (RuntimeException e) {
-      return new ObjectLookup.Unclear(String.valueOf(e));
+      return new ObjectLookup.Failed(String.valueOf(e));
     }
   }
 
@@ -120,7 +120,7 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
   }
 
   private static JsonObject slim(JsonObject node) {
-    return SingleRequest.stripped(node)
+    return UncachedReader.stripped(node)
         .with("status", JsonObject.EMPTY.with("conditions", node.map("status").list("conditions")));
   }
 

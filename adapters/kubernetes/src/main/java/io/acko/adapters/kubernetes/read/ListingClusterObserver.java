@@ -1,9 +1,21 @@
 package io.acko.adapters.kubernetes.read;
 
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import io.acko.adapters.crd.mapping.ClusterMapping;
 import io.acko.adapters.crd.mapping.JsonConverter;
 import io.acko.adapters.kubernetes.client.ApiPath;
-import io.acko.adapters.kubernetes.client.SingleRequest;
+import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
@@ -18,35 +30,23 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.Pod;
-import java.util.Arrays;
-import java.util.Comparator;
-import java.util.EnumMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Reads a cluster with list requests instead of informers, for the CLI. Errors are reported, not
  * retried.
  */
 public final class ListingClusterObserver implements ClusterObserver {
-  private final SingleRequest reader;
+  private final UncachedReader reader;
 
-  public ListingClusterObserver(SingleRequest reader) {
+  public ListingClusterObserver(UncachedReader reader) {
     this.reader = reader;
   }
 
   @Override
   public ReadResult<ObservedCluster> observe(ClusterKey key) {
     Map<ObjectKind, JsonObject> lists = new EnumMap<>(ObjectKind.class);
-    for (ObjectKind kind : ObjectKind.followed()) {
-      switch (reader.listOfKind(path(key, kind), kind.mayBeUnserved())) {
+    for (ObjectKind kind : ObjectKind.watched()) {
+      switch (reader.listOfKind(path(key, kind), kind.mayBeUninstalled())) {
         case ReadResult.Found(JsonObject list) -> lists.put(kind, list);
         case ReadResult.NotFound<JsonObject> _ -> {}
         case ReadResult.Unknown<JsonObject>(String why) -> {
@@ -76,7 +76,7 @@ public final class ListingClusterObserver implements ClusterObserver {
   private ObservedCluster assemble(ClusterResource resource, Map<ObjectKind, JsonObject> lists) {
     SortedMap<ObjectRef, ObservedObject> objects = new TreeMap<>();
     Map<ObjectKind, ResourceVersion> seenUpTo = new EnumMap<>(ObjectKind.class);
-    for (ObjectKind kind : ObjectKind.followed()) {
+    for (ObjectKind kind : ObjectKind.watched()) {
       seenUpTo.put(kind, version(lists.getOrDefault(kind, JsonObject.EMPTY)));
       for (JsonObject item : items(lists, kind)) {
         if (belongs(kind, item, resource)) {
@@ -120,7 +120,7 @@ public final class ListingClusterObserver implements ClusterObserver {
     return lists.getOrDefault(kind, JsonObject.EMPTY).list("items").maps().stream()
         .map(item -> item.with("apiVersion", JsonValue.of(kind.apiVersion())))
         .map(item -> item.with("kind", JsonValue.of(kind.kind())))
-        .map(SingleRequest::stripped)
+        .map(UncachedReader::stripped)
         .toList();
   }
 

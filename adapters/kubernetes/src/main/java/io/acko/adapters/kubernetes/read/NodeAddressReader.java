@@ -1,29 +1,29 @@
 package io.acko.adapters.kubernetes.read;
 
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import io.acko.adapters.kubernetes.client.ApiPath;
-import io.acko.adapters.kubernetes.client.SingleRequest;
+import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.KubernetesNodeAddresses;
 import io.acko.domain.observation.ObservedPod;
-import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Reads the Kubernetes nodes of pods that wait for an access address. Nodes are not listed or
  * watched.
  */
 public final class NodeAddressReader {
-  private final SingleRequest reader;
+  private final UncachedReader reader;
 
-  public NodeAddressReader(SingleRequest reader) {
+  public NodeAddressReader(UncachedReader reader) {
     this.reader = reader;
   }
 
   /** Returns the Kubernetes node addresses for each waiting pod, by pod name. */
-  public SortedMap<String, Reading<KubernetesNodeAddresses>> hosts(List<ObservedPod> pods) {
+  public SortedMap<String, Reading<KubernetesNodeAddresses>> nodeAddresses(List<ObservedPod> pods) {
     TreeMap<String, Reading<KubernetesNodeAddresses>> hosts = new TreeMap<>();
     for (ObservedPod pod : pods) {
       if (pod.awaitsAddresses()) {
@@ -38,7 +38,7 @@ public final class NodeAddressReader {
   }
 
   private Reading<KubernetesNodeAddresses> host(String name) {
-    return switch (reader.object(ApiPath.ofNoNamespace("v1", "nodes", name), "Nodes")) {
+    return switch (reader.object(ApiPath.clusterScoped("v1", "nodes", name), "Nodes")) {
       case ReadResult.Found(JsonObject node) ->
           new Reading.Known<>(KubernetesNodeAddresses.read(node));
       case ReadResult.NotFound<JsonObject> _ ->

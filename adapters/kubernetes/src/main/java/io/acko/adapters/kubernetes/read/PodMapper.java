@@ -54,7 +54,7 @@ public final class PodMapper {
         server(pod).map(Container::getImage).orElse(""),
         ConfigHash.of(name -> annotation(meta, name), copiedConfigHash(pod)),
         text(meta.getAnnotations(), ObjectNames.POD_SPEC_HASH),
-        text(meta.getAnnotations(), ObjectNames.KEEPS_OFF));
+        text(meta.getAnnotations(), ObjectNames.BLOCKED_NODES));
   }
 
   private static ObservedPod.Network network(Pod pod) {
@@ -64,7 +64,7 @@ public final class PodMapper {
         status(pod, PodStatus::getHostIP),
         server(pod).flatMap(PodMapper::servicePort).orElse(SERVICE_PORT),
         hasAddressVolume(pod),
-        annotation(pod.getMetadata(), ObjectNames.ADVERTISED));
+        annotation(pod.getMetadata(), ObjectNames.ADVERTISED_ADDRESSES));
   }
 
   private static ObservedPod.Containers containers(Pod pod) {
@@ -72,7 +72,7 @@ public final class PodMapper {
         ContainerStateMapper.of(pod),
         nonEmpty(PodProblemSummary.of(pod)),
         containerRunId(pod),
-        annotation(pod.getMetadata(), ObjectNames.CHANGED_IN));
+        annotation(pod.getMetadata(), ObjectNames.DYNAMIC_CONFIG_RUN_ID));
   }
 
   private static ObservedPod.Readiness readiness(Pod pod) {
@@ -96,13 +96,13 @@ public final class PodMapper {
   /** Empty unless the pod has a volume init ID annotation. */
   private static Optional<ObservedVolumeInit> volumes(Pod pod) {
     Map<String, String> annotations = pod.getMetadata().getAnnotations();
-    return Optional.of(text(annotations, ObjectNames.CLAIM_MARK))
+    return Optional.of(text(annotations, ObjectNames.VOLUME_INIT_ID))
         .filter(mark -> !mark.isEmpty())
         .map(
             mark ->
                 new ObservedVolumeInit(
                     mark,
-                    text(annotations, ObjectNames.VOLUME_ORDER),
+                    text(annotations, ObjectNames.VOLUME_INIT_COMMAND),
                     successfulTermination(pod, ObjectNames.VOLUMES_CONTAINER).isPresent()));
   }
 

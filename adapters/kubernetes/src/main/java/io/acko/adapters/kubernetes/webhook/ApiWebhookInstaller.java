@@ -4,7 +4,7 @@ import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.ApiResponse;
 import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
 import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
-import io.acko.adapters.kubernetes.client.ApiResponse.Unanswered;
+import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
 import io.acko.adapters.kubernetes.client.RestClient;
@@ -71,7 +71,7 @@ public final class ApiWebhookInstaller implements WebhookInstaller {
   }
 
   @Override
-  public List<String> takeBundlesOver() {
+  public List<String> removeCaInjection() {
     JsonObject annotations = JsonObject.EMPTY;
     for (String injection : INJECTIONS) {
       annotations = annotations.with(injection, JsonNull.NULL);
@@ -92,12 +92,12 @@ public final class ApiWebhookInstaller implements WebhookInstaller {
       case Accepted _ -> Optional.empty();
       case Rejected rejected when rejected.code() == 404 -> Optional.empty();
       case Rejected rejected -> Optional.of(rejected.message());
-      case Unanswered(Throwable cause) -> Optional.of(String.valueOf(cause));
+      case NoResponse(Throwable cause) -> Optional.of(String.valueOf(cause));
     };
   }
 
   @Override
-  public List<String> rivals() {
+  public List<String> otherConfigurations() {
     List<String> rivals = new ArrayList<>();
     for (String plural : PLURALS) {
       if (api.get(new ApiPath(REGISTRATION + plural)) instanceof Accepted(JsonObject body)) {

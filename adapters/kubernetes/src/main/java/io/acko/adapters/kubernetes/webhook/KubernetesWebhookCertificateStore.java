@@ -4,7 +4,7 @@ import io.acko.adapters.crd.mapping.JsonConverter;
 import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
 import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
-import io.acko.adapters.kubernetes.client.ApiResponse.Unanswered;
+import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
 import io.acko.adapters.kubernetes.client.GuardedJsonPatch;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
@@ -64,7 +64,7 @@ public final class KubernetesWebhookCertificateStore implements WebhookCertifica
   }
 
   @Override
-  public StepOutcome keep(Keys keys) {
+  public StepOutcome save(Keys keys) {
     SortedMap<String, String> encoded = new TreeMap<>(keys.entries());
     encoded.replaceAll((_, text) -> encoded(text));
     JsonObject data = JsonObject.ofTexts(encoded);
@@ -119,7 +119,7 @@ public final class KubernetesWebhookCertificateStore implements WebhookCertifica
   }
 
   @Override
-  public StepOutcome trust(Registration registration, String bundle) {
+  public StepOutcome setCaBundle(Registration registration, String bundle) {
     GuardedJsonPatch patch = GuardedJsonPatch.ofVersion(registration.seen());
     for (int i = 0; i < registration.bundles().size(); i++) {
       patch = patch.add("/webhooks/" + i + "/clientConfig/caBundle", JsonValue.of(encoded(bundle)));
@@ -139,7 +139,7 @@ public final class KubernetesWebhookCertificateStore implements WebhookCertifica
         case Accepted(JsonObject body) -> new ReadResult.Found<>(body);
         case Rejected rejected when rejected.code() == 404 -> new ReadResult.NotFound<>();
         case Rejected rejected -> new ReadResult.Unknown<>(rejected.message());
-        case Unanswered(Throwable cause) -> new ReadResult.Unknown<>(String.valueOf(cause));
+        case NoResponse(Throwable cause) -> new ReadResult.Unknown<>(String.valueOf(cause));
       };
     } catch (RuntimeException e) {
       return new ReadResult.Unknown<>(String.valueOf(e));

@@ -13,8 +13,8 @@ public interface WebhookInstaller {
   List<String> apply(String manifests);
 
   /** Removes the cert-manager CA injection annotations, and returns any error messages. */
-  List<String> takeBundlesOver();
+  List<String> removeCaInjection();
 
   /** Returns the kind and name of other webhook configurations for the {@code acko.io} group. */
-  List<String> rivals();
+  List<String> otherConfigurations();
 }

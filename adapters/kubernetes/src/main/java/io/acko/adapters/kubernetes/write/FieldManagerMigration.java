@@ -31,7 +31,7 @@ final class FieldManagerMigration {
   }
 
   /** Returns the JSON Patch, or empty if no migration is needed. */
-  Optional<JsonArray> handover() {
+  Optional<JsonArray> patch() {
     List<JsonObject> ackoEntries = entries().filter(FieldManagerMigration::isAckoEntry).toList();
     return ackoEntries.isEmpty() || entries().anyMatch(this::isOwn)
         ? Optional.empty()

@@ -5,7 +5,7 @@ import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.ApiResponse;
 import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
 import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
-import io.acko.adapters.kubernetes.client.ApiResponse.Unanswered;
+import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.application.port.kubernetes.EventRecorder;
@@ -48,7 +48,7 @@ public final class KubernetesEventRecorder implements EventRecorder {
   }
 
   @Override
-  public void tell(ClusterResource about, ClusterEvent clusterEvent) {
+  public void record(ClusterResource about, ClusterEvent clusterEvent) {
     try {
       ApiPath events = ApiPath.collection(about.key().namespace(), "v1", "events");
       handleResponse(about, clusterEvent, api.create(events, event(about, clusterEvent)));
@@ -64,7 +64,7 @@ public final class KubernetesEventRecorder implements EventRecorder {
       case Rejected duplicate when duplicate.reason().equals("AlreadyExists") -> {}
       case Rejected terminating when terminating.hasCause("NamespaceTerminating") -> {}
       case Rejected rejected -> logFailure(about, clusterEvent, rejected.message());
-      case Unanswered(Throwable cause) -> logFailure(about, clusterEvent, String.valueOf(cause));
+      case NoResponse(Throwable cause) -> logFailure(about, clusterEvent, String.valueOf(cause));
     }
   }
 
@@ -90,7 +90,7 @@ public final class KubernetesEventRecorder implements EventRecorder {
             .endInvolvedObject()
             .withType(type(clusterEvent.severity()))
             .withReason(clusterEvent.reason())
-            .withMessage(cut(clusterEvent.message()))
+            .withMessage(truncate(clusterEvent.message()))
             .withNewSource()
             .withComponent(COMPONENT)
             .endSource()
@@ -105,7 +105,7 @@ public final class KubernetesEventRecorder implements EventRecorder {
   private static String name(ClusterResource about, ClusterEvent clusterEvent) {
     return about.key().name()
         + "."
-        + JsonDigest.of(about.uid().text() + '\n' + clusterEvent.once());
+        + JsonDigest.of(about.uid().text() + '\n' + clusterEvent.dedupKey());
   }
 
   private static String type(ClusterEvent.Severity severity) {
@@ -116,7 +116,7 @@ public final class KubernetesEventRecorder implements EventRecorder {
   }
 
   /** Truncates a message to the limit without splitting a UTF-8 character. */
-  static String cut(String message) {
+  static String truncate(String message) {
     byte[] bytes = message.getBytes(StandardCharsets.UTF_8);
     if (bytes.length <= MESSAGE_BYTES) {
       return message;

@@ -5,7 +5,7 @@ import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.ApiResponse;
 import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
 import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
-import io.acko.adapters.kubernetes.client.ApiResponse.Unanswered;
+import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.adapters.kubernetes.client.RestClient.ContentType;
@@ -53,7 +53,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
   }
 
   @Override
-  public StepOutcome write(ClusterResource owner, Step.OnObject step) {
+  public StepOutcome write(ClusterResource owner, Step.ApiWrite step) {
     try {
       return switch (step) {
         case Step.Apply(var manifest, var expected, var version) ->
@@ -68,14 +68,14 @@ public final class KubernetesResourceWriter implements ResourceWriter {
         case Step.Annotate(_, var annotation, var value, var seen) ->
             annotate(owner, step, Map.of(annotation, value), seen);
         case Step.SetReadinessGate setReadinessGate -> setReadinessGate(owner, setReadinessGate);
-        case Step.RestartPod(var pod, var seen, _, Step.Method method) ->
+        case Step.RestartPod(var pod, var seen, _, Step.RemovalMethod method) ->
             switch (method) {
-              case EVICTED -> evict(owner, pod, seen);
-              case DELETED -> delete(owner, pod, seen);
+              case EVICT -> evict(owner, pod, seen);
+              case DELETE -> delete(owner, pod, seen);
             };
       };
     } catch (RuntimeException e) {
-      return mapper.outcome(new Unanswered(e));
+      return mapper.outcome(new NoResponse(e));
     }
   }
 
@@ -84,7 +84,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
    * without dry-run support causes a 400 that is not permanent.
    */
   @Override
-  public Optional<Failure> rehearse(ClusterResource owner, Step.Apply step) {
+  public Optional<Failure> dryRun(ClusterResource owner, Step.Apply step) {
     ApiPath path = path(owner, step).with("dryRun", "All");
     JsonObject body = step.manifest().body();
     try {
@@ -114,7 +114,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
   /** Returns the managed fields patch for an object that ACKO created. */
   private Optional<JsonArray> handover(ApiPath path) {
     return api.get(path) instanceof Accepted(JsonObject existing)
-        ? new FieldManagerMigration(existing, fieldManager).handover()
+        ? new FieldManagerMigration(existing, fieldManager).patch()
         : Optional.empty();
   }
 
@@ -153,7 +153,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
               step.target() + " exists and belongs to " + ControllingOwner.text(existing));
       case Rejected gone when gone.code() == 404 ->
           new StepOutcome.Conflict(step.target() + " was deleted concurrently");
-      case Rejected _, Unanswered _ -> mapper.outcome(conflict);
+      case Rejected _, NoResponse _ -> mapper.outcome(conflict);
     };
   }
 
@@ -203,7 +203,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
       case Accepted done -> new StepOutcome.Done(done.version().orElse(seen.version()));
       case Rejected gone when gone.code() == 404 -> new StepOutcome.Unchanged();
       case Rejected rejected -> mapper.outcome(rejected);
-      case Unanswered unanswered -> mapper.outcome(unanswered);
+      case NoResponse unanswered -> mapper.outcome(unanswered);
     };
   }
 
@@ -226,8 +226,8 @@ public final class KubernetesResourceWriter implements ResourceWriter {
         Map.of(
             ObjectNames.CONFIG_HASH,
             recordConfigHash.configHash(),
-            ObjectNames.CHANGED_IN,
-            recordConfigHash.process()),
+            ObjectNames.DYNAMIC_CONFIG_RUN_ID,
+            recordConfigHash.containerRunId()),
         recordConfigHash.precondition());
   }
 
@@ -243,8 +243,8 @@ public final class KubernetesResourceWriter implements ResourceWriter {
     JsonObject condition =
         JsonObject.build()
             .put("type", ObjectNames.READINESS_GATE)
-            .put("status", setReadinessGate.holds() ? "True" : "False")
-            .put("reason", setReadinessGate.why())
+            .put("status", setReadinessGate.satisfied() ? "True" : "False")
+            .put("reason", setReadinessGate.reason())
             .put("message", setReadinessGate.message())
             .put("lastTransitionTime", setReadinessGate.at().toString())
             .build();
@@ -302,7 +302,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
       case Rejected gone when gone.code() == 404 ->
           new StepOutcome.Conflict("pod " + pod + " is gone");
       case Rejected rejected -> mapper.outcome(rejected);
-      case Unanswered unanswered -> mapper.outcome(unanswered);
+      case NoResponse unanswered -> mapper.outcome(unanswered);
     };
   }
 
@@ -317,7 +317,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
     return switch (answer) {
       case Accepted done -> new StepOutcome.Done(done.version().orElse(ResourceVersion.ZERO));
       case Rejected rejected -> mapper.outcome(rejected);
-      case Unanswered unanswered -> mapper.outcome(unanswered);
+      case NoResponse unanswered -> mapper.outcome(unanswered);
     };
   }
 

@@ -5,7 +5,7 @@ import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.ApiResponse;
 import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
 import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
-import io.acko.adapters.kubernetes.client.ApiResponse.Unanswered;
+import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
 import io.acko.adapters.kubernetes.client.GuardedJsonPatch;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.RestClient;
@@ -37,7 +37,7 @@ public final class KubernetesStatusWriter implements StatusWriter {
   }
 
   @Override
-  public StepOutcome publish(
+  public StepOutcome update(
       ClusterResource resource, ResourceVersion version, ClusterStatus status) {
     try {
       ApiPath path = ApiPath.of(resource.key()).below("status").with("fieldManager", fieldManager);
@@ -47,7 +47,7 @@ public final class KubernetesStatusWriter implements StatusWriter {
               .build();
       return outcome(resource, version, api.patch(path, RestClient.ContentType.JSON_PATCH, patch));
     } catch (RuntimeException e) {
-      return mapper.outcome(new Unanswered(e));
+      return mapper.outcome(new NoResponse(e));
     }
   }
 
@@ -59,7 +59,7 @@ public final class KubernetesStatusWriter implements StatusWriter {
       case Rejected gone when gone.code() == 404 ->
           new StepOutcome.Conflict(resource.key() + " is gone");
       case Rejected rejected -> mapper.outcome(rejected);
-      case Unanswered unanswered -> mapper.outcome(unanswered);
+      case NoResponse unanswered -> mapper.outcome(unanswered);
     };
   }
 }

@@ -90,7 +90,7 @@ class ConcurrencyLimiterTest {
     ApiResponse answer = get(withOneSlowOf(1), "/late", Duration.ofMillis(200));
 
     assertThat(answer)
-        .isInstanceOf(ApiResponse.Unanswered.class)
+        .isInstanceOf(ApiResponse.NoResponse.class)
         .asString()
         .contains("--requests-in-flight");
     assertThat(arrived).containsExactly("/slow");
@@ -104,7 +104,7 @@ class ConcurrencyLimiterTest {
     leads.set(false);
     let.complete(true);
 
-    assertThat(stale.join()).isInstanceOf(ApiResponse.Unanswered.class);
+    assertThat(stale.join()).isInstanceOf(ApiResponse.NoResponse.class);
     get(limit, "/follower", LONG);
     assertThat(arrived).containsExactly("/slow", "/follower");
   }
@@ -113,8 +113,8 @@ class ConcurrencyLimiterTest {
   void blocksLeaderWriteAfterLeaseExpiresDuringRead() {
     RestClient api = new RestClient(client, LONG, new ConcurrencyLimiter(1, leads::get));
     var settings =
-        KubernetesSettings.usual(
-            Optional.empty(), KubernetesSettings.LeaseSettings.usual("ops", "one"), "1");
+        KubernetesSettings.defaults(
+            Optional.empty(), KubernetesSettings.LeaseSettings.defaults("ops", "one"), "1");
     var owner =
         client
             .getKubernetesSerialization()

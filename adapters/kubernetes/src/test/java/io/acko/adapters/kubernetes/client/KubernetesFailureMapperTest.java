@@ -40,7 +40,7 @@ class KubernetesFailureMapperTest {
                     "FieldValueInvalid",
                     "Invalid value: 70000: must be between 1 and 65535, inclusive",
                     "spec.ports[0].port")),
-            FailureReason.REFUSED_BY_API_SERVER,
+            FailureReason.REJECTED_BY_API_SERVER,
             "spec.ports[0].port: Invalid value: 70000: must be between 1 and 65535, inclusive"),
         arguments(
             422,
@@ -58,7 +58,7 @@ class KubernetesFailureMapperTest {
                 "",
                 "failed to create typed patch object (ns/a; /v1, Kind=ConfigMap): .dat: field not"
                     + " declared in schema"),
-            FailureReason.REFUSED_BY_API_SERVER,
+            FailureReason.REJECTED_BY_API_SERVER,
             "failed to create typed patch object (ns/a; /v1, Kind=ConfigMap): .dat: field not"
                 + " declared in schema"),
         arguments(
@@ -67,7 +67,7 @@ class KubernetesFailureMapperTest {
                 "BadRequest",
                 "Service in version \\\"v1\\\" cannot be handled as a Service: strict decoding error:"
                     + " unknown field \\\"spec.prots\\\""),
-            FailureReason.REFUSED_BY_API_SERVER,
+            FailureReason.REJECTED_BY_API_SERVER,
             "Service in version \"v1\" cannot be handled as a Service: strict decoding error:"
                 + " unknown field \"spec.prots\""),
         arguments(
@@ -78,7 +78,7 @@ class KubernetesFailureMapperTest {
         arguments(
             413,
             status("RequestEntityTooLarge", "Request entity too large: limit is 3145728"),
-            FailureReason.REFUSED_BY_API_SERVER,
+            FailureReason.REJECTED_BY_API_SERVER,
             "Request entity too large: limit is 3145728"),
         arguments(
             409,
@@ -107,7 +107,7 @@ class KubernetesFailureMapperTest {
         arguments(
             403,
             status("Forbidden", "only dynamically provisioned pvc can be resized and more"),
-            FailureReason.REFUSED_BY_API_SERVER,
+            FailureReason.REJECTED_BY_API_SERVER,
             "only dynamically provisioned pvc can be resized and more"),
         arguments(
             403,
@@ -181,7 +181,7 @@ class KubernetesFailureMapperTest {
   void onlyInvalidBodyIsPermanent() {
     assertThat(refusals().map(row -> (FailureReason) row.get()[2]))
         .filteredOn(reason -> reason.kind() == FailureKind.PERMANENT)
-        .containsOnly(FailureReason.REFUSED_BY_API_SERVER);
+        .containsOnly(FailureReason.REJECTED_BY_API_SERVER);
   }
 
   @Test
@@ -280,7 +280,7 @@ class KubernetesFailureMapperTest {
   @ParameterizedTest
   @MethodSource("silences")
   void missingResponseIsTransient(Throwable cause, FailureReason reason) {
-    Failure failure = failure(mapper.outcome(new ApiResponse.Unanswered(cause)));
+    Failure failure = failure(mapper.outcome(new ApiResponse.NoResponse(cause)));
 
     assertThat(failure.reason()).isEqualTo(reason);
     assertThat(failure.kind()).isEqualTo(FailureKind.TRANSIENT);

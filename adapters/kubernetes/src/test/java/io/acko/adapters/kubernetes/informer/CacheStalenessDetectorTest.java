@@ -25,73 +25,73 @@ class CacheStalenessDetectorTest {
   @Test
   @Tag("B140")
   void eventsAndBookmarksResetAge() {
-    pods.at("7", now);
+    pods.onSync("7", now);
     later(Duration.ofMinutes(3));
     assertThat(pods.age(now)).isEqualTo(Duration.ofMinutes(3));
-    pods.at("7", now);
+    pods.onSync("7", now);
     assertThat(pods.age(now)).as("the same version is no news").isEqualTo(Duration.ofMinutes(3));
-    pods.at("8", now);
+    pods.onSync("8", now);
     assertThat(pods.age(now)).isZero();
   }
 
   @Test
   void comparesOnlyIdleCacheOncePerMinute() {
     assertThat(pods.isDue(now)).isFalse();
-    later(CacheStalenessDetector.QUIET);
+    later(CacheStalenessDetector.MAX_IDLE);
     assertThat(pods.isDue(now)).isTrue();
     compare(Map.of("a", "2"), Map.of("a", "1"));
     assertThat(pods.isDue(now)).isFalse();
-    later(CacheStalenessDetector.AGAIN);
+    later(CacheStalenessDetector.LIST_INTERVAL);
     assertThat(pods.isDue(now)).isTrue();
-    pods.at("9", now);
+    pods.onSync("9", now);
     assertThat(pods.isDue(now)).isFalse();
   }
 
   @Test
   void equalListResetsAge() {
-    later(CacheStalenessDetector.QUIET);
+    later(CacheStalenessDetector.MAX_IDLE);
     compare(Map.of("a", "1"), Map.of("a", "1"));
     assertThat(pods.age(now)).isZero();
-    assertThat(pods.behind()).isEmpty();
+    assertThat(pods.staleObject()).isEmpty();
   }
 
   @Test
   void missedUpdateInTwoListsIsStale() {
-    later(CacheStalenessDetector.QUIET);
+    later(CacheStalenessDetector.MAX_IDLE);
     compare(Map.of("a", "1", "b", "5"), Map.of("a", "1"));
-    assertThat(pods.behind()).as("it may be on its way").isEmpty();
-    later(CacheStalenessDetector.AGAIN);
+    assertThat(pods.staleObject()).as("it may be on its way").isEmpty();
+    later(CacheStalenessDetector.LIST_INTERVAL);
     compare(Map.of("a", "1", "b", "5"), Map.of("a", "1"));
-    assertThat(pods.behind()).contains("b");
+    assertThat(pods.staleObject()).contains("b");
   }
 
   @Test
   void missedDeletionInTwoListsIsStale() {
     compare(Map.of(), Map.of("a", "1"));
     compare(Map.of(), Map.of("a", "1"));
-    assertThat(pods.behind()).contains("a");
+    assertThat(pods.staleObject()).contains("a");
   }
 
   @Test
   void frequentlyChangingObjectIsNotStale() {
     compare(Map.of("a", "2"), Map.of("a", "1"));
     compare(Map.of("a", "4"), Map.of("a", "3"));
-    assertThat(pods.behind()).isEmpty();
+    assertThat(pods.staleObject()).isEmpty();
   }
 
   @Test
   void lateEventClearsStaleness() {
     compare(Map.of("a", "2"), Map.of("a", "1"));
     compare(Map.of("a", "2"), Map.of("a", "1"));
-    assertThat(pods.behind()).isPresent();
-    pods.at("2", now);
-    assertThat(pods.behind()).isEmpty();
+    assertThat(pods.staleObject()).isPresent();
+    pods.onSync("2", now);
+    assertThat(pods.staleObject()).isEmpty();
   }
 
   @Test
   void frozenCacheOfChangingObjectIsStale() {
     compare(Map.of("a", "2"), Map.of("a", "1"));
     compare(Map.of("a", "3"), Map.of("a", "1"));
-    assertThat(pods.behind()).contains("a");
+    assertThat(pods.staleObject()).contains("a");
   }
 }

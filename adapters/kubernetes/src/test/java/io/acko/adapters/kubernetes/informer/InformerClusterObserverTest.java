@@ -3,24 +3,6 @@ package io.acko.adapters.kubernetes.informer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.kubernetes.ApiContractWorld;
-import io.acko.adapters.kubernetes.StatefulSets;
-import io.acko.adapters.kubernetes.client.KubernetesClients;
-import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
-import io.acko.adapters.kubernetes.client.RequestMetrics;
-import io.acko.adapters.kubernetes.client.RestClient;
-import io.acko.adapters.kubernetes.client.SingleRequest;
-import io.acko.adapters.kubernetes.read.NodeAddressReader;
-import io.acko.adapters.testkit.controlplane.ControlPlane;
-import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ContractWorld;
-import io.acko.application.port.kubernetes.ClusterObserver;
-import io.acko.application.port.kubernetes.ClusterObserverContract;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ClusterSelector;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -34,6 +16,24 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.kubernetes.ApiContractEnvironment;
+import io.acko.adapters.kubernetes.StatefulSets;
+import io.acko.adapters.kubernetes.client.KubernetesClients;
+import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
+import io.acko.adapters.kubernetes.client.RequestMetrics;
+import io.acko.adapters.kubernetes.client.RestClient;
+import io.acko.adapters.kubernetes.client.UncachedReader;
+import io.acko.adapters.kubernetes.read.NodeAddressReader;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.application.port.ContractEnvironment;
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.ClusterObserverContract;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSelector;
 
 @WithControlPlane
 class InformerClusterObserverTest extends ClusterObserverContract {
@@ -41,7 +41,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
 
   private final ControlPlane controlPlane;
   private final BlockingQueue<ClusterKey> dirty = new LinkedBlockingQueue<>();
-  private ApiContractWorld world;
+  private ApiContractEnvironment world;
   private KubernetesClient client;
   private InformerClusterWatch watch;
   private ClusterObserver observer;
@@ -52,7 +52,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
 
   @BeforeEach
   void begin() {
-    world = new ApiContractWorld(controlPlane);
+    world = new ApiContractEnvironment(controlPlane);
     follow(Set.of(world.namespace()));
     watch.start(dirty::add);
   }
@@ -75,7 +75,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
             watch,
             conversions,
             new NodeAddressReader(
-                new SingleRequest(
+                new UncachedReader(
                     new RestClient(client, Duration.ofSeconds(10)),
                     new KubernetesFailureMapper())));
   }
@@ -88,7 +88,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
   }
 
   @Override
-  protected ContractWorld world() {
+  protected ContractEnvironment world() {
     return world;
   }
 

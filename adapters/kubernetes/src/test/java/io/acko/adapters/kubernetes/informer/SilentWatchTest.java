@@ -3,13 +3,6 @@ package io.acko.adapters.kubernetes.informer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.kubernetes.ApiContractWorld;
-import io.acko.adapters.kubernetes.client.KubernetesClients;
-import io.acko.adapters.kubernetes.client.RequestMetrics;
-import io.acko.adapters.testkit.controlplane.ControlPlane;
-import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.spec.ObjectKind;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +11,13 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.kubernetes.ApiContractEnvironment;
+import io.acko.adapters.kubernetes.client.KubernetesClients;
+import io.acko.adapters.kubernetes.client.RequestMetrics;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.spec.ObjectKind;
 
 /** Tests the detection of a silently dead watch against a real API server. */
 @WithControlPlane
@@ -25,7 +25,7 @@ class SilentWatchTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final ControlPlane controlPlane;
-  private ApiContractWorld world;
+  private ApiContractEnvironment world;
   private KubernetesClient client;
   private NamespaceInformers caches;
   private Instant now = Instant.now();
@@ -36,7 +36,7 @@ class SilentWatchTest {
 
   @BeforeEach
   void begin() {
-    world = new ApiContractWorld(controlPlane);
+    world = new ApiContractEnvironment(controlPlane);
     client =
         KubernetesClients.create(
             Optional.of(controlPlane.kubeconfig()),
@@ -64,16 +64,16 @@ class SilentWatchTest {
     await().atMost(PATIENCE).until(() -> caches.cluster(cluster.key()).isPresent());
     caches.check(now);
 
-    now = now.plus(CacheStalenessDetector.QUIET);
+    now = now.plus(CacheStalenessDetector.MAX_IDLE);
     caches.check(now);
 
     assertThat(caches.ages(now).keySet())
         .isEqualTo(
-            ObjectKind.followed().stream()
+            ObjectKind.watched().stream()
                 .filter(kind -> !caches.unserved().contains(kind))
                 .collect(Collectors.toSet()));
     assertThat(caches.ages(now).values()).containsOnly(Duration.ZERO);
-    assertThat(caches.behind()).isEmpty();
+    assertThat(caches.staleObject()).isEmpty();
   }
 
   @Test
@@ -82,20 +82,20 @@ class SilentWatchTest {
     caches.stop();
     ClusterResource missed = world.createCluster();
 
-    now = now.plus(CacheStalenessDetector.QUIET);
+    now = now.plus(CacheStalenessDetector.MAX_IDLE);
     caches.check(now);
-    assertThat(caches.behind()).as("it may be on its way").isEmpty();
-    now = now.plus(CacheStalenessDetector.AGAIN);
+    assertThat(caches.staleObject()).as("it may be on its way").isEmpty();
+    now = now.plus(CacheStalenessDetector.LIST_INTERVAL);
     caches.check(now);
 
-    assertThat(caches.behind())
+    assertThat(caches.staleObject())
         .hasValueSatisfying(
             what -> assertThat(what).contains("AerospikeCluster", missed.key().name()));
     assertThat(caches.ages(now).get(ObjectKind.AEROSPIKE_CLUSTER))
-        .isEqualTo(CacheStalenessDetector.QUIET.plus(CacheStalenessDetector.AGAIN));
+        .isEqualTo(CacheStalenessDetector.MAX_IDLE.plus(CacheStalenessDetector.LIST_INTERVAL));
     assertThat(caches.ages(now).get(ObjectKind.POD))
         .as("nothing was missed")
-        .isLessThan(CacheStalenessDetector.QUIET);
+        .isLessThan(CacheStalenessDetector.MAX_IDLE);
   }
 
   /** Restarting the operator would not help. */
@@ -104,10 +104,10 @@ class SilentWatchTest {
     caches.check(now);
     controlPlane.pauseApiServer();
 
-    now = now.plus(CacheStalenessDetector.QUIET);
+    now = now.plus(CacheStalenessDetector.MAX_IDLE);
     caches.check(now);
 
-    assertThat(caches.ages(now).get(ObjectKind.POD)).isEqualTo(CacheStalenessDetector.QUIET);
-    assertThat(caches.behind()).isEmpty();
+    assertThat(caches.ages(now).get(ObjectKind.POD)).isEqualTo(CacheStalenessDetector.MAX_IDLE);
+    assertThat(caches.staleObject()).isEmpty();
   }
 }

@@ -155,11 +155,11 @@ class LeaderElectionLoopTest {
     }
 
     void begin() {
-      leadership.begin(started::incrementAndGet, lost::incrementAndGet);
+      leadership.start(started::incrementAndGet, lost::incrementAndGet);
     }
 
     boolean leads() {
-      return leadership.holds();
+      return leadership.isLeader();
     }
 
     void freeze() {
@@ -187,19 +187,19 @@ class LeaderElectionLoopTest {
     }
 
     @Override
-    public Answer read() {
+    public Result read() {
       hold();
       return store.read();
     }
 
     @Override
-    public Answer create(Lease lease) {
+    public Result create(Lease lease) {
       hold();
       return store.create(lease);
     }
 
     @Override
-    public Answer replace(Lease lease) {
+    public Result replace(Lease lease) {
       hold();
       return store.replace(lease);
     }

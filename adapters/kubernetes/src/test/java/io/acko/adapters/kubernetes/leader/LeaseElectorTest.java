@@ -21,7 +21,7 @@ class LeaseElectorTest {
 
   @Test
   void noLeaderBeforeFirstAttempt() {
-    assertThat(elector("a").holds()).isFalse();
+    assertThat(elector("a").isLeader()).isFalse();
   }
 
   @Test
@@ -32,8 +32,8 @@ class LeaseElectorTest {
     assertThat(a.attempt()).isEqualTo(new ElectionState.Leading());
     assertThat(b.attempt()).isEqualTo(new ElectionState.Following("a"));
 
-    assertThat(a.holds()).isTrue();
-    assertThat(b.holds()).isFalse();
+    assertThat(a.isLeader()).isTrue();
+    assertThat(b.isLeader()).isFalse();
   }
 
   @Test
@@ -44,9 +44,9 @@ class LeaseElectorTest {
     b.attempt();
 
     pass(Duration.ofMillis(9_999));
-    assertThat(a.holds()).isTrue();
+    assertThat(a.isLeader()).isTrue();
     pass(Duration.ofMillis(1));
-    assertThat(a.holds()).isFalse();
+    assertThat(a.isLeader()).isFalse();
     assertThat(b.attempt()).isEqualTo(new ElectionState.Following("a"));
     pass(Duration.ofSeconds(5));
     assertThat(b.attempt()).isEqualTo(new ElectionState.Leading());
@@ -79,9 +79,9 @@ class LeaseElectorTest {
 
     assertThat(a.attempt()).isEqualTo(new ElectionState.Leading());
 
-    assertThat(a.holds()).isTrue();
+    assertThat(a.isLeader()).isTrue();
     pass(Duration.ofSeconds(1));
-    assertThat(a.holds()).isFalse();
+    assertThat(a.isLeader()).isFalse();
   }
 
   @Test
@@ -97,7 +97,7 @@ class LeaseElectorTest {
     b.release();
 
     assertThat(a.attempt()).isInstanceOf(ElectionState.Lost.class);
-    assertThat(a.holds()).isFalse();
+    assertThat(a.isLeader()).isFalse();
   }
 
   @Test
@@ -106,13 +106,13 @@ class LeaseElectorTest {
     a.attempt();
     store.silent = true;
     pass(Duration.ofSeconds(60));
-    assertThat(a.attempt()).isInstanceOf(ElectionState.Doubtful.class);
-    assertThat(a.holds()).isFalse();
+    assertThat(a.attempt()).isInstanceOf(ElectionState.Uncertain.class);
+    assertThat(a.isLeader()).isFalse();
 
     store.silent = false;
 
     assertThat(a.attempt()).isEqualTo(new ElectionState.Leading());
-    assertThat(a.holds()).isTrue();
+    assertThat(a.isLeader()).isTrue();
   }
 
   @Test
@@ -120,10 +120,10 @@ class LeaseElectorTest {
     LeaseElector a = elector("a");
     a.attempt();
     store.deaf = true;
-    assertThat(a.attempt()).isInstanceOf(ElectionState.Doubtful.class);
+    assertThat(a.attempt()).isInstanceOf(ElectionState.Uncertain.class);
     store.deaf = false;
 
-    assertThat(a.attempt()).isInstanceOf(ElectionState.Doubtful.class);
+    assertThat(a.attempt()).isInstanceOf(ElectionState.Uncertain.class);
     assertThat(a.attempt()).isEqualTo(new ElectionState.Leading());
   }
 
@@ -137,7 +137,7 @@ class LeaseElectorTest {
 
     a.release();
 
-    assertThat(a.holds()).isFalse();
+    assertThat(a.isLeader()).isFalse();
     assertThat(b.attempt()).isEqualTo(new ElectionState.Leading());
     assertThat(a.attempt()).isInstanceOf(ElectionState.Lost.class);
   }
@@ -178,7 +178,7 @@ class LeaseElectorTest {
 
     assertThat(elector("a").attempt())
         .isInstanceOfSatisfying(
-            ElectionState.Doubtful.class,
+            ElectionState.Uncertain.class,
             doubt -> assertThat(doubt.why()).contains("'ns'").contains("--lease-namespace"));
   }
 
@@ -189,7 +189,7 @@ class LeaseElectorTest {
     store.lease = Optional.empty();
 
     assertThat(a.attempt()).isEqualTo(new ElectionState.Lost(""));
-    assertThat(a.holds()).isFalse();
+    assertThat(a.isLeader()).isFalse();
   }
 
   @Test
@@ -228,7 +228,7 @@ class LeaseElectorTest {
       pass(Duration.ofMillis(chance.nextInt(40) == 0 ? 20_000 : chance.nextInt(800)));
       int leaders = 0;
       for (LeaseElector elector : electors) {
-        leaders += elector.holds() ? 1 : 0;
+        leaders += elector.isLeader() ? 1 : 0;
       }
       assertThat(leaders).as("leaders at step %d of seed %d", i, seed).isLessThanOrEqualTo(1);
     }
@@ -271,14 +271,14 @@ class LeaseElectorTest {
     private Duration answerTakes = Duration.ZERO;
 
     @Override
-    public Answer read() {
+    public Result read() {
       return silent
           ? new Unknown("silence")
-          : lease.<Answer>map(Present::new).orElseGet(Absent::new);
+          : lease.<Result>map(Present::new).orElseGet(Absent::new);
     }
 
     @Override
-    public Answer create(Lease wanted) {
+    public Result create(Lease wanted) {
       if (nowhere) {
         return new Absent();
       }
@@ -286,14 +286,14 @@ class LeaseElectorTest {
     }
 
     @Override
-    public Answer replace(Lease wanted) {
+    public Result replace(Lease wanted) {
       if (!silent && lease.isEmpty()) {
         return new Absent();
       }
       return write(wanted, lease.map(Lease::version).equals(Optional.of(wanted.version())));
     }
 
-    private Answer write(Lease wanted, boolean allowed) {
+    private Result write(Lease wanted, boolean allowed) {
       if (silent) {
         pass(answerTakes);
         return new Unknown("silence");
@@ -301,7 +301,7 @@ class LeaseElectorTest {
       // Half of the latency applies to the request and half to the response.
       pass(answerTakes.dividedBy(2));
       if (!allowed) {
-        return new Raced();
+        return new Conflict();
       }
       Lease written =
           new Lease(

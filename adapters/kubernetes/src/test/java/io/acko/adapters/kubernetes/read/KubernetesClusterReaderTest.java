@@ -2,21 +2,6 @@ package io.acko.adapters.kubernetes.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.kubernetes.ApiContractWorld;
-import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
-import io.acko.adapters.kubernetes.client.RestClient;
-import io.acko.adapters.kubernetes.client.SingleRequest;
-import io.acko.adapters.kubernetes.write.KubernetesEventRecorder;
-import io.acko.adapters.testkit.controlplane.ControlPlane;
-import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ContractWorld;
-import io.acko.application.port.kubernetes.ClusterReader;
-import io.acko.application.port.kubernetes.ClusterReaderContract;
-import io.acko.application.port.kubernetes.EventRecorder;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.plan.ClusterEvent;
-import io.acko.domain.spec.ClusterKey;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -28,24 +13,39 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.kubernetes.ApiContractEnvironment;
+import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
+import io.acko.adapters.kubernetes.client.RestClient;
+import io.acko.adapters.kubernetes.client.UncachedReader;
+import io.acko.adapters.kubernetes.write.KubernetesEventRecorder;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.application.port.ContractEnvironment;
+import io.acko.application.port.kubernetes.ClusterReader;
+import io.acko.application.port.kubernetes.ClusterReaderContract;
+import io.acko.application.port.kubernetes.EventRecorder;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.spec.ClusterKey;
 
 @WithControlPlane
 class KubernetesClusterReaderTest extends ClusterReaderContract {
-  @AutoClose private final ApiContractWorld world;
+  @AutoClose private final ApiContractEnvironment world;
 
   KubernetesClusterReaderTest(ControlPlane controlPlane) {
-    world = new ApiContractWorld(controlPlane);
+    world = new ApiContractEnvironment(controlPlane);
   }
 
   @Override
-  protected ContractWorld world() {
+  protected ContractEnvironment world() {
     return world;
   }
 
   @Override
   protected ClusterReader records() {
     return new KubernetesClusterReader(
-        new SingleRequest(world.api(), new KubernetesFailureMapper()));
+        new UncachedReader(world.api(), new KubernetesFailureMapper()));
   }
 
   @Override
@@ -58,7 +58,7 @@ class KubernetesClusterReaderTest extends ClusterReaderContract {
   void eventHasTimestamp() {
     ClusterResource cluster = world.createCluster();
     board()
-        .tell(
+        .record(
             cluster, new ClusterEvent(ClusterEvent.Severity.NORMAL, "Tested", "it is", "tested-1"));
 
     assertThat(records().events(cluster.key()).known().orElseThrow().getFirst().at()).isPresent();
@@ -77,12 +77,12 @@ class KubernetesClusterReaderTest extends ClusterReaderContract {
                 .build()) {
       KubernetesClusterReader records =
           new KubernetesClusterReader(
-              new SingleRequest(
+              new UncachedReader(
                   new RestClient(client, Duration.ofMillis(200)), new KubernetesFailureMapper()));
 
       assertThat(records.stored(new ClusterKey(world.namespace(), "any")))
           .isInstanceOfSatisfying(
-              Reading.Unknown.class, unknown -> assertThat(unknown.why()).contains("unreachable"));
+              Reading.Unknown.class, unknown -> assertThat(unknown.reason()).contains("unreachable"));
     }
   }
 }

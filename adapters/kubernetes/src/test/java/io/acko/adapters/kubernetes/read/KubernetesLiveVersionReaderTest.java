@@ -2,25 +2,7 @@ package io.acko.adapters.kubernetes.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.kubernetes.ApiContractWorld;
-import io.acko.adapters.kubernetes.StatefulSets;
-import io.acko.adapters.kubernetes.client.ApiPath;
-import io.acko.adapters.kubernetes.client.ApiResponse;
-import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
-import io.acko.adapters.kubernetes.client.RestClient;
-import io.acko.adapters.kubernetes.client.SingleRequest;
-import io.acko.adapters.testkit.controlplane.ControlPlane;
-import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ContractWorld;
-import io.acko.application.port.kubernetes.LiveVersionReader;
-import io.acko.application.port.kubernetes.LiveVersionReader.Unread;
-import io.acko.application.port.kubernetes.LiveVersionReaderContract;
-import io.acko.domain.failure.FailureKind;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.ObservedResourceVersions;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ObjectNames;
+import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -35,19 +17,37 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.kubernetes.ApiContractEnvironment;
+import io.acko.adapters.kubernetes.StatefulSets;
+import io.acko.adapters.kubernetes.client.ApiPath;
+import io.acko.adapters.kubernetes.client.ApiResponse;
+import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
+import io.acko.adapters.kubernetes.client.RestClient;
+import io.acko.adapters.kubernetes.client.UncachedReader;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.application.port.ContractEnvironment;
+import io.acko.application.port.kubernetes.LiveVersionReader;
+import io.acko.application.port.kubernetes.LiveVersionReaderContract;
+import io.acko.domain.failure.FailureKind;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedResourceVersions;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectNames;
 
 @WithControlPlane
 class KubernetesLiveVersionReaderTest extends LiveVersionReaderContract {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  @AutoClose private final ApiContractWorld world;
+  @AutoClose private final ApiContractEnvironment world;
 
   KubernetesLiveVersionReaderTest(ControlPlane controlPlane) {
-    world = new ApiContractWorld(controlPlane);
+    world = new ApiContractEnvironment(controlPlane);
   }
 
   @Override
-  protected ContractWorld world() {
+  protected ContractEnvironment world() {
     return world;
   }
 
@@ -63,10 +63,10 @@ class KubernetesLiveVersionReaderTest extends LiveVersionReaderContract {
     world.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
     ListingClusterObserver observer =
         new ListingClusterObserver(
-            new SingleRequest(api(world.client()), new KubernetesFailureMapper()));
+            new UncachedReader(api(world.client()), new KubernetesFailureMapper()));
 
     ObservedResourceVersions latest =
-        ((LiveVersionReader.Stored) latest().of(cluster.key(), ObservedResourceVersions.NONE))
+        ((LiveVersionReader.Read) latest().read(cluster.key(), ObservedResourceVersions.NONE))
             .versions();
 
     assertThat(observer.observe(cluster.key()).found().orElseThrow())
@@ -93,8 +93,8 @@ class KubernetesLiveVersionReaderTest extends LiveVersionReaderContract {
             .withConfig(world.client().getConfiguration())
             .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("noting", noting))
             .build()) {
-      assertThat(latest(noted).of(cluster.key(), ObservedResourceVersions.NONE))
-          .isInstanceOf(LiveVersionReader.Stored.class);
+      assertThat(latest(noted).read(cluster.key(), ObservedResourceVersions.NONE))
+          .isInstanceOf(LiveVersionReader.Read.class);
     }
 
     assertThat(queries)
@@ -120,7 +120,7 @@ class KubernetesLiveVersionReaderTest extends LiveVersionReaderContract {
 
     ObservedResourceVersions seen =
         new ObservedResourceVersions(new TreeMap<>(Map.of(set.ref(), set.version())));
-    assertThat(((LiveVersionReader.Stored) latest().of(cluster.key(), seen)).versions().all())
+    assertThat(((LiveVersionReader.Read) latest().read(cluster.key(), seen)).versions().all())
         .containsKey(set.ref())
         .hasSize(3);
   }
@@ -137,9 +137,9 @@ class KubernetesLiveVersionReaderTest extends LiveVersionReaderContract {
             .build()) {
       assertThat(
               latest(nobody)
-                  .of(new ClusterKey(world.namespace(), "demo"), ObservedResourceVersions.NONE))
+                  .read(new ClusterKey(world.namespace(), "demo"), ObservedResourceVersions.NONE))
           .isInstanceOfSatisfying(
-              Unread.class,
+              Failed.class,
               unread -> assertThat(unread.why().kind()).isEqualTo(FailureKind.TRANSIENT));
     }
   }

@@ -2,39 +2,39 @@ package io.acko.adapters.kubernetes.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.kubernetes.ApiContractWorld;
+import java.util.List;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
-import io.acko.adapters.kubernetes.client.SingleRequest;
+import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ContractWorld;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.kubernetes.UnwatchedResourceReaderContract;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.UnwatchedResourceQuery;
-import java.util.List;
-import java.util.TreeSet;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Test;
 
 @WithControlPlane
 class KubernetesUnwatchedResourceReaderTest extends UnwatchedResourceReaderContract {
-  @AutoClose private final ApiContractWorld world;
+  @AutoClose private final ApiContractEnvironment world;
 
   KubernetesUnwatchedResourceReaderTest(ControlPlane controlPlane) {
-    world = new ApiContractWorld(controlPlane);
+    world = new ApiContractEnvironment(controlPlane);
   }
 
   @Override
-  protected ContractWorld world() {
+  protected ContractEnvironment world() {
     return world;
   }
 
   @Override
   protected UnwatchedResourceReader surveyor() {
     return new KubernetesUnwatchedResourceReader(
-        world.api(), new SingleRequest(world.api(), new KubernetesFailureMapper()));
+        world.api(), new UncachedReader(world.api(), new KubernetesFailureMapper()));
   }
 
   @Test
@@ -44,7 +44,7 @@ class KubernetesUnwatchedResourceReaderTest extends UnwatchedResourceReaderContr
 
     assertThat(
             surveyor()
-                .survey(
+                .read(
                     cluster.key(),
                     new UnwatchedResourceQuery(new TreeSet<>(List.of(ref)), false, new TreeSet<>()))
                 .of(ref))

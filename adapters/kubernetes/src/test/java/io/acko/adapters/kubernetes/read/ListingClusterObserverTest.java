@@ -3,27 +3,6 @@ package io.acko.adapters.kubernetes.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.kubernetes.ApiContractWorld;
-import io.acko.adapters.kubernetes.StatefulSets;
-import io.acko.adapters.kubernetes.client.KubernetesClients;
-import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
-import io.acko.adapters.kubernetes.client.RequestMetrics;
-import io.acko.adapters.kubernetes.client.RestClient;
-import io.acko.adapters.kubernetes.client.SingleRequest;
-import io.acko.adapters.kubernetes.informer.ConversionCache;
-import io.acko.adapters.kubernetes.informer.InformerClusterObserver;
-import io.acko.adapters.kubernetes.informer.InformerClusterWatch;
-import io.acko.adapters.testkit.controlplane.AuditEntry;
-import io.acko.adapters.testkit.controlplane.ControlPlane;
-import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ContractWorld;
-import io.acko.application.port.kubernetes.ClusterObserver;
-import io.acko.application.port.kubernetes.ClusterObserverContract;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ClusterSelector;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,21 +11,42 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.kubernetes.ApiContractEnvironment;
+import io.acko.adapters.kubernetes.StatefulSets;
+import io.acko.adapters.kubernetes.client.KubernetesClients;
+import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
+import io.acko.adapters.kubernetes.client.RequestMetrics;
+import io.acko.adapters.kubernetes.client.RestClient;
+import io.acko.adapters.kubernetes.client.UncachedReader;
+import io.acko.adapters.kubernetes.informer.ConversionCache;
+import io.acko.adapters.kubernetes.informer.InformerClusterObserver;
+import io.acko.adapters.kubernetes.informer.InformerClusterWatch;
+import io.acko.adapters.testkit.controlplane.AuditEntry;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.application.port.ContractEnvironment;
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.ClusterObserverContract;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSelector;
 
 @WithControlPlane
 class ListingClusterObserverTest extends ClusterObserverContract {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final ControlPlane controlPlane;
-  @AutoClose private final ApiContractWorld world;
+  @AutoClose private final ApiContractEnvironment world;
 
   ListingClusterObserverTest(ControlPlane controlPlane) {
     this.controlPlane = controlPlane;
-    world = new ApiContractWorld(controlPlane);
+    world = new ApiContractEnvironment(controlPlane);
   }
 
   @Override
-  protected ContractWorld world() {
+  protected ContractEnvironment world() {
     return world;
   }
 
@@ -73,7 +73,7 @@ class ListingClusterObserverTest extends ClusterObserverContract {
               watch,
               conversions,
               new NodeAddressReader(
-                  new SingleRequest(
+                  new UncachedReader(
                       new RestClient(client, TIMEOUT), new KubernetesFailureMapper())));
 
       await()
@@ -122,6 +122,6 @@ class ListingClusterObserverTest extends ClusterObserverContract {
 
   private static ClusterObserver observer(KubernetesClient client) {
     RestClient api = new RestClient(client, TIMEOUT);
-    return new ListingClusterObserver(new SingleRequest(api, new KubernetesFailureMapper()));
+    return new ListingClusterObserver(new UncachedReader(api, new KubernetesFailureMapper()));
   }
 }

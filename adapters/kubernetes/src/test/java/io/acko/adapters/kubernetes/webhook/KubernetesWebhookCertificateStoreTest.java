@@ -141,7 +141,7 @@ class KubernetesWebhookCertificateStoreTest extends WebhookCertificateStoreContr
   @Test
   void storesKeysInTlsSecret() {
     var entries = new java.util.TreeMap<>(java.util.Map.of("tls.crt", ONE, "tls.key", "k"));
-    registry().keep(new WebhookCertificateStore.Keys(entries, Optional.empty()));
+    registry().save(new WebhookCertificateStore.Keys(entries, Optional.empty()));
     var secret = client.secrets().inNamespace(namespace.name()).withName(names.secret()).get();
     assertThat(secret.getType()).isEqualTo("kubernetes.io/tls");
     assertThat(secret.getData()).containsOnlyKeys("tls.crt", "tls.key");

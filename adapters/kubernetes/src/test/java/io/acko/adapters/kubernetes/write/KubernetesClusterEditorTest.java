@@ -1,24 +1,24 @@
 package io.acko.adapters.kubernetes.write;
 
-import io.acko.adapters.kubernetes.ApiContractWorld;
+import org.junit.jupiter.api.AutoClose;
+import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ContractWorld;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.ClusterEditor;
 import io.acko.application.port.kubernetes.ClusterEditorContract;
-import org.junit.jupiter.api.AutoClose;
 
 @WithControlPlane
 class KubernetesClusterEditorTest extends ClusterEditorContract {
-  @AutoClose private final ApiContractWorld world;
+  @AutoClose private final ApiContractEnvironment world;
 
   KubernetesClusterEditorTest(ControlPlane controlPlane) {
-    world = new ApiContractWorld(controlPlane);
+    world = new ApiContractEnvironment(controlPlane);
   }
 
   @Override
-  protected ContractWorld world() {
+  protected ContractEnvironment world() {
     return world;
   }
 

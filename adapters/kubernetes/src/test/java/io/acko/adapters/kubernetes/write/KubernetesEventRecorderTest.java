@@ -2,30 +2,30 @@ package io.acko.adapters.kubernetes.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.kubernetes.ApiContractWorld;
-import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
-import io.acko.adapters.testkit.controlplane.ControlPlane;
-import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ContractWorld;
-import io.acko.application.port.kubernetes.EventRecorder;
-import io.acko.application.port.kubernetes.EventRecorderContract;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.plan.ClusterEvent;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.kubernetes.ApiContractEnvironment;
+import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.application.port.ContractEnvironment;
+import io.acko.application.port.kubernetes.EventRecorder;
+import io.acko.application.port.kubernetes.EventRecorderContract;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.ClusterEvent;
 
 @WithControlPlane
 class KubernetesEventRecorderTest extends EventRecorderContract {
-  @AutoClose private final ApiContractWorld world;
+  @AutoClose private final ApiContractEnvironment world;
 
   KubernetesEventRecorderTest(ControlPlane controlPlane) {
-    world = new ApiContractWorld(controlPlane);
+    world = new ApiContractEnvironment(controlPlane);
   }
 
   @Override
-  protected ContractWorld world() {
+  protected ContractEnvironment world() {
     return world;
   }
 
@@ -40,7 +40,7 @@ class KubernetesEventRecorderTest extends EventRecorderContract {
     ClusterResource cluster = world.createCluster();
 
     board()
-        .tell(
+        .record(
             cluster, new ClusterEvent(ClusterEvent.Severity.NORMAL, "Tested", "it is", "tested-1"));
 
     assertThat(world.client().v1().events().inNamespace(world.namespace()).list().getItems())
@@ -60,11 +60,11 @@ class KubernetesEventRecorderTest extends EventRecorderContract {
 
   @Test
   void truncatesAtCharacterBoundary() {
-    String cut = KubernetesEventRecorder.cut("a" + "€".repeat(1_000));
+    String cut = KubernetesEventRecorder.truncate("a" + "€".repeat(1_000));
 
     assertThat(cut.getBytes(StandardCharsets.UTF_8).length).isBetween(1_020, 1_024);
     assertThat(cut).startsWith("a€").endsWith("€…").doesNotContain("\uFFFD");
-    assertThat(KubernetesEventRecorder.cut("short")).isEqualTo("short");
-    assertThat(KubernetesEventRecorder.cut("x".repeat(1_024))).hasSize(1_024);
+    assertThat(KubernetesEventRecorder.truncate("short")).isEqualTo("short");
+    assertThat(KubernetesEventRecorder.truncate("x".repeat(1_024))).hasSize(1_024);
   }
 }

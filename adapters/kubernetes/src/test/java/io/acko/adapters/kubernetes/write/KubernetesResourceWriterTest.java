@@ -2,7 +2,18 @@ package io.acko.adapters.kubernetes.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.kubernetes.ApiContractWorld;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.ApiResponse;
 import io.acko.adapters.kubernetes.client.KubernetesClients;
@@ -11,7 +22,7 @@ import io.acko.adapters.kubernetes.client.RequestMetrics;
 import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ContractWorld;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.application.port.kubernetes.ResourceWriterContract;
 import io.acko.domain.failure.Failure;
@@ -28,22 +39,11 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
-import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.ServicePort;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.time.Duration;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 @WithControlPlane
 class KubernetesResourceWriterTest extends ResourceWriterContract {
   private final ControlPlane controlPlane;
-  private ApiContractWorld world;
+  private ApiContractEnvironment world;
   private KubernetesClient client;
 
   KubernetesResourceWriterTest(ControlPlane controlPlane) {
@@ -52,7 +52,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
 
   @BeforeEach
   void begin() {
-    world = new ApiContractWorld(controlPlane);
+    world = new ApiContractEnvironment(controlPlane);
     client =
         KubernetesClients.create(
             Optional.of(controlPlane.kubeconfig()),
@@ -68,7 +68,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
   }
 
   @Override
-  protected ContractWorld world() {
+  protected ContractEnvironment world() {
     return world;
   }
 
@@ -84,7 +84,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
 
     Failure failure = failure(writer().write(owner, service(owner, "ports", JsonArray.of(port))));
 
-    assertThat(failure.reason()).isEqualTo(FailureReason.REFUSED_BY_API_SERVER);
+    assertThat(failure.reason()).isEqualTo(FailureReason.REJECTED_BY_API_SERVER);
     assertThat(failure.kind()).isEqualTo(FailureKind.PERMANENT);
     assertThat(failure.message()).contains("spec.ports[0].port").contains("70000");
   }
@@ -95,7 +95,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
 
     Failure failure = failure(writer().write(owner, service(owner, "prots", JsonValue.of("none"))));
 
-    assertThat(failure.reason()).isEqualTo(FailureReason.REFUSED_BY_API_SERVER);
+    assertThat(failure.reason()).isEqualTo(FailureReason.REJECTED_BY_API_SERVER);
     assertThat(failure.message()).contains(".spec.prots").contains("not declared in schema");
   }
 
@@ -139,7 +139,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
   @Test
   void restoresApplicationLabel() {
     ClusterResource owner = world.createCluster();
-    Step.OnObject step = service(owner, "clusterIP", JsonValue.of("None"));
+    Step.ApiWrite step = service(owner, "clusterIP", JsonValue.of("None"));
     writer().write(owner, step);
     String name = owner.names().headlessService().name();
     var services = world.client().services().inNamespace(owner.key().namespace()).withName(name);
@@ -171,7 +171,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
             service(owner, "ports", JsonArray.of(port)).manifest(),
             Optional.of(new Uid(made.getMetadata().getUid())));
 
-    assertThat(writer().rehearse(owner, change)).isEmpty();
+    assertThat(writer().dryRun(owner, change)).isEmpty();
     assertThat(writer().write(owner, change)).isInstanceOf(StepOutcome.Done.class);
 
     Service now = serviceOf(owner);

@@ -6,8 +6,8 @@ import java.util.Optional;
 public interface HealthCheck {
 
   /** Returns why the liveness probe fails, or empty if it succeeds. */
-  Optional<String> illness();
+  Optional<String> livenessFailure();
 
   /** Returns why the readiness probe fails, or empty if it succeeds. */
-  Optional<String> unreadiness();
+  Optional<String> readinessFailure();
 }

@@ -25,7 +25,7 @@ final class HttpListener implements AutoCloseable {
    * @param address port 0 selects a free port
    * @param handlers by path prefix
    */
-  static HttpListener on(InetSocketAddress address, Map<String, HttpHandler> handlers) {
+  static HttpListener start(InetSocketAddress address, Map<String, HttpHandler> handlers) {
     try {
       HttpServer server = HttpServer.create(address, 0);
       ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();

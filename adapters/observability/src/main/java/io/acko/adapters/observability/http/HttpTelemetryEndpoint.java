@@ -40,15 +40,15 @@ public final class HttpTelemetryEndpoint implements TelemetryEndpoint {
   /** Starts the server; port 0 selects a free port. */
   public synchronized void listen(int listenPort) {
     metrics =
-        HttpListener.on(
+        HttpListener.start(
             new InetSocketAddress(listenPort),
             Map.of(
                 "/metrics",
                 new MetricsHandler(registry),
                 "/healthz",
-                probe(health::illness),
+                probe(health::livenessFailure),
                 "/readyz",
-                probe(health::unreadiness),
+                probe(health::readinessFailure),
                 "/",
                 exchange -> respond(exchange, NOT_FOUND, "/metrics /healthz /readyz")));
   }

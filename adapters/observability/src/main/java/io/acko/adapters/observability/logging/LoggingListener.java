@@ -21,14 +21,14 @@ public final class LoggingListener implements ReconcileListener {
   private static final Logger LOG = LoggerFactory.getLogger("io.acko.reconcile");
 
   @Override
-  public void passed(ReconcileReport report) {
+  public void onReconciled(ReconcileReport report) {
     ReconcileSummary summary = ReconcileSummary.of(report);
     LoggingEventBuilder line =
         withCluster(LOG.atLevel(level(summary)), report.key())
             .addKeyValue("reconcileID", UUID.randomUUID())
-            .addKeyValue("mode", summary.course())
+            .addKeyValue("mode", summary.mode())
             .addKeyValue("outcome", summary.outcome().text())
-            .addKeyValue("breaker", BreakerTransitions.name(BreakerTransitions.end(report).state()))
+            .addKeyValue("breaker", BreakerTransitions.name(BreakerTransitions.breakerAfter(report).state()))
             .addKeyValue("durationMs", report.took().toMillis());
     if (!summary.steps().isEmpty()) {
       line = line.addKeyValue("steps", summary.steps());
@@ -43,7 +43,7 @@ public final class LoggingListener implements ReconcileListener {
   }
 
   @Override
-  public void forgotten(ClusterKey key) {
+  public void onRemoved(ClusterKey key) {
     withCluster(LOG.atInfo(), key).log("Stopped reconciling the cluster");
   }
 

@@ -20,10 +20,10 @@ final class ActionCounters {
   }
 
   /** Initializes the counters to 0, so that {@code increase()} sees the first increment. */
-  void begin(ClusterKey key) {
+  void initialize(ClusterKey key) {
     series.count(Metric.WARM_RESTARTS, key, 0);
     series.count(Metric.COLD_RESTARTS, key, 0);
-    series.count(Metric.LIVE_UPDATES, key, 0);
+    series.count(Metric.DYNAMIC_CONFIG_UPDATES, key, 0);
     series.count(Metric.DEFERRALS, key, 0);
     for (ErrorReasonLabel reason : ErrorReasonLabel.values()) {
       series.count(Metric.STEP_ERRORS, key, 0, reason.text());
@@ -50,7 +50,7 @@ final class ActionCounters {
         series.count(Metric.COLD_RESTARTS, key, 1);
       }
       if (run.step() instanceof Step.RecordConfigHash) {
-        series.count(Metric.LIVE_UPDATES, key, 1);
+        series.count(Metric.DYNAMIC_CONFIG_UPDATES, key, 1);
       }
     }
   }
@@ -60,13 +60,13 @@ final class ActionCounters {
     boolean waiting =
         report
             .decision()
-            .map(ReconcileDecision::course)
+            .map(ReconcileDecision::mode)
             .filter(
                 course -> course instanceof ReconcileMode.Active(var awaited) && !awaited.isEmpty())
             .isPresent();
     boolean scalingDown =
         report
-            .settlement()
+            .result()
             .flatMap(ReconcileResult::status)
             .flatMap(status -> status.phase())
             .filter(phase -> phase == ClusterPhase.SCALING_DOWN)

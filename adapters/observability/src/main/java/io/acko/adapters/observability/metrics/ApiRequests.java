@@ -5,11 +5,11 @@ package io.acko.adapters.observability.metrics;
 public interface ApiRequests {
 
   /** Passes each counter to the consumer. */
-  void each(Row row);
+  void forEach(CountConsumer row);
 
   /** Receives one counter. */
   @FunctionalInterface
-  interface Row {
+  interface CountConsumer {
 
     /**
      * Receives the count for one combination of labels.
@@ -18,6 +18,6 @@ public interface ApiRequests {
      * @param resource the resource and subresource, without object names
      * @param code the HTTP status code, or {@code none} if there was no response
      */
-    void tell(String verb, String resource, String code, long count);
+    void accept(String verb, String resource, String code, long count);
   }
 }

@@ -20,7 +20,7 @@ public final class CertificateGauges implements CertificateMetrics {
   }
 
   @Override
-  public synchronized void used(SortedMap<String, Validity> certificates) {
+  public synchronized void report(SortedMap<String, Validity> certificates) {
     certificates.forEach(
         (name, validity) -> {
           expiry.labelValues(name).set((double) validity.end().getEpochSecond());

@@ -42,11 +42,11 @@ final class ClusterSeries {
   }
 
   /** Removes one series by its exact labels, which avoids scanning those of all clusters. */
-  void drop(Metric metric, ClusterKey key, String... labels) {
+  void remove(Metric metric, ClusterKey key, String... labels) {
     of(gauges, metric).remove(values(key, labels));
   }
 
-  void forget(ClusterKey key) {
+  void removeCluster(ClusterKey key) {
     Stream.of(counters, gauges, histograms)
         .flatMap(metrics -> metrics.values().stream())
         .forEach((StatefulMetric<?, ?> metric) -> metric.removeIf(values -> isOf(key, values)));

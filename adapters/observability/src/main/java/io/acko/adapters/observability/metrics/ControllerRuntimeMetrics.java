@@ -13,16 +13,16 @@ final class ControllerRuntimeMetrics {
   private final Histogram duration;
 
   ControllerRuntimeMetrics(Meters meters) {
-    reconciles = meters.counter(Metric.RUNTIME_PASSES);
+    reconciles = meters.counter(Metric.RUNTIME_RECONCILES);
     errors = meters.counter(Metric.RUNTIME_ERRORS);
     duration = meters.histogram(Metric.RUNTIME_DURATION);
     errors.initLabelValues(Metric.CONTROLLER);
   }
 
-  void passed(ReconcileSummary summary, ReconcileReport report, double took) {
+  void record(ReconcileSummary summary, ReconcileReport report, double took) {
     boolean failed = summary.failure().isPresent();
     boolean requeued =
-        report.settlement().map(ReconcileResult::requeue).flatMap(r -> r.at()).isPresent();
+        report.result().map(ReconcileResult::requeue).flatMap(r -> r.at()).isPresent();
     String result = failed ? "error" : requeued ? "requeue_after" : "success";
     reconciles.labelValues(Metric.CONTROLLER, result).inc();
     duration.labelValues(Metric.CONTROLLER).observe(took);

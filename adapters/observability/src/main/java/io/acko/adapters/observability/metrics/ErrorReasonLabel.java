@@ -38,7 +38,7 @@ enum ErrorReasonLabel {
         .findFirst()
         .orElseGet(
             () ->
-                report.published().filter(StepOutcome.Failed.class::isInstance).isPresent()
+                report.statusOutcome().filter(StepOutcome.Failed.class::isInstance).isPresent()
                     ? STATUS
                     : OTHER);
   }

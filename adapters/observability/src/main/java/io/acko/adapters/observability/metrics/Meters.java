@@ -49,7 +49,7 @@ record Meters(PrometheusRegistry registry) {
   }
 
   /** Registers a gauge that is computed at every scrape. */
-  void asked(Metric metric, Consumer<GaugeWithCallback.Callback> values) {
+  void gaugeWithCallback(Metric metric, Consumer<GaugeWithCallback.Callback> values) {
     GaugeWithCallback.builder()
         .name(metric.text())
         .help(metric.help())
@@ -59,7 +59,7 @@ record Meters(PrometheusRegistry registry) {
   }
 
   /** Registers a counter that is read at every scrape. */
-  void counted(Metric metric, Consumer<CounterWithCallback.Callback> values) {
+  void counterWithCallback(Metric metric, Consumer<CounterWithCallback.Callback> values) {
     CounterWithCallback.builder()
         .name(baseName(metric))
         .help(metric.help())

@@ -12,60 +12,60 @@ import java.util.stream.Stream;
 enum Metric {
   PHASE(
       Kind.GAUGE,
-      Origin.PEER,
+      Origin.ACKO,
       "acko_cluster_phase",
       "Cluster phase: 0 unknown, 1 InProgress, 2 Completed, 3 Error, 4 ScalingUp, 5"
           + " ScalingDown, 6 WaitingForMigration, 7 RollingRestart, 9 Paused, 10 "
           + "Deleting, 11 BackoffActive, 12 ConfigDegraded, 13 Hibernated"),
-  READY_PODS(Kind.GAUGE, Origin.PEER, "acko_cluster_ready_pods", "Number of ready pods"),
-  SERVER_SIZE(
+  READY_PODS(Kind.GAUGE, Origin.ACKO, "acko_cluster_ready_pods", "Number of ready pods"),
+  AEROSPIKE_CLUSTER_SIZE(
       Kind.GAUGE,
-      Origin.PEER,
+      Origin.ACKO,
       "acko_cluster_as_size",
       "Cluster size reported by the Aerospike nodes; 0 if they disagree or do not " + "respond"),
   MIGRATING(
       Kind.GAUGE,
-      Origin.PEER,
+      Origin.ACKO,
       "acko_cluster_migrating_partitions",
       "Number of partitions left to migrate"),
   STATUS_CHANGED(
       Kind.GAUGE,
-      Origin.PEER,
+      Origin.ACKO,
       "acko_last_reconcile_timestamp_seconds",
       "Unix time of the last reconcile that changed the status"),
   DURATION(
-      Kind.HISTOGRAM, Origin.PEER, "acko_reconcile_duration_seconds", "Duration of reconciles"),
+      Kind.HISTOGRAM, Origin.ACKO, "acko_reconcile_duration_seconds", "Duration of reconciles"),
   WARM_RESTARTS(
       Kind.COUNTER,
-      Origin.PEER,
+      Origin.ACKO,
       "acko_warm_restarts_total",
       "Always 0, because Community Edition has no warm restart"),
   COLD_RESTARTS(
       Kind.COUNTER,
-      Origin.PEER,
+      Origin.ACKO,
       "acko_cold_restarts_total",
       "Number of pods that the operator deleted or evicted"),
-  LIVE_UPDATES(
+  DYNAMIC_CONFIG_UPDATES(
       Kind.COUNTER,
-      Origin.PEER,
+      Origin.ACKO,
       "acko_dynamic_config_updates_total",
       "Number of verified dynamic configuration updates, counted per pod"),
 
   STEP_ERRORS(
       Kind.COUNTER,
-      Origin.PEER,
+      Origin.ACKO,
       "acko_reconcile_errors_total",
       "Number of failed reconciles by failed part: Service, ConfigMap, StatefulSet,"
           + " PDB, Restart, Monitoring, NetworkPolicy, Status, Operations, Other",
       "reason"),
   DEFERRALS(
       Kind.COUNTER,
-      Origin.PEER,
+      Origin.ACKO,
       "acko_scaledown_deferrals_total",
       "Number of reconciles in which a scale-down had to wait"),
   BREAKER_ACTIVE(
       Kind.GAUGE,
-      Origin.PEER,
+      Origin.ACKO,
       "acko_circuit_breaker_active",
       "1 if the circuit breaker is open, otherwise 0"),
 
@@ -91,33 +91,33 @@ enum Metric {
       "Number of failed reconciles by failure kind and reason",
       "kind",
       "reason"),
-  PASSES(
+  RECONCILES(
       Kind.COUNTER,
       Origin.OWN,
       "acko_reconcile_total",
       "Number of reconciles by outcome: noop, changed, conflict, failed",
       "outcome"),
-  HEARTBEAT(
+  LAST_RECONCILE_ATTEMPT(
       Kind.GAUGE,
       Origin.OWN,
       "acko_last_reconcile_attempt_timestamp_seconds",
       "Unix time of the last reconcile, whatever its outcome"),
-  NEXT_PASS(
+  NEXT_RECONCILE(
       Kind.GAUGE,
       Origin.OWN,
       "acko_next_reconcile_timestamp_seconds",
       "Unix time of the next scheduled reconcile; absent if none is scheduled"),
   PAUSED_DURATION(
       Kind.HISTOGRAM,
-      Origin.PEER,
+      Origin.ACKO,
       "acko_cluster_paused_duration_seconds",
       "Duration of each pause, recorded when reconciliation resumes"),
   PAUSED_SINCE(
       Kind.GAUGE,
-      Origin.PEER,
+      Origin.ACKO,
       "acko_cluster_paused_timestamp_seconds",
       "Unix time at which reconciliation was paused; 0 if it is not paused"),
-  WANTED_PODS(Kind.GAUGE, Origin.OWN, "acko_cluster_desired_pods", "Number of desired pods"),
+  DESIRED_PODS(Kind.GAUGE, Origin.OWN, "acko_cluster_desired_pods", "Number of desired pods"),
   CONDITION(
       Kind.GAUGE,
       Origin.OWN,
@@ -186,14 +186,14 @@ enum Metric {
       "workqueue_depth",
       "Number of reconciles that are due and have not started",
       "name"),
-  LONGEST_PASS(
+  LONGEST_RECONCILE(
       Kind.GAUGE,
       Origin.RUNTIME,
       Scope.OPERATOR,
       "workqueue_longest_running_processor_seconds",
       "Elapsed time of the longest running reconcile",
       "name"),
-  RUNTIME_PASSES(
+  RUNTIME_RECONCILES(
       Kind.COUNTER,
       Origin.RUNTIME,
       Scope.OPERATOR,
@@ -248,7 +248,7 @@ enum Metric {
   /** The source of the metric's name. */
   enum Origin {
     /** Also exported by ACKO. */
-    PEER,
+    ACKO,
     /** Specific to this operator. */
     OWN,
     /** Exported by controller-runtime, and used by existing dashboards and alerts. */

@@ -1,20 +1,20 @@
 package io.acko.adapters.observability.metrics;
 
-import io.acko.adapters.observability.summary.BreakerTransitions;
-import io.acko.adapters.observability.summary.ReconcileSummary;
-import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
-import io.acko.domain.breaker.Open;
-import io.acko.domain.plan.ReconcileDecision;
-import io.acko.domain.plan.ReconcileMode;
-import io.acko.domain.plan.ReconcileResult;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.status.ClusterPhase;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import io.acko.adapters.observability.summary.BreakerTransitions;
+import io.acko.adapters.observability.summary.ReconcileSummary;
+import io.acko.application.port.runtime.ReconcileListener;
+import io.acko.domain.breaker.OpenState;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterPhase;
 
 /** Updates the Prometheus metrics after each reconcile. */
 public final class MetricsListener implements ReconcileListener {
@@ -39,7 +39,7 @@ public final class MetricsListener implements ReconcileListener {
   }
 
   @Override
-  public void passed(ReconcileReport report) {
+  public void onReconciled(ReconcileReport report) {
     ReconcileSummary summary = ReconcileSummary.of(report);
     summary
         .failure()
@@ -49,14 +49,14 @@ public final class MetricsListener implements ReconcileListener {
                     .labelValues(
                         failure.kind().name().toLowerCase(Locale.ROOT), failure.reason().text())
                     .inc());
-    BreakerTransitions.legs(report)
+    BreakerTransitions.transitions(report)
         .forEach(
             transition ->
                 transitions
                     .labelValues(transition.from(), transition.to(), transition.cause())
                     .inc());
     double took = report.took().toNanos() / NANOS_PER_SECOND;
-    runtime.passed(summary, report, took);
+    runtime.record(summary, report, took);
     if (report.decision().isPresent() || summary.failure().isPresent()) {
       recordCluster(report, summary, took);
     }
@@ -65,9 +65,9 @@ public final class MetricsListener implements ReconcileListener {
   private void recordCluster(ReconcileReport report, ReconcileSummary summary, double took) {
     ClusterKey key = report.key();
     if (known.add(key)) {
-      actions.begin(key);
+      actions.initialize(key);
     }
-    series.count(Metric.PASSES, key, 1, summary.outcome().text());
+    series.count(Metric.RECONCILES, key, 1, summary.outcome().text());
     series.observe(Metric.DURATION, key, took);
     actions.count(report, summary);
     report.decision().ifPresent(decision -> show(report, decision));
@@ -75,33 +75,33 @@ public final class MetricsListener implements ReconcileListener {
 
   private void show(ReconcileReport report, ReconcileDecision decision) {
     ClusterKey key = report.key();
-    var state = BreakerTransitions.end(report).state();
+    var state = BreakerTransitions.breakerAfter(report).state();
     series.set(Metric.BREAKER_STATE, key, BreakerTransitions.number(state));
-    series.set(Metric.BREAKER_ACTIVE, key, state instanceof Open ? 1 : 0);
-    series.set(Metric.HEARTBEAT, key, (double) decision.at().getEpochSecond());
-    series.set(Metric.WANTED_PODS, key, decision.observed().resource().spec().size());
-    if (decision.course() instanceof ReconcileMode.Deleting) {
+    series.set(Metric.BREAKER_ACTIVE, key, state instanceof OpenState ? 1 : 0);
+    series.set(Metric.LAST_RECONCILE_ATTEMPT, key, (double) decision.at().getEpochSecond());
+    series.set(Metric.DESIRED_PODS, key, decision.observed().resource().spec().size());
+    if (decision.mode() instanceof ReconcileMode.Deleting) {
       // The status of a cluster that is being deleted is usually not written.
       series.set(Metric.PHASE, key, StatusGauges.number(ClusterPhase.DELETING));
     }
-    report.settlement().ifPresent(settlement -> show(settlement, decision, key));
+    report.result().ifPresent(settlement -> show(settlement, decision, key));
   }
 
   private void show(ReconcileResult settlement, ReconcileDecision decision, ClusterKey key) {
-    settlement.status().ifPresent(status -> statusGauges.show(key, status, decision.at()));
+    settlement.status().ifPresent(status -> statusGauges.update(key, status, decision.at()));
     settlement
         .requeue()
         .at()
         .ifPresentOrElse(
-            next -> series.set(Metric.NEXT_PASS, key, (double) next.getEpochSecond()),
-            () -> series.drop(Metric.NEXT_PASS, key));
+            next -> series.set(Metric.NEXT_RECONCILE, key, (double) next.getEpochSecond()),
+            () -> series.remove(Metric.NEXT_RECONCILE, key));
   }
 
   @Override
-  public void forgotten(ClusterKey key) {
+  public void onRemoved(ClusterKey key) {
     if (known.remove(key)) {
-      series.forget(key);
-      statusGauges.forget(key);
+      series.removeCluster(key);
+      statusGauges.removeCluster(key);
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.acko.adapters.observability.metrics;
 
-import io.acko.adapters.observability.metrics.WorkQueueStats.Standing;
+import io.acko.adapters.observability.metrics.WorkQueueStats.QueueSnapshot;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.prometheus.metrics.instrumentation.jvm.JvmGarbageCollectorMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmMemoryMetrics;
@@ -19,26 +19,26 @@ public final class ProcessGauges {
   public static void register(
       PrometheusRegistry registry, WorkQueueStats queue, LeaderStatus leadership, String version) {
     Meters meters = new Meters(registry);
-    queue(meters, Metric.QUEUE_CLUSTERS, queue, Standing::clusters);
-    queue(meters, Metric.QUEUE_RUNNING, queue, Standing::running);
+    queue(meters, Metric.QUEUE_CLUSTERS, queue, QueueSnapshot::clusters);
+    queue(meters, Metric.QUEUE_RUNNING, queue, QueueSnapshot::running);
     queue(meters, Metric.QUEUE_OVERDUE, queue, now -> now.overdue().toMillis() / MILLIS);
-    queue(meters, Metric.QUEUE_DEPTH, queue, Standing::waiting, Metric.CONTROLLER);
+    queue(meters, Metric.QUEUE_DEPTH, queue, QueueSnapshot::waiting, Metric.CONTROLLER);
     queue(
         meters,
-        Metric.LONGEST_PASS,
+        Metric.LONGEST_RECONCILE,
         queue,
         now -> now.longest().toMillis() / MILLIS,
         Metric.CONTROLLER);
-    meters.asked(Metric.LEADER, callback -> callback.call(leadership.holds() ? 1 : 0));
-    meters.asked(
+    meters.gaugeWithCallback(Metric.LEADER, callback -> callback.call(leadership.isLeader() ? 1 : 0));
+    meters.gaugeWithCallback(
         Metric.RUNTIME_LEADER,
-        callback -> callback.call(leadership.holds() ? 1 : 0, Metric.CONTROLLER));
+        callback -> callback.call(leadership.isLeader() ? 1 : 0, Metric.CONTROLLER));
     meters.gauge(Metric.BUILD_INFO).labelValues(version).set(1);
-    machine(registry);
+    registerJvmMetrics(registry);
   }
 
   /** Registers only the JVM metrics that common dashboards use, to keep scrapes fast. */
-  static void machine(PrometheusRegistry registry) {
+  static void registerJvmMetrics(PrometheusRegistry registry) {
     ProcessMetrics.builder().register(registry);
     JvmRuntimeInfoMetric.builder().register(registry);
     JvmMemoryMetrics.builder().register(registry);
@@ -50,8 +50,8 @@ public final class ProcessGauges {
       Meters meters,
       Metric metric,
       WorkQueueStats queue,
-      ToDoubleFunction<Standing> value,
+      ToDoubleFunction<QueueSnapshot> value,
       String... labels) {
-    meters.asked(metric, callback -> callback.call(value.applyAsDouble(queue.standing()), labels));
+    meters.gaugeWithCallback(metric, callback -> callback.call(value.applyAsDouble(queue.snapshot()), labels));
   }
 }

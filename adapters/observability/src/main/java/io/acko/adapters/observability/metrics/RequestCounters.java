@@ -8,10 +8,10 @@ public final class RequestCounters {
 
   public static void register(PrometheusRegistry registry, ApiRequests requests) {
     new Meters(registry)
-        .counted(
+        .counterWithCallback(
             Metric.API_REQUESTS,
             callback ->
-                requests.each(
+                requests.forEach(
                     (verb, resource, code, count) ->
                         callback.call((double) count, verb, resource, code)));
   }

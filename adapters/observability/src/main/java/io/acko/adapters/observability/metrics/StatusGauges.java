@@ -21,10 +21,10 @@ final class StatusGauges {
     this.series = series;
   }
 
-  void show(ClusterKey key, ClusterStatus status, Instant at) {
+  void update(ClusterKey key, ClusterStatus status, Instant at) {
     series.set(Metric.PHASE, key, status.phase().map(StatusGauges::number).orElse(0));
     series.set(Metric.READY_PODS, key, status.size());
-    series.set(Metric.SERVER_SIZE, key, status.aerospikeClusterSize().orElse(0));
+    series.set(Metric.AEROSPIKE_CLUSTER_SIZE, key, status.aerospikeClusterSize().orElse(0));
     series.set(
         Metric.MIGRATING,
         key,
@@ -43,8 +43,8 @@ final class StatusGauges {
           .condition(type)
           .ifPresentOrElse(
               condition ->
-                  series.set(Metric.CONDITION, key, number(condition.truth()), type.text()),
-              () -> series.drop(Metric.CONDITION, key, type.text()));
+                  series.set(Metric.CONDITION, key, number(condition.status()), type.text()),
+              () -> series.remove(Metric.CONDITION, key, type.text()));
     }
   }
 
@@ -60,8 +60,8 @@ final class StatusGauges {
     Optional<Instant> since =
         status
             .condition(ConditionType.RECONCILIATION_PAUSED)
-            .filter(condition -> condition.truth() == Condition.Status.TRUE)
-            .map(Condition::since);
+            .filter(condition -> condition.status() == Condition.Status.TRUE)
+            .map(Condition::lastTransitionTime);
     series.set(Metric.PAUSED_SINCE, key, since.map(Instant::getEpochSecond).orElse(0L));
     if (since.isPresent()) {
       pausedSince.put(key, since.get());
@@ -73,7 +73,7 @@ final class StatusGauges {
     }
   }
 
-  void forget(ClusterKey key) {
+  void removeCluster(ClusterKey key) {
     pausedSince.remove(key);
   }
 

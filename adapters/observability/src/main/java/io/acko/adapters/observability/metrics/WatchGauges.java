@@ -10,7 +10,7 @@ public final class WatchGauges {
 
   public static void register(PrometheusRegistry registry, WatchAges watches) {
     new Meters(registry)
-        .asked(
+        .gaugeWithCallback(
             Metric.WATCH_AGE,
             callback ->
                 watches

@@ -5,7 +5,7 @@ import java.time.Duration;
 /** Statistics of the reconcile queue. Read at every scrape. */
 @FunctionalInterface
 public interface WorkQueueStats {
-  Standing standing();
+  QueueSnapshot snapshot();
 
   /**
    * A snapshot of the queue.
@@ -16,5 +16,5 @@ public interface WorkQueueStats {
    * @param overdue the longest wait of a due reconcile; zero if there is none
    * @param longest the elapsed time of the longest running reconcile; zero if there is none
    */
-  record Standing(int clusters, int waiting, int running, Duration overdue, Duration longest) {}
+  record QueueSnapshot(int clusters, int waiting, int running, Duration overdue, Duration longest) {}
 }

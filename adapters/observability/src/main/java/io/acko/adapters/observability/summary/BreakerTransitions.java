@@ -1,31 +1,31 @@
 package io.acko.adapters.observability.summary;
 
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import java.util.ArrayList;
+import java.util.List;
+import io.acko.domain.breaker.BreakerCloseCause;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerEvent;
 import io.acko.domain.breaker.CircuitBreakerState;
-import io.acko.domain.breaker.CloseCause;
-import io.acko.domain.breaker.Closed;
-import io.acko.domain.breaker.HalfOpen;
-import io.acko.domain.breaker.Open;
+import io.acko.domain.breaker.ClosedState;
+import io.acko.domain.breaker.HalfOpenState;
+import io.acko.domain.breaker.OpenState;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.status.ClusterStatus;
-import java.util.ArrayList;
-import java.util.List;
 
 /** The circuit breaker's state transitions during one reconcile. */
 public final class BreakerTransitions {
   private BreakerTransitions() {}
 
   /** One transition, as metric label values. */
-  public record Leg(String from, String to, String cause) {}
+  public record Transition(String from, String to, String cause) {}
 
   /** Returns the circuit breaker after the reconcile. */
-  public static CircuitBreaker end(ReconcileReport report) {
+  public static CircuitBreaker breakerAfter(ReconcileReport report) {
     return report
-        .settlement()
+        .result()
         .flatMap(ReconcileResult::status)
         .map(ClusterStatus::breaker)
         .or(() -> report.decision().map(ReconcileDecision::breaker))
@@ -33,25 +33,25 @@ public final class BreakerTransitions {
   }
 
   /** Returns the transitions; none if the status write failed, because the retry repeats them. */
-  public static List<Leg> legs(ReconcileReport report) {
+  public static List<Transition> transitions(ReconcileReport report) {
     boolean notStored =
-        report.published().filter(StepOutcome.Failed.class::isInstance).isPresent()
-            || report.published().filter(StepOutcome.Conflict.class::isInstance).isPresent();
-    List<Leg> legs = new ArrayList<>();
+        report.statusOutcome().filter(StepOutcome.Failed.class::isInstance).isPresent()
+            || report.statusOutcome().filter(StepOutcome.Conflict.class::isInstance).isPresent();
+    List<Transition> legs = new ArrayList<>();
     if (!notStored) {
-      report.decision().ifPresent(decision -> collect(decision, end(report).state(), legs));
+      report.decision().ifPresent(decision -> collect(decision, breakerAfter(report).state(), legs));
     }
     return legs;
   }
 
-  private static void collect(ReconcileDecision decision, CircuitBreakerState end, List<Leg> legs) {
+  private static void collect(ReconcileDecision decision, CircuitBreakerState end, List<Transition> legs) {
     CircuitBreakerState begin = decision.observed().resource().status().breaker().state();
     CircuitBreakerState permitted = decision.breaker().state();
     if (!name(begin).equals(name(permitted))) {
-      legs.add(new Leg(name(begin), name(permitted), permitCause(decision)));
+      legs.add(new Transition(name(begin), name(permitted), permitCause(decision)));
     }
     if (!name(permitted).equals(name(end))) {
-      legs.add(new Leg(name(permitted), name(end), endCause(end)));
+      legs.add(new Transition(name(permitted), name(end), endCause(end)));
     }
   }
 
@@ -65,26 +65,26 @@ public final class BreakerTransitions {
 
   private static String endCause(CircuitBreakerState end) {
     return switch (end) {
-      case Closed _ -> CloseCause.TRIAL_SUCCEEDED.text();
-      case Open open -> open.cause().text();
-      case HalfOpen _ -> "TrialDue";
+      case ClosedState _ -> BreakerCloseCause.TRIAL_SUCCEEDED.text();
+      case OpenState open -> open.cause().text();
+      case HalfOpenState _ -> "TrialDue";
     };
   }
 
   public static String name(CircuitBreakerState state) {
     return switch (state) {
-      case Closed _ -> "closed";
-      case HalfOpen _ -> "half-open";
-      case Open _ -> "open";
+      case ClosedState _ -> "closed";
+      case HalfOpenState _ -> "half-open";
+      case OpenState _ -> "open";
     };
   }
 
   /** Returns the value of {@code acko_circuit_breaker_state}. */
   public static int number(CircuitBreakerState state) {
     return switch (state) {
-      case Closed _ -> 0;
-      case HalfOpen _ -> 1;
-      case Open _ -> 2;
+      case ClosedState _ -> 0;
+      case HalfOpenState _ -> 1;
+      case OpenState _ -> 2;
     };
   }
 }

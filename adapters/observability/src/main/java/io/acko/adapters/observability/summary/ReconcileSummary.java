@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 /**
  * A summary of one reconcile.
  *
- * @param course the reconcile mode; {@code none} if no plan was made
+ * @param mode the reconcile mode; {@code none} if no plan was made
  * @param failure the first failure, from validation, a step or the status write
  * @param steps each attempted step with its outcome
  */
 public record ReconcileSummary(
-    String course, ReconcileOutcome outcome, Optional<Failure> failure, List<String> steps) {
+    String mode, ReconcileOutcome outcome, Optional<Failure> failure, List<String> steps) {
 
   /** The prefix of a report's remark after an unexpected exception. */
   private static final String INTERNAL_ERROR = "mistake in the operator";
@@ -31,7 +31,7 @@ public record ReconcileSummary(
   public static ReconcileSummary of(ReconcileReport report) {
     Optional<Failure> failure = failureOf(report);
     return new ReconcileSummary(
-        report.decision().map(decision -> modeText(decision.course())).orElse("none"),
+        report.decision().map(decision -> modeText(decision.mode())).orElse("none"),
         outcomeOf(report, failure),
         failure,
         report.steps().stream().map(ReconcileSummary::stepText).toList());
@@ -55,7 +55,7 @@ public record ReconcileSummary(
     }
     return report
         .decision()
-        .flatMap(decision -> rejection(decision.course()))
+        .flatMap(decision -> rejection(decision.mode()))
         .or(() -> outcomes(report).flatMap(ReconcileSummary::failure).findFirst());
   }
 
@@ -73,7 +73,7 @@ public record ReconcileSummary(
 
   private static Stream<StepOutcome> outcomes(ReconcileReport report) {
     return Stream.concat(
-        report.steps().stream().map(StepRun::outcome), report.published().stream());
+        report.steps().stream().map(StepRun::outcome), report.statusOutcome().stream());
   }
 
   private static String modeText(ReconcileMode course) {

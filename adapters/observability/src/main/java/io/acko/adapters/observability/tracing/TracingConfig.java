@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 public final class TracingConfig {
   private TracingConfig() {}
 
-  public static boolean isIn(Map<String, String> environment) {
+  public static boolean isEnabled(Map<String, String> environment) {
     if (environment.getOrDefault("OTEL_SDK_DISABLED", "").equalsIgnoreCase("true")) {
       return false;
     }

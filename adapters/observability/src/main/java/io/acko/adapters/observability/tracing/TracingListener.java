@@ -3,7 +3,7 @@ package io.acko.adapters.observability.tracing;
 import io.acko.adapters.observability.summary.ReconcileSummary;
 import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.CallTime;
-import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.Question;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.CallType;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.plan.StepOutcome;
@@ -77,11 +77,11 @@ public final class TracingListener implements ReconcileListener {
   }
 
   @Override
-  public void passed(ReconcileReport report) {
+  public void onReconciled(ReconcileReport report) {
     if (report.calls().isEmpty()) {
       return;
     }
-    Instant start = report.calls().getFirst().asked();
+    Instant start = report.calls().getFirst().start();
     ReconcileSummary summary = ReconcileSummary.of(report);
     Span root =
         tracer
@@ -90,7 +90,7 @@ public final class TracingListener implements ReconcileListener {
             .setStartTimestamp(start)
             .setAttribute(NAMESPACE, report.key().namespace())
             .setAttribute(CLUSTER, report.key().name())
-            .setAttribute(MODE, summary.course())
+            .setAttribute(MODE, summary.mode())
             .setAttribute(OUTCOME, summary.outcome().text())
             .startSpan();
     summary.failure().ifPresent(failure -> fail(root, failure));
@@ -102,18 +102,18 @@ public final class TracingListener implements ReconcileListener {
   }
 
   private void addCallSpan(CallTime call, Iterator<StepRun> steps, Context root) {
-    String name = call.question().name().toLowerCase(Locale.ROOT);
+    String name = call.type().name().toLowerCase(Locale.ROOT);
     Span span =
         tracer
             .spanBuilder(name)
             .setParent(root)
             .setSpanKind(SpanKind.CLIENT)
-            .setStartTimestamp(call.asked())
+            .setStartTimestamp(call.start())
             .startSpan();
-    if (call.question() == Question.STEP && steps.hasNext()) {
+    if (call.type() == CallType.STEP && steps.hasNext()) {
       describe(span, steps.next());
     }
-    span.end(call.answered());
+    span.end(call.end());
   }
 
   private static void describe(Span span, StepRun run) {
@@ -131,7 +131,7 @@ public final class TracingListener implements ReconcileListener {
   }
 
   @Override
-  public void forgotten(ClusterKey key) {
+  public void onRemoved(ClusterKey key) {
     // No per-cluster state to remove.
   }
 }

@@ -49,7 +49,7 @@ class ActionCountersTest {
 
   @Test
   void countsOnlySuccessfulRestarts() throws IOException {
-    Step restart = new Step.RestartPod("demo-0-0", SEEN, "image", Step.Method.DELETED);
+    Step restart = new Step.RestartPod("demo-0-0", SEEN, "image", Step.RemovalMethod.DELETE);
     passed(
         Clusters.KEY,
         new StepRun(restart, DONE),
@@ -87,7 +87,7 @@ class ActionCountersTest {
     for (int i = 0; i < 1000; i++) {
       ClusterKey key = new ClusterKey("data", "c-" + i);
       passed(key, new StepRun(new Step.RecordConfigHash("p", "h1", "p1", SEEN), DONE));
-      listener.forgotten(key);
+      listener.onRemoved(key);
     }
     assertThat(scrape().lines().count()).isEqualTo(before);
   }
@@ -104,8 +104,8 @@ class ActionCountersTest {
   private void passed(ClusterKey key, StepRun... runs) {
     Reconciler reconciler = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
     ReconcileDecision decision =
-        reconciler.decide(Clusters.bare(Clusters.resource(Clusters.spec(3))), Clusters.NOON);
-    listener.passed(
+        reconciler.plan(Clusters.bare(Clusters.resource(Clusters.spec(3))), Clusters.NOON);
+    listener.onReconciled(
         new ReconcileReport(
             key,
             Optional.of(decision),

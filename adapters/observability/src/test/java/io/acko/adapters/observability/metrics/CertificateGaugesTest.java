@@ -36,14 +36,14 @@ class CertificateGaugesTest {
 
   @Test
   void exportsTheExpiryOfEachCertificate() {
-    gauges.used(new TreeMap<>(Map.of("serving", until(100), "authority", until(200))));
+    gauges.report(new TreeMap<>(Map.of("serving", until(100), "authority", until(200))));
     assertThat(expiries()).isEqualTo(Map.of("serving", 100.0, "authority", 200.0));
   }
 
   @Test
   void removesUnusedCertificates() {
-    gauges.used(new TreeMap<>(Map.of("serving", until(100))));
-    gauges.used(new TreeMap<>());
+    gauges.report(new TreeMap<>(Map.of("serving", until(100))));
+    gauges.report(new TreeMap<>());
     assertThat(expiries()).isEmpty();
   }
 }

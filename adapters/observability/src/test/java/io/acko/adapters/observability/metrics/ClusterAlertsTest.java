@@ -2,7 +2,7 @@ package io.acko.adapters.observability.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.observability.metrics.RuleEngine.Told;
+import io.acko.adapters.observability.metrics.RuleEngine.AlertEvent;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
@@ -59,18 +59,18 @@ class ClusterAlertsTest {
       """;
 
   /** The scrape targets: the operator and each pod's exporter. */
-  private record Targets(Recording operator, List<Recording> servers) {
+  private record Targets(ScrapeRecording operator, List<ScrapeRecording> servers) {
 
     static Targets stable() {
       return new Targets(
-          new Recording(), IntStream.range(0, 3).mapToObj(ClusterAlertsTest::exporter).toList());
+          new ScrapeRecording(), IntStream.range(0, 3).mapToObj(ClusterAlertsTest::exporter).toList());
     }
 
-    Recording first() {
+    ScrapeRecording first() {
       return servers.getFirst();
     }
 
-    void others(Consumer<Recording> edit) {
+    void others(Consumer<ScrapeRecording> edit) {
       servers.stream().skip(1).forEach(edit);
     }
 
@@ -132,9 +132,9 @@ class ClusterAlertsTest {
               one -> {
                 assertThat(one.alert()).isEqualTo(alert);
                 assertThat(one.firing()).isTrue();
-                assertThat(one.at()).isAfterOrEqualTo(Recording.BEGIN.plus(BEGIN));
+                assertThat(one.at()).isAfterOrEqualTo(ScrapeRecording.BEGIN.plus(BEGIN));
                 assertThat(one.label("cluster")).isEqualTo("demo");
-                assertThat(one.notes())
+                assertThat(one.annotations())
                     .contains("description=")
                     .doesNotContain("<no value>", "error expanding", "%!");
               });
@@ -147,7 +147,7 @@ class ClusterAlertsTest {
     Targets targets = Targets.stable();
     targets.first().up(since(0, 1));
     assertThat(evaluate(targets, false))
-        .extracting(Told::alert)
+        .extracting(AlertEvent::alert)
         .containsExactly("AerospikeNodeDown");
   }
 
@@ -156,7 +156,7 @@ class ClusterAlertsTest {
     Targets targets = Targets.stable();
     targets.servers().forEach(one -> one.with("aerospike_node_stats_cluster_size", since(4, 3)));
     assertThat(evaluate(targets, false))
-        .extracting(Told::alert)
+        .extracting(AlertEvent::alert)
         .containsOnly("AerospikeClusterSizeMismatch");
   }
 
@@ -170,18 +170,18 @@ class ClusterAlertsTest {
   /**
    * Prometheus renames the operator's {@code namespace} label unless {@code honor_labels} is set.
    */
-  private static List<Told> evaluate(Targets targets, boolean renaming)
+  private static List<AlertEvent> evaluate(Targets targets, boolean renaming)
       throws IOException, InterruptedException {
     if (renaming) {
       targets.operator().renamingLabels();
     }
-    return engine.play(RULES, targets.scrapes());
+    return engine.evaluate(RULES, targets.scrapes());
   }
 
   /** A target as a ServiceMonitor defines it, with the Service as the job. */
-  private static Recording exporter(int number) {
+  private static ScrapeRecording exporter(int number) {
     String service = NAMES.metricsService().name();
-    return Recording.of(
+    return ScrapeRecording.of(
         "job=%s service=%s namespace=data pod=demo-0-%d instance=10.0.0.%d:9145"
             .formatted(service, service, number, number + 1),
         SCRAPE.replace("10.0.0.1:", "10.0.0." + (number + 1) + ':'));
@@ -193,7 +193,7 @@ class ClusterAlertsTest {
 
   /** A reconcile time that passes without a reconcile. */
   private static double soon() {
-    return (double) Recording.BEGIN.plus(BEGIN).getEpochSecond();
+    return (double) ScrapeRecording.BEGIN.plus(BEGIN).getEpochSecond();
   }
 
   /** The PrometheusRule that a reconcile creates. */
@@ -205,13 +205,13 @@ class ClusterAlertsTest {
                     Doc.of("{monitoring: {enabled: true, prometheusRule: {enabled: true}}}")));
     ObjectRef ref = NAMES.prometheusRule();
     TestCluster world =
-        TestCluster.calm(spec)
-            .surroundings(
+        TestCluster.stable(spec)
+            .withUnwatched(
                 new UnwatchedResources(
                     new TreeMap<>(Map.of(ref, new ObjectLookup.Absent())),
                     new Reading.Unknown<>("not read"),
                     new TreeMap<>()));
-    world.pass();
-    return JsonPrinter.print(world.view().object(ref).orElseThrow().body());
+    world.reconcile();
+    return JsonPrinter.print(world.observed().object(ref).orElseThrow().body());
   }
 }

@@ -38,8 +38,8 @@ class DashboardTest {
     assertThat(queries)
         .hasSizeGreaterThan(20)
         .anySatisfy(one -> assertThat(one).contains(PROBLEM_METRIC));
-    String scrapes = new Recording().lasting(Duration.ofMinutes(20));
-    List<Integer> seriesCounts = RuleEngine.built().ask(queries, scrapes);
+    String scrapes = new ScrapeRecording().lasting(Duration.ofMinutes(20));
+    List<Integer> seriesCounts = RuleEngine.built().query(queries, scrapes);
     assertThat(seriesCounts).hasSameSizeAs(queries);
     assertThat(
             IntStream.range(0, queries.size())
@@ -59,10 +59,10 @@ class DashboardTest {
             .findFirst()
             .orElseThrow();
     String scrapes =
-        new Recording()
+        new ScrapeRecording()
             .withCondition("DynamicConfigDegraded", _ -> 1)
             .lasting(Duration.ofMinutes(5));
-    assertThat(RuleEngine.built().ask(List.of(expression), scrapes)).containsExactly(1);
+    assertThat(RuleEngine.built().query(List.of(expression), scrapes)).containsExactly(1);
   }
 
   @Test

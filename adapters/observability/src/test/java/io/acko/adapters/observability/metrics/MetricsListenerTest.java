@@ -44,12 +44,12 @@ class MetricsListenerTest {
           registry,
           new HealthCheck() {
             @Override
-            public Optional<String> illness() {
+            public Optional<String> livenessFailure() {
               return illness;
             }
 
             @Override
-            public Optional<String> unreadiness() {
+            public Optional<String> readinessFailure() {
               return Optional.of("not yet");
             }
           });
@@ -117,15 +117,15 @@ class MetricsListenerTest {
     reconcile(Clusters.specDocument(3), 1, ClusterStatus.NONE, Clusters.NOON);
     assertThat(get("/metrics")).contains("name=\"demo\"");
 
-    listener.forgotten(Clusters.KEY);
+    listener.onRemoved(Clusters.KEY);
 
     assertThat(get("/metrics")).doesNotContain("name=\"demo\"");
   }
 
   private void report(StepRun run) {
     ReconcileDecision decision =
-        reconciler.decide(Clusters.bare(Clusters.resource(Clusters.spec(3))), Clusters.NOON);
-    listener.passed(
+        reconciler.plan(Clusters.bare(Clusters.resource(Clusters.spec(3))), Clusters.NOON);
+    listener.onReconciled(
         new ReconcileReport(
             Clusters.KEY,
             Optional.of(decision),
@@ -148,9 +148,9 @@ class MetricsListenerTest {
   private ClusterStatus reconcile(
       JsonObject spec, long generation, ClusterStatus before, Instant at) {
     ClusterResource resource = Clusters.resource(ClusterSpec.read(spec), generation, before);
-    ReconcileDecision decision = reconciler.decide(Clusters.bare(resource), at);
-    ReconcileResult settlement = reconciler.settle(decision, List.of(), at);
-    listener.passed(
+    ReconcileDecision decision = reconciler.plan(Clusters.bare(resource), at);
+    ReconcileResult settlement = reconciler.complete(decision, List.of(), at);
+    listener.onReconciled(
         new ReconcileReport(
             Clusters.KEY,
             Optional.of(decision),

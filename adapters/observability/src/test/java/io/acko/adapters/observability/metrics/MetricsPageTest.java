@@ -75,7 +75,7 @@ class MetricsPageTest {
     %s\
     """
         .formatted(
-            table(rows(Origin.PEER)),
+            table(rows(Origin.ACKO)),
             table(rows(Origin.OWN)),
             Metric.CONTROLLER,
             table(rows(Origin.RUNTIME)),
@@ -102,7 +102,7 @@ class MetricsPageTest {
 
   private static Stream<String> machine() {
     PrometheusRegistry registry = new PrometheusRegistry();
-    ProcessGauges.machine(registry);
+    ProcessGauges.registerJvmMetrics(registry);
     return registry.scrape().stream()
         .sorted(Comparator.comparing(one -> one.getMetadata().getPrometheusName()))
         .map(

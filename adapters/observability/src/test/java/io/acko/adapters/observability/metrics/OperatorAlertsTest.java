@@ -2,7 +2,7 @@ package io.acko.adapters.observability.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.observability.metrics.RuleEngine.Told;
+import io.acko.adapters.observability.metrics.RuleEngine.AlertEvent;
 import io.acko.domain.Clusters;
 import java.io.IOException;
 import java.time.Duration;
@@ -31,7 +31,7 @@ class OperatorAlertsTest {
   private static final Duration END = Duration.ofMinutes(120);
 
   /** For each alert, a scenario that fires it between {@link #BEGIN} and {@link #END}. */
-  private static final Map<String, UnaryOperator<Recording>> SCENARIOS =
+  private static final Map<String, UnaryOperator<ScrapeRecording>> SCENARIOS =
       new TreeMap<>(
           Map.ofEntries(
               Map.entry("AerospikeOperatorDown", r -> r.up(during(0, 1))),
@@ -119,11 +119,11 @@ class OperatorAlertsTest {
                   r -> r.with("acko_cluster_phase" + DEMO, during(10, 2)))));
 
   /** Normal situations that must not fire any alert. */
-  private static final Map<String, UnaryOperator<Recording>> HARMLESS =
+  private static final Map<String, UnaryOperator<ScrapeRecording>> HARMLESS =
       new TreeMap<>(
           Map.ofEntries(
               Map.entry("an idle cluster", r -> r),
-              Map.entry("renamed labels", Recording::renamingLabels),
+              Map.entry("renamed labels", ScrapeRecording::renamingLabels),
               Map.entry(
                   "an operator that is replaced within a minute", r -> r.up(at -> brief(at, 1, 0))),
               Map.entry(
@@ -187,23 +187,23 @@ class OperatorAlertsTest {
   void firesDuringTheProblemAndResolvesAfterIt(String alert)
       throws IOException, InterruptedException {
     assertThat(SCENARIOS).as("every alert has a scenario").containsKey(alert);
-    for (UnaryOperator<Recording> way :
-        List.<UnaryOperator<Recording>>of(r -> r, Recording::renamingLabels)) {
-      Recording recording = way.apply(SCENARIOS.get(alert).apply(new Recording()));
-      List<Told> events = engine.play(RULES, recording.lasting(LONG));
-      assertThat(events.stream().filter(one -> one.alert().equals(alert)).map(Told::firing))
+    for (UnaryOperator<ScrapeRecording> way :
+        List.<UnaryOperator<ScrapeRecording>>of(r -> r, ScrapeRecording::renamingLabels)) {
+      ScrapeRecording recording = way.apply(SCENARIOS.get(alert).apply(new ScrapeRecording()));
+      List<AlertEvent> events = engine.evaluate(RULES, recording.lasting(LONG));
+      assertThat(events.stream().filter(one -> one.alert().equals(alert)).map(AlertEvent::firing))
           .as(events.toString())
           .containsExactly(true, false);
       assertThat(events).allSatisfy(one -> assertThat(one.alert()).isEqualTo(alert));
       assertThat(events)
           .allSatisfy(
               one -> {
-                assertThat(one.notes())
+                assertThat(one.annotations())
                     .contains("description=", "summary=")
                     .doesNotContain("%%", "<no value>", "error expanding", "%!");
                 assertThat(one.label("severity")).isIn("critical", "warning", "info");
                 if (one.label("name").equals("demo")) {
-                  assertThat(one.notes()).contains("data/demo");
+                  assertThat(one.annotations()).contains("data/demo");
                 }
               });
     }
@@ -215,32 +215,32 @@ class OperatorAlertsTest {
   @Tag("F142")
   @Tag("F149")
   void normalOperationFiresNoAlert(String what) throws IOException, InterruptedException {
-    assertThat(engine.play(RULES, HARMLESS.get(what).apply(new Recording()).lasting(LONG)))
+    assertThat(engine.evaluate(RULES, HARMLESS.get(what).apply(new ScrapeRecording()).lasting(LONG)))
         .as(what)
         .isEmpty();
   }
 
   @Test
   void openBreakerSuppressesTheSplitAlert() throws IOException, InterruptedException {
-    Recording open =
-        new Recording()
+    ScrapeRecording open =
+        new ScrapeRecording()
             .with("acko_circuit_breaker_state" + DEMO, 2)
             .with("acko_cluster_as_size" + DEMO, 0);
 
-    assertThat(engine.play(RULES, open.lasting(BEGIN)))
-        .extracting(Told::alert)
+    assertThat(engine.evaluate(RULES, open.lasting(BEGIN)))
+        .extracting(AlertEvent::alert)
         .containsExactly("AerospikeCircuitBreakerOpen");
   }
 
   @Test
   void standbyReplicaFiresOnlyWithoutALeader() throws IOException, InterruptedException {
     String standby =
-        Recording.of("job=acko instance=10.0.0.8:8080", "acko_build_info 1\nacko_leader 0\n")
+        ScrapeRecording.of("job=acko instance=10.0.0.8:8080", "acko_build_info 1\nacko_leader 0\n")
             .lasting(BEGIN);
 
-    assertThat(engine.play(RULES, new Recording().lasting(BEGIN) + standby)).isEmpty();
-    assertThat(engine.play(RULES, standby))
-        .extracting(Told::alert)
+    assertThat(engine.evaluate(RULES, new ScrapeRecording().lasting(BEGIN) + standby)).isEmpty();
+    assertThat(engine.evaluate(RULES, standby))
+        .extracting(AlertEvent::alert)
         .containsExactly("AerospikeOperatorNoLeader");
   }
 
@@ -251,12 +251,12 @@ class OperatorAlertsTest {
 
   @Test
   void alertsResolveWhenTheClusterIsDeleted() throws IOException, InterruptedException {
-    Recording gone =
-        new Recording()
+    ScrapeRecording gone =
+        new ScrapeRecording()
             .with("acko_\\w+" + DEMO, at -> at.compareTo(BEGIN) < 0 ? 2 : Double.NaN)
             .with("acko_cluster_phase" + DEMO, at -> at.compareTo(BEGIN) < 0 ? 10 : Double.NaN);
-    List<Told> events = engine.play(RULES, gone.lasting(LONG));
-    assertThat(events.stream().filter(Told::firing).map(Told::alert).distinct())
+    List<AlertEvent> events = engine.evaluate(RULES, gone.lasting(LONG));
+    assertThat(events.stream().filter(AlertEvent::firing).map(AlertEvent::alert).distinct())
         .isNotEmpty()
         .allSatisfy(
             alert ->
@@ -266,14 +266,14 @@ class OperatorAlertsTest {
 
   @Test
   void oneDayCertificateFiresOnlyInItsLastHours() throws IOException, InterruptedException {
-    assertThat(engine.play(RULES, oneDayCertificateExpiringIn(Duration.ofHours(8)))).isEmpty();
-    assertThat(engine.play(RULES, oneDayCertificateExpiringIn(Duration.ofHours(3))))
-        .extracting(Told::alert)
+    assertThat(engine.evaluate(RULES, oneDayCertificateExpiringIn(Duration.ofHours(8)))).isEmpty();
+    assertThat(engine.evaluate(RULES, oneDayCertificateExpiringIn(Duration.ofHours(3))))
+        .extracting(AlertEvent::alert)
         .containsExactly("AerospikeOperatorWebhookCertificateExpiring");
   }
 
   private static String oneDayCertificateExpiringIn(Duration left) {
-    return new Recording()
+    return new ScrapeRecording()
         .with("acko_webhook_certificate_lifetime_seconds", 86_400)
         .with("acko_webhook_certificate_expiry_timestamp_seconds", in(left))
         .lasting(LONG);
@@ -304,7 +304,7 @@ class OperatorAlertsTest {
     return (double) Clusters.NOON.plus(time).getEpochSecond();
   }
 
-  private static Recording condition(Recording recording, String type) {
+  private static ScrapeRecording condition(ScrapeRecording recording, String type) {
     return recording.withCondition(type, during(1, Double.NaN));
   }
 }

@@ -26,9 +26,9 @@ final class RuleEngine {
    *
    * @param firing false if it was resolved
    * @param labels in Prometheus' format
-   * @param notes the expanded annotations
+   * @param annotations the expanded annotations
    */
-  record Told(Instant at, boolean firing, String labels, String notes) {
+  record AlertEvent(Instant at, boolean firing, String labels, String annotations) {
 
     String label(String name) {
       return LABEL
@@ -67,7 +67,7 @@ final class RuleEngine {
   }
 
   /** Evaluates the rules on the scrapes. */
-  List<Told> play(String rules, String scrapes) throws IOException, InterruptedException {
+  List<AlertEvent> evaluate(String rules, String scrapes) throws IOException, InterruptedException {
     Path file = Files.createTempFile("rules", ".yaml");
     try {
       Files.writeString(file, rules);
@@ -75,7 +75,7 @@ final class RuleEngine {
           .map(line -> line.split("\t", 4))
           .map(
               part ->
-                  new Told(
+                  new AlertEvent(
                       Instant.ofEpochSecond(Long.parseLong(part[0])),
                       part[1].equals("firing"),
                       part[2],
@@ -87,7 +87,7 @@ final class RuleEngine {
   }
 
   /** Returns the number of series that each expression yields after the last scrape. */
-  List<Integer> ask(List<String> expressions, String scrapes)
+  List<Integer> query(List<String> expressions, String scrapes)
       throws IOException, InterruptedException {
     Path file = Files.createTempFile("queries", ".txt");
     try {

@@ -38,12 +38,12 @@ class ScrapeTest {
           registry,
           new HealthCheck() {
             @Override
-            public Optional<String> illness() {
+            public Optional<String> livenessFailure() {
               return illness;
             }
 
             @Override
-            public Optional<String> unreadiness() {
+            public Optional<String> readinessFailure() {
               return Optional.of("the caches are empty");
             }
           });
@@ -60,7 +60,7 @@ class ScrapeTest {
 
   @Test
   void exportsOpenBreakerWithFailureAndTransition() throws IOException, InterruptedException {
-    listener.passed(rejected());
+    listener.onReconciled(rejected());
     assertThat(get("/metrics").body())
         .contains("acko_circuit_breaker_state{name=\"demo\",namespace=\"data\"} 2.0")
         .contains("acko_circuit_breaker_active{name=\"demo\",namespace=\"data\"} 1.0")
@@ -72,8 +72,8 @@ class ScrapeTest {
 
   @Test
   void removesSeriesOfADeletedCluster() throws IOException, InterruptedException {
-    listener.passed(rejected());
-    listener.forgotten(Clusters.KEY);
+    listener.onReconciled(rejected());
+    listener.onRemoved(Clusters.KEY);
     assertThat(get("/metrics").body()).doesNotContain("demo");
   }
 
@@ -98,8 +98,8 @@ class ScrapeTest {
     JsonObject config = Clusters.config().with("xdr", JsonObject.EMPTY);
     ClusterSpec spec = ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", config));
     ReconcileDecision decision =
-        reconciler.decide(Clusters.bare(Clusters.resource(spec)), Clusters.NOON);
-    ReconcileResult settlement = reconciler.settle(decision, List.of(), Clusters.NOON);
+        reconciler.plan(Clusters.bare(Clusters.resource(spec)), Clusters.NOON);
+    ReconcileResult settlement = reconciler.complete(decision, List.of(), Clusters.NOON);
     return new ReconcileReport(
         Clusters.KEY,
         Optional.of(decision),

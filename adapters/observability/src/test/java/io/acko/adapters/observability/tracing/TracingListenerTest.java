@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.CallTime;
-import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.Question;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.CallType;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.CircuitBreakerConfig;
@@ -46,7 +46,7 @@ class TracingListenerTest {
     SdkTracerProvider provider =
         SdkTracerProvider.builder().addSpanProcessor(SimpleSpanProcessor.create(sent)).build();
 
-    new TracingListener(provider.get("test")).passed(failedReconcile());
+    new TracingListener(provider.get("test")).onReconciled(failedReconcile());
 
     List<SpanData> spans = sent.getFinishedSpanItems();
     SpanData root = spans.getLast();
@@ -94,7 +94,7 @@ class TracingListenerTest {
                       "otel.bsp.schedule.delay",
                       "10"))
               .orElseThrow();
-      listener.passed(failedReconcile());
+      listener.onReconciled(failedReconcile());
       assertThat(received.poll(20, TimeUnit.SECONDS))
           .contains("reconcile", "apply", "demo", "acko", "9.9.9")
           .doesNotContain(SECRET);
@@ -118,8 +118,8 @@ class TracingListenerTest {
     "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT,http://collector:4317,true"
   })
   void exporterOrEndpointEnablesTracing(String variable, String value, boolean enabled) {
-    assertThat(TracingConfig.isIn(Map.of(variable, value))).isEqualTo(enabled);
-    assertThat(TracingConfig.isIn(Map.of(variable, value, "OTEL_SDK_DISABLED", "true"))).isFalse();
+    assertThat(TracingConfig.isEnabled(Map.of(variable, value))).isEqualTo(enabled);
+    assertThat(TracingConfig.isEnabled(Map.of(variable, value, "OTEL_SDK_DISABLED", "true"))).isFalse();
   }
 
   private static long millis(long count) {
@@ -129,7 +129,7 @@ class TracingListenerTest {
   private static ReconcileReport failedReconcile() {
     Reconciler reconciler = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
     ReconcileDecision decision =
-        reconciler.decide(Clusters.bare(Clusters.resource(Clusters.spec(3))), NOON);
+        reconciler.plan(Clusters.bare(Clusters.resource(Clusters.spec(3))), NOON);
     Step first =
         decision.plan().steps().stream()
             .filter(Step.Apply.class::isInstance)
@@ -145,7 +145,7 @@ class TracingListenerTest {
         "",
         Duration.ofMillis(32),
         List.of(
-            new CallTime(Question.OBSERVE, NOON, seen),
-            new CallTime(Question.STEP, seen, NOON.plusMillis(32))));
+            new CallTime(CallType.OBSERVE, NOON, seen),
+            new CallTime(CallType.STEP, seen, NOON.plusMillis(32))));
   }
 }

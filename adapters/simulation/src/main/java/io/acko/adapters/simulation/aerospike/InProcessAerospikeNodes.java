@@ -26,40 +26,40 @@ public final class InProcessAerospikeNodes implements AerospikeInfoReader, Aeros
 
   /** Connects to a simulated node. */
   @FunctionalInterface
-  public interface Line {
+  public interface Connector {
     /** Returns a function from command to response, or unknown if the node would time out. */
     Reading<UnaryOperator<String>> to(AerospikeEndpoint node, Duration within);
   }
 
-  private final Line line;
+  private final Connector line;
 
-  public InProcessAerospikeNodes(Line line) {
+  public InProcessAerospikeNodes(Connector line) {
     this.line = line;
   }
 
   @Override
-  public SortedMap<String, Reading<AerospikeNodeInfo>> ask(
+  public SortedMap<String, Reading<AerospikeNodeInfo>> read(
       List<AerospikeEndpoint> nodes, Duration within) {
     return each(nodes, within, new NodeInfoQuery(nodes.size())::of);
   }
 
   @Override
-  public SortedMap<String, InfoCommandOutcome> order(
+  public SortedMap<String, InfoCommandOutcome> execute(
       List<AerospikeEndpoint> nodes, AdminCommand order, Duration within) {
     InfoCommand<OkResponse> command = order.command();
     SortedMap<String, InfoCommandOutcome> outcomes = new TreeMap<>();
-    each(nodes, within, server -> InfoRequest.of(command).answeredBy(server).to(command))
+    each(nodes, within, server -> InfoRequest.of(command).runAgainst(server).to(command))
         .forEach((pod, answer) -> outcomes.put(pod, InfoCommandOutcome.of(answer)));
     return outcomes;
   }
 
   @Override
-  public SortedMap<String, Reading<InfoFields>> settings(
+  public SortedMap<String, Reading<InfoFields>> getConfig(
       List<AerospikeEndpoint> nodes, ConfigContext context, Duration within) {
     InfoCommand<InfoFields> command = ConfigInfoCommands.getConfig(context);
     SortedMap<String, Reading<InfoFields>> settings = new TreeMap<>();
-    each(nodes, within, server -> InfoRequest.of(command).answeredBy(server).reading(command))
-        .forEach((pod, reading) -> settings.put(pod, reading.then(read -> read)));
+    each(nodes, within, server -> InfoRequest.of(command).runAgainst(server).reading(command))
+        .forEach((pod, reading) -> settings.put(pod, reading.flatMap(read -> read)));
     return settings;
   }
 

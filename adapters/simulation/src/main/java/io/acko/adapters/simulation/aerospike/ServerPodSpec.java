@@ -34,7 +34,7 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
         pod.key().name(),
         address(),
         pod.pod().node(),
-        pod.annotation(ObjectNames.ADVERTISED).orElse(""));
+        pod.annotation(ObjectNames.ADVERTISED_ADDRESSES).orElse(""));
   }
 
   /** Any address suffices for validation. The kubelet assigns the real one at startup. */
@@ -88,7 +88,7 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
     for (JsonObject volume : pod.spec().list("volumes").maps()) {
       volume
           .text("persistentVolumeClaim", "claimName")
-          .flatMap(claim -> store.get(pod.key().beside(Kinds.CLAIM, claim)))
+          .flatMap(claim -> store.get(pod.key().sibling(Kinds.PVC, claim)))
           .map(claim -> claim.uid().text())
           .or(() -> volume.text("hostPath", "path").map(path -> pod.pod().node() + ":" + path))
           .ifPresent(lasting -> names.put(volume.text("name").orElse(""), lasting));

@@ -1,5 +1,14 @@
 package io.acko.adapters.simulation.aerospike;
 
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.adapters.simulation.aerospike.conf.StartupError;
@@ -11,7 +20,7 @@ import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.ServerStartParameters;
 import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.ContainerExit;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -21,15 +30,6 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.spec.ObjectNames;
-import java.time.Duration;
-import java.util.Arrays;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 
 /** Runs a simulated Aerospike server in each pod of the simulated Kubernetes cluster. */
 public final class SimulatedAerospike implements StoreChange.Listener {
@@ -37,7 +37,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private static final Duration FOR_EVER = Duration.ofSeconds(Long.MAX_VALUE);
   private static final Duration SLOWEST_STOP = Duration.ofMillis(300);
 
-  private final World world;
+  private final SimulationEngine world;
   private final ObjectStore store;
   private final RandomStream chance;
   private final Mesh mesh;
@@ -45,17 +45,17 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private final InProcessAerospikeNodes nodes = new InProcessAerospikeNodes(this::reach);
 
   private Function<StoredObject, Duration> queue = _ -> Duration.ZERO;
-  private Function<String, HostEnvironment> machines = _ -> HostEnvironment.GOOD;
+  private Function<String, HostEnvironment> setHosts = _ -> HostEnvironment.GOOD;
 
   /** A running server and its info handler. */
   private record Running(ObjectKey pod, Server server, InfoHandler desk) {}
 
   /** Creates a simulation with few partitions, for speed. */
-  public SimulatedAerospike(World world, ObjectStore store) {
+  public SimulatedAerospike(SimulationEngine world, ObjectStore store) {
     this(world, store, MeshSettings.fast());
   }
 
-  public SimulatedAerospike(World world, ObjectStore store, MeshSettings settings) {
+  public SimulatedAerospike(SimulationEngine world, ObjectStore store, MeshSettings settings) {
     this.world = world;
     this.store = store;
     this.chance = world.seed().stream("fabric");
@@ -74,12 +74,12 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   }
 
   /** Sets the host properties by Kubernetes node name. */
-  public void machines(Function<String, HostEnvironment> byNode) {
-    machines = byNode;
+  public void setHosts(Function<String, HostEnvironment> byNode) {
+    setHosts = byNode;
   }
 
   /** Returns how long a query to these nodes takes, at most {@code within}. */
-  public Duration takes(List<AerospikeEndpoint> nodes, Duration within) {
+  public Duration queryDuration(List<AerospikeEndpoint> nodes, Duration within) {
     return nodes.stream()
         .flatMap(node -> listening(node).stream())
         .map(queue)
@@ -89,19 +89,19 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   }
 
   /** Returns how the server would exit if it cannot start in this pod. */
-  public Optional<ContainerExit> refusal(StoredObject pod) {
+  public Optional<ContainerExit> startupFailure(StoredObject pod) {
     Optional<StartupError> refusal = verdict(pod).refused();
     refusal.ifPresent(
-        said -> world.note("server", "refused", pod.key().name() + " " + said.text()));
+        said -> world.addTrace("server", "refused", pod.key().name() + " " + said.text()));
     return refusal.map(said -> new ContainerExit(StartupError.IN_A_CONTAINER, said.text()));
   }
 
-  private ServerConf.Verdict verdict(StoredObject pod) {
+  private ServerConf.ParseResult verdict(StoredObject pod) {
     return ServerConf.open(new ServerPodSpec(store, pod).conf(), machine(pod));
   }
 
   private HostEnvironment machine(StoredObject pod) {
-    return machines.apply(pod.pod().node());
+    return setHosts.apply(pod.pod().node());
   }
 
   public Optional<Server> server(ObjectKey pod) {
@@ -135,7 +135,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   @Override
   public void changed(StoreChange change) {
-    if (change.isOf(Kinds.CLAIM) && change.kind() == StoreChange.Kind.DELETED) {
+    if (change.isOf(Kinds.PVC) && change.kind() == StoreChange.Kind.DELETED) {
       mesh.wipe(change.after().uid().text());
     }
     if (!change.isOf(Kinds.POD)) {
@@ -159,13 +159,13 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   /** Returns the PVCs that the pod's init container has just cleared. */
   private List<String> emptied(StoreChange change) {
     StoredObject pod = change.after();
-    boolean now = pod.pod().prepared() && !change.before().pod().prepared();
+    boolean now = pod.pod().volumesInitialized() && !change.before().pod().volumesInitialized();
     return !now
         ? List.of()
-        : Arrays.stream(pod.annotation(ObjectNames.VOLUME_ORDER).orElse("").split(" "))
+        : Arrays.stream(pod.annotation(ObjectNames.VOLUME_INIT_COMMAND).orElse("").split(" "))
             .filter(word -> word.contains("="))
             .map(word -> word.substring(0, word.indexOf('=')) + "-" + pod.key().name())
-            .flatMap(claim -> store.get(pod.key().beside(Kinds.CLAIM, claim)).stream())
+            .flatMap(claim -> store.get(pod.key().sibling(Kinds.PVC, claim)).stream())
             .map(claim -> claim.uid().text())
             .toList();
   }
@@ -225,7 +225,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private Optional<StoredObject> listening(AerospikeEndpoint node) {
     mesh.advance(now());
     for (Running process : running.values()) {
-      ServerStartParameters order = process.server().order();
+      ServerStartParameters order = process.server().startParameters();
       if (order.address().equals(node.host())
           && order.port() == node.port()
           && process.server().isOpen()) {

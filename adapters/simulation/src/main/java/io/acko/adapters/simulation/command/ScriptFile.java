@@ -1,10 +1,15 @@
 package io.acko.adapters.simulation.command;
 
+import java.io.InputStream;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.simulation.scenario.script.Script;
-import io.acko.adapters.simulation.scenario.script.file.Clusters;
+import io.acko.adapters.simulation.scenario.script.file.ClusterLoader;
+import io.acko.adapters.simulation.scenario.script.file.InvalidScriptException;
 import io.acko.adapters.simulation.scenario.script.file.ScriptReader;
-import io.acko.adapters.simulation.scenario.script.file.UnusableScriptException;
 import io.acko.adapters.ui.file.InputCluster;
 import io.acko.adapters.ui.file.InputFiles;
 import io.acko.adapters.ui.file.OfflineValidator;
@@ -12,14 +17,9 @@ import io.acko.adapters.ui.file.UsageException;
 import io.acko.adapters.ui.file.ValidationResult;
 import io.acko.domain.admission.rules.ResourceKind;
 import io.acko.domain.json.JsonObject;
-import java.io.InputStream;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
 
 /** A scenario file. The files that it references are resolved relative to it. */
-final class ScriptFile implements Clusters {
+final class ScriptFile implements ClusterLoader {
   private final String name;
   private final InputStream input;
   private final OfflineValidator validator = new OfflineValidator(List.of());
@@ -41,13 +41,13 @@ final class ScriptFile implements Clusters {
     }
     try {
       return ScriptReader.read(documents.getFirst(), new ScriptFile(name, input));
-    } catch (UnusableScriptException unusable) {
+    } catch (InvalidScriptException unusable) {
       throw new UsageException(String.valueOf(unusable.getMessage()));
     }
   }
 
   @Override
-  public ParsedResource read(String other) throws UnusableScriptException {
+  public ParsedResource read(String other) throws InvalidScriptException {
     try {
       String beside = Path.of(name).resolveSibling(other).toString();
       List<InputCluster> all =
@@ -56,21 +56,21 @@ final class ScriptFile implements Clusters {
         throw new UsageException(
             beside + " has " + all.size() + " clusters. Use a file with exactly one.");
       }
-      return all.getFirst().given();
+      return all.getFirst().resource();
     } catch (InvalidPathException noName) {
-      throw new UnusableScriptException(List.of("invalid file name: " + noName.getReason()));
+      throw new InvalidScriptException(List.of("invalid file name: " + noName.getReason()));
     } catch (UsageException unusable) { // Reported at the line that references the file.
-      throw new UnusableScriptException(List.of(String.valueOf(unusable.getMessage())));
+      throw new InvalidScriptException(List.of(String.valueOf(unusable.getMessage())));
     }
   }
 
   @Override
-  public ValidationResult judge(ParsedResource cluster, Optional<JsonObject> before) {
-    return validator.judge(cluster, ResourceKind.CLUSTER, before);
+  public ValidationResult validate(ParsedResource cluster, Optional<JsonObject> before) {
+    return validator.validate(cluster, ResourceKind.CLUSTER, before);
   }
 
   @Override
-  public JsonObject completed(ParsedResource cluster, Optional<JsonObject> before) {
-    return validator.completed(cluster, ResourceKind.CLUSTER, before);
+  public JsonObject withDefaults(ParsedResource cluster, Optional<JsonObject> before) {
+    return validator.withDefaults(cluster, ResourceKind.CLUSTER, before);
   }
 }

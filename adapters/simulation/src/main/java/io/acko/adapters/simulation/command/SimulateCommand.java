@@ -1,16 +1,5 @@
 package io.acko.adapters.simulation.command;
 
-import io.acko.adapters.simulation.operator.OperatorWiring;
-import io.acko.adapters.simulation.report.SimulationReport;
-import io.acko.adapters.simulation.report.SimulationSummary;
-import io.acko.adapters.simulation.report.TerminalTimeline;
-import io.acko.adapters.simulation.scenario.Scenario;
-import io.acko.adapters.simulation.scenario.chart.RunRecording;
-import io.acko.adapters.simulation.scenario.script.Script;
-import io.acko.adapters.simulation.scenario.script.ScriptRunner;
-import io.acko.adapters.simulation.scenario.story.DemoScenario;
-import io.acko.adapters.ui.file.OutputFile;
-import io.acko.adapters.ui.file.UsageException;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,6 +17,17 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import io.acko.adapters.simulation.operator.OperatorWiring;
+import io.acko.adapters.simulation.report.SimulationReport;
+import io.acko.adapters.simulation.report.SimulationSummary;
+import io.acko.adapters.simulation.report.TerminalTimeline;
+import io.acko.adapters.simulation.scenario.Scenario;
+import io.acko.adapters.simulation.scenario.demo.DemoScenario;
+import io.acko.adapters.simulation.scenario.script.Script;
+import io.acko.adapters.simulation.scenario.script.ScriptRunner;
+import io.acko.adapters.simulation.scenario.timeline.RunRecording;
+import io.acko.adapters.ui.file.OutputFile;
+import io.acko.adapters.ui.file.UsageException;
 
 /** Runs the operator against the simulator and prints a timeline. */
 @Command(
@@ -75,7 +75,7 @@ public final class SimulateCommand implements Callable<Integer> {
               + "swarm (all fault types), short (one minute of swarm), chaos (swarm with "
               + "client writes), spec-fuzz (valid and invalid spec changes), basic (fixed "
               + "changes, no faults) or mixed (a mix of all).")
-  private Optional<RandomWorld> profile = Optional.empty();
+  private Optional<SimulationProfile> profile = Optional.empty();
 
   @Option(
       names = "--seed",
@@ -128,11 +128,11 @@ public final class SimulateCommand implements Callable<Integer> {
       Script script = ScriptFile.read(file.get(), input);
       String title = file.get().equals("-") ? "scenario" : file.get();
       return seeded(
-          seed.orElse(script.seed()), at -> ScriptRunner.play(script.withSeed(at), title, wiring));
+          seed.orElse(script.seed()), at -> ScriptRunner.run(script.withSeed(at), title, wiring));
     }
     if (profile.isPresent()) {
-      RandomWorlds runner =
-          new RandomWorlds(
+      ProfileRunner runner =
+          new ProfileRunner(
               spec.commandLine().getOut(), spec.commandLine().getErr(), this::one, wiring);
       if (seeds > 0) {
         return runner.many(profile.get(), from.or(() -> seed).orElse(1L), seeds);
@@ -174,7 +174,7 @@ public final class SimulateCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     SimulationSummary.of(recording).print(out);
     out.flush();
-    return recording.holds() ? written : 1;
+    return recording.passed() ? written : 1;
   }
 
   private int demo() {
@@ -191,7 +191,7 @@ public final class SimulateCommand implements Callable<Integer> {
   private int write(String page) {
     try {
       Path path = Path.of(html);
-      OutputFile.PAGE.requireRoom(path);
+      OutputFile.PAGE.requireOverwritable(path);
       Files.writeString(path, page);
       spec.commandLine().getOut().println("HTML report: " + path.toAbsolutePath().normalize());
       spec.commandLine().getOut().flush();
@@ -213,7 +213,7 @@ public final class SimulateCommand implements Callable<Integer> {
   }
 
   private int many(long first, LongFunction<Optional<String>> trial) {
-    SeedCount count = new SeedCount(seeds, spec.commandLine().getErr());
+    SeedProgress count = new SeedProgress(seeds, spec.commandLine().getErr());
     for (long number = first; number < first + seeds; number++) {
       count.done(number, trial.apply(number));
     }

@@ -22,29 +22,29 @@ public final class RandomStream {
   }
 
   /** Returns a value in [0, 1). */
-  public double share() {
+  public double nextDouble() {
     return (next() >>> 11) * UNIT;
   }
 
   /** Returns a value in [0, bound). */
-  public int below(int bound) {
-    return (int) (share() * bound);
+  public int nextInt(int bound) {
+    return (int) (nextDouble() * bound);
   }
 
   /** Returns true with the given probability. */
   public boolean happens(double probability) {
-    return share() < probability;
+    return nextDouble() < probability;
   }
 
   /** Returns a uniformly distributed duration, with inclusive bounds. */
   public Duration between(Duration shortest, Duration longest) {
     long spread = longest.toMillis() - shortest.toMillis() + 1;
-    return Duration.ofMillis(shortest.toMillis() + (long) (share() * spread));
+    return Duration.ofMillis(shortest.toMillis() + (long) (nextDouble() * spread));
   }
 
   /** Returns a log-uniformly distributed value, as used for fault rates. */
-  public double logarithmic(double least, double most) {
-    return least * Math.exp(share() * Math.log(most / least));
+  public double logUniform(double least, double most) {
+    return least * Math.exp(nextDouble() * Math.log(most / least));
   }
 
   static long mix(long bits) {

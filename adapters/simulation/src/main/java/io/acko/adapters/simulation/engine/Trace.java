@@ -15,7 +15,7 @@ public final class Trace {
     ring = new Entry[kept];
   }
 
-  void note(long atMillis, String actor, String what, String subject) {
+  void add(long atMillis, String actor, String what, String subject) {
     ring[(int) (count++ % ring.length)] = new Entry(atMillis, actor, what, subject);
     long words = ((31L * actor.hashCode()) + what.hashCode()) * 31 + subject.hashCode();
     hash = RandomStream.mix(hash ^ RandomStream.mix(atMillis * 31 + words));
@@ -38,7 +38,7 @@ public final class Trace {
   }
 
   /** One traced event. */
-  public record Entry(long atMillis, String actor, String what, String subject) {
+  public record Entry(long atMillis, String actor, String action, String subject) {
     @Override
     public String toString() {
       Duration at = Duration.ofMillis(atMillis);
@@ -49,7 +49,7 @@ public final class Trace {
           at.toSecondsPart(),
           at.toMillisPart(),
           actor,
-          what,
+          action,
           subject);
     }
   }

@@ -28,7 +28,7 @@ final class ApiDefaults {
 
   private ApiDefaults() {}
 
-  static JsonObject filledIn(String kind, JsonObject written) {
+  static JsonObject withDefaults(String kind, JsonObject written) {
     JsonObject spec = written.map("spec");
     if (kind.equals(Kinds.STATEFUL_SET)) {
       JsonObject template = spec.map("template");
@@ -39,8 +39,8 @@ final class ApiDefaults {
   }
 
   /** Adds the PVC protection finalizer, which no field manager owns. */
-  static JsonObject atBirth(String kind, JsonObject written) {
-    if (!kind.equals(Kinds.CLAIM)) {
+  static JsonObject onCreate(String kind, JsonObject written) {
+    if (!kind.equals(Kinds.PVC)) {
       return written;
     }
     JsonArray finalizers = JsonArray.of(JsonValue.of(PvcController.PROTECTION));

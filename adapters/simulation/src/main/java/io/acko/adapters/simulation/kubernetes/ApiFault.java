@@ -6,10 +6,10 @@ import java.util.Optional;
 /**
  * A fault injected into one API call.
  *
- * @param answer the response that the caller receives
+ * @param response the response that the caller receives
  * @param applied whether the write takes effect despite the error
  */
-public record ApiFault(WriteResponse answer, boolean applied) {
+public record ApiFault(WriteResponse response, boolean applied) {
 
   public static ApiFault serverError() {
     return new ApiFault(WriteResponse.Rejected.because(500, "InternalError", "injected"), false);
@@ -40,7 +40,7 @@ public record ApiFault(WriteResponse answer, boolean applied) {
   }
 
   /** The CRD is not served, for example while it is being replaced. */
-  public static ApiFault undefined() {
+  public static ApiFault crdNotServed() {
     return new ApiFault(
         WriteResponse.Rejected.because(
             404, "NotFound", "the server could not find the requested resource"),
@@ -61,7 +61,7 @@ public record ApiFault(WriteResponse answer, boolean applied) {
   }
 
   /** Returns the same error for a write that does take effect. */
-  public ApiFault althoughApplied() {
-    return new ApiFault(answer, true);
+  public ApiFault butApplied() {
+    return new ApiFault(response, true);
   }
 }

@@ -15,7 +15,7 @@ final class ChangeNotifier {
     listeners.add(listener);
   }
 
-  void tell(StoreChange next) {
+  void publish(StoreChange next) {
     pending.add(next);
     if (delivering) {
       return;

@@ -7,7 +7,7 @@ package io.acko.adapters.simulation.kubernetes;
  */
 public record ContainerExit(int exitCode, String log) {
   /** An error exit without log output. */
-  public static final ContainerExit SUDDEN = new ContainerExit(1, "");
+  public static final ContainerExit ERROR = new ContainerExit(1, "");
 
   /** Killed by SIGKILL. */
   public static final ContainerExit KILLED = new ContainerExit(137, "");

@@ -1,20 +1,20 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.World;
 import java.time.Duration;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 
 /** A controller's work queue, with deduplication and a random delay. */
 final class ControllerQueue<T extends Comparable<T>> {
-  private final World world;
+  private final SimulationEngine world;
   private final RandomStream random;
   private final Duration longestWait;
   private final Consumer<T> handler;
   private final TreeSet<T> waiting = new TreeSet<>();
 
-  ControllerQueue(World world, String controller, Duration longestWait, Consumer<T> handler) {
+  ControllerQueue(SimulationEngine world, String controller, Duration longestWait, Consumer<T> handler) {
     this.world = world;
     this.random = world.seed().stream(controller);
     this.longestWait = longestWait;

@@ -38,8 +38,8 @@ public final class FaultInjectingApi {
   /** Returns the injected error for an uncached read, if any. */
   public Optional<WriteResponse> failedRead() {
     return sources.stream()
-        .flatMap(source -> source.ofReads().stream())
-        .map(ApiFault::answer)
+        .flatMap(source -> source.readFault().stream())
+        .map(ApiFault::response)
         .findFirst();
   }
 
@@ -52,13 +52,13 @@ public final class FaultInjectingApi {
   public WriteResponse write(
       Verb verb, ObjectKey key, WriteCondition expected, Supplier<WriteResponse> effect) {
     calls++;
-    observers.forEach(observer -> observer.asked(verb, key, expected));
+    observers.forEach(observer -> observer.onRequest(verb, key, expected));
     Optional<ApiFault> fault =
         sources.stream().flatMap(source -> source.fault(verb, key).stream()).findFirst();
     Optional<WriteResponse> actual =
         fault.map(ApiFault::applied).orElse(true) ? Optional.of(effect.get()) : Optional.empty();
-    WriteResponse response = fault.map(ApiFault::answer).or(() -> actual).orElseThrow();
-    observers.forEach(observer -> observer.called(verb, key, response));
+    WriteResponse response = fault.map(ApiFault::response).or(() -> actual).orElseThrow();
+    observers.forEach(observer -> observer.onResponse(verb, key, response));
     return response;
   }
 
@@ -75,7 +75,7 @@ public final class FaultInjectingApi {
   public interface FaultSource {
     Optional<ApiFault> fault(Verb verb, ObjectKey key);
 
-    default Optional<ApiFault> ofReads() {
+    default Optional<ApiFault> readFault() {
       return Optional.empty();
     }
   }
@@ -83,8 +83,8 @@ public final class FaultInjectingApi {
   /** Observes every write and its response. */
   public interface Observer {
     /** Called before a write, with its preconditions. */
-    default void asked(Verb verb, ObjectKey key, WriteCondition expected) {}
+    default void onRequest(Verb verb, ObjectKey key, WriteCondition expected) {}
 
-    void called(Verb verb, ObjectKey key, WriteResponse response);
+    void onResponse(Verb verb, ObjectKey key, WriteResponse response);
   }
 }

@@ -36,13 +36,13 @@ public final class FieldOwners {
   private record Edit(String by, JsonObject before, JsonObject after, @Nullable Edit earlier) {}
 
   /** The result of an apply: removed fields, conflicts and the new ownership. */
-  record Application(SortedSet<String> dropped, SortedSet<String> conflicts, FieldOwners after) {}
+  record ApplyResult(SortedSet<String> dropped, SortedSet<String> conflicts, FieldOwners after) {}
 
   FieldOwners edited(String of, String by, JsonObject before, JsonObject after) {
     return new FieldOwners(of, shares, new Edit(by + " by update", before, after, edits));
   }
 
-  Application applied(String of, String by, JsonObject live, JsonObject body) {
+  ApplyResult applied(String of, String by, JsonObject live, JsonObject body) {
     String applier = by + " by apply";
     SortedMap<String, SortedSet<String>> known = resolved();
     SortedMap<String, JsonValue> desired = FieldPaths.of(of, body);
@@ -68,7 +68,7 @@ public final class FieldOwners {
         });
     dropped.addAll(items(dropped, desired.keySet(), next));
     keep(next, applier, Collections.unmodifiableSortedSet(new TreeSet<>(desired.keySet())));
-    return new Application(dropped, conflicts, new FieldOwners(of, next, null));
+    return new ApplyResult(dropped, conflicts, new FieldOwners(of, next, null));
   }
 
   /** Returns the list items without any owned field. They are removed with their defaults. */

@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.adapters.simulation.engine.World;
-import io.acko.domain.spec.Uid;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.domain.spec.Uid;
 
 /** Deletes objects whose owner is gone, matching by UID. */
 final class GarbageCollector implements StoreChange.Listener {
@@ -16,7 +16,7 @@ final class GarbageCollector implements StoreChange.Listener {
   private final Set<String> living = new TreeSet<>();
   private final ControllerQueue<String> queue;
 
-  GarbageCollector(World world, ObjectStore store) {
+  GarbageCollector(SimulationEngine world, ObjectStore store) {
     this.store = store;
     this.queue = new ControllerQueue<>(world, "garbage-collector", LONGEST_WAIT, this::collect);
   }

@@ -29,7 +29,7 @@ final class ImmutableFields {
 
   private ImmutableFields() {}
 
-  static Optional<Rejected> refusal(StoredObject live, JsonObject next) {
+  static Optional<Rejected> rejection(StoredObject live, JsonObject next) {
     String kind = live.key().kind();
     boolean set = kind.equals(Kinds.STATEFUL_SET) && differs(live, next, OF_STATEFUL_SETS);
     boolean pod =
@@ -37,7 +37,7 @@ final class ImmutableFields {
             && (differs(live, next, OF_PODS)
                 || !exceptImages(live.spec()).equals(exceptImages(next.map("spec"))));
     boolean claim =
-        kind.equals(Kinds.CLAIM)
+        kind.equals(Kinds.PVC)
             && differs(live, next, PvcController.isBound(live) ? OF_BOUND_CLAIMS : Set.of());
     if (set || pod || claim) {
       return Optional.of(

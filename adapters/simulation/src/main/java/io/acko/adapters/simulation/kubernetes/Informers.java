@@ -15,24 +15,24 @@ import java.util.function.Consumer;
 public final class Informers implements WatchHub.Watcher {
   private final Map<String, TreeMap<ObjectKey, StoredObject>> caches = new TreeMap<>();
   private final Map<ObjectKind, ResourceVersion> seenUpTo = new EnumMap<>(ObjectKind.class);
-  private final List<WatchHub.Feed> feeds = new ArrayList<>();
+  private final List<WatchHub.Subscription> feeds = new ArrayList<>();
   private final Consumer<StoredObject> onChange;
 
   /** Starts a cache for each watched kind. Calls {@code onChange} for every changed object. */
   public Informers(WatchHub hub, Consumer<StoredObject> onChange) {
     this.onChange = onChange;
-    for (ObjectKind kind : ObjectKind.followed()) {
-      feeds.add(hub.follow(kind.kind(), this));
+    for (ObjectKind kind : ObjectKind.watched()) {
+      feeds.add(hub.watch(kind.kind(), this));
     }
   }
 
   public void close() {
-    feeds.forEach(WatchHub.Feed::close);
+    feeds.forEach(WatchHub.Subscription::close);
   }
 
   /** Returns the kinds whose caches have not synced yet. */
   public List<ObjectKind> missing() {
-    return ObjectKind.followed().stream().filter(kind -> !seenUpTo.containsKey(kind)).toList();
+    return ObjectKind.watched().stream().filter(kind -> !seenUpTo.containsKey(kind)).toList();
   }
 
   public Map<ObjectKind, ResourceVersion> seenUpTo() {
@@ -72,7 +72,7 @@ public final class Informers implements WatchHub.Watcher {
   }
 
   private void see(String kind, long version) {
-    for (ObjectKind known : ObjectKind.followed()) {
+    for (ObjectKind known : ObjectKind.watched()) {
       if (known.kind().equals(kind)) {
         seenUpTo.put(known, new ResourceVersion(Long.toString(version)));
       }

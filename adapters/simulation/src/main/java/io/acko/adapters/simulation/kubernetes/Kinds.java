@@ -11,12 +11,12 @@ public final class Kinds {
   public static final String STATEFUL_SET = ObjectKind.STATEFUL_SET.kind();
   public static final String POD = ObjectKind.POD.kind();
   public static final String SERVICE = ObjectKind.SERVICE.kind();
-  public static final String CLAIM = ObjectKind.PERSISTENT_VOLUME_CLAIM.kind();
+  public static final String PVC = ObjectKind.PERSISTENT_VOLUME_CLAIM.kind();
   public static final String EVENT = "Event";
   public static final String SECRET = "Secret";
 
   /** The kinds that belong to a cluster, excluding pods. */
-  public static final List<ObjectKind> PARTS =
+  public static final List<ObjectKind> OWNED =
       List.of(
           ObjectKind.SERVICE,
           ObjectKind.CONFIG_MAP,
@@ -27,7 +27,7 @@ public final class Kinds {
           ObjectKind.PERSISTENT_VOLUME_CLAIM);
 
   /** The kinds that have {@code metadata.generation}. */
-  static final Set<String> COUNTED =
+  static final Set<String> WITH_GENERATION =
       Set.of(
           CLUSTER,
           TEMPLATE,

@@ -1,15 +1,15 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.World;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ObjectNames;
 
 /** Simulates the kubelet: starts, probes and terminates the containers of pods. */
 final class Kubelet implements StoreChange.Listener {
@@ -20,26 +20,26 @@ final class Kubelet implements StoreChange.Listener {
   private static final Duration INIT_POLL_INTERVAL = Duration.ofSeconds(2);
   private static final int DEFAULT_GRACE = 30;
 
-  private final World world;
+  private final SimulationEngine world;
   private final ObjectStore store;
   private final RandomStream random;
   private final Set<String> begun = new TreeSet<>();
   private final Set<String> ending = new TreeSet<>();
-  private PodBehavior behavior = PodBehavior.GOOD;
+  private PodBehavior behavior = PodBehavior.HEALTHY;
   private Function<StoredObject, Optional<ContainerExit>> startupCheck = _ -> Optional.empty();
   private int addresses;
 
-  Kubelet(World world, ObjectStore store) {
+  Kubelet(SimulationEngine world, ObjectStore store) {
     this.world = world;
     this.store = store;
     this.random = world.seed().stream("kubelet");
   }
 
-  void decideFatesBy(PodBehavior scheduler) {
+  void setPodBehavior(PodBehavior scheduler) {
     behavior = scheduler;
   }
 
-  void askBeforeStart(Function<StoredObject, Optional<ContainerExit>> server) {
+  void setStartupCheck(Function<StoredObject, Optional<ContainerExit>> server) {
     startupCheck = server;
   }
 
@@ -57,7 +57,7 @@ final class Kubelet implements StoreChange.Listener {
     } else if (!pod.pod().node().isEmpty() && begun.add(pod.uid().text())) {
       Duration pull = random.between(Duration.ofMillis(500), Duration.ofSeconds(15));
       world.after(pull, () -> start(pod, FIRST_CRASH_WAIT));
-    } else if (isGated(pod) && !pod.pod().lost()) {
+    } else if (isGated(pod) && !pod.pod().nodeUnreachable()) {
       updateReadiness(pod);
     }
   }
@@ -94,7 +94,7 @@ final class Kubelet implements StoreChange.Listener {
 
   /** The init container waits for the access address annotation. */
   private static boolean awaitsAddresses(StoredObject pod) {
-    return pod.annotation(ObjectNames.ADVERTISED).isEmpty()
+    return pod.annotation(ObjectNames.ADVERTISED_ADDRESSES).isEmpty()
         && pod.spec().list("volumes").maps().stream()
             .anyMatch(
                 volume -> volume.text("name").equals(Optional.of(ObjectNames.ADVERTISED_VOLUME)));
@@ -102,16 +102,16 @@ final class Kubelet implements StoreChange.Listener {
 
   /** Simulates the volume init containers. Returns true while they block the start. */
   private boolean waitsForItsVolumes(StoredObject pod) {
-    String order = pod.annotation(ObjectNames.VOLUME_ORDER).orElse("");
-    boolean allowed = pod.annotation(ObjectNames.CLAIM_MARK).isEmpty() || order.equals("start");
-    if (!allowed && order.startsWith("prepare ") && !pod.pod().prepared()) {
+    String order = pod.annotation(ObjectNames.VOLUME_INIT_COMMAND).orElse("");
+    boolean allowed = pod.annotation(ObjectNames.VOLUME_INIT_ID).isEmpty() || order.equals("start");
+    if (!allowed && order.startsWith("prepare ") && !pod.pod().volumesInitialized()) {
       update(pod, PodState::withVolumesPrepared);
     }
     return !allowed;
   }
 
   private Optional<ContainerExit> endsAtOnce(StoredObject pod) {
-    return behavior.crashes(pod) ? Optional.of(ContainerExit.SUDDEN) : startupCheck.apply(pod);
+    return behavior.crashes(pod) ? Optional.of(ContainerExit.ERROR) : startupCheck.apply(pod);
   }
 
   private void crashed(StoredObject pod, ContainerExit end, Duration wait) {
@@ -132,7 +132,7 @@ final class Kubelet implements StoreChange.Listener {
         .filter(pod -> pod.pod().running())
         .ifPresent(
             pod -> {
-              if (behavior.answersProbes(pod)) {
+              if (behavior.passesProbes(pod)) {
                 update(pod, state -> state.probed(true, isGated(pod), world.now()));
               } else {
                 world.after(PROBE_PERIOD, () -> probe(pod));
@@ -160,7 +160,7 @@ final class Kubelet implements StoreChange.Listener {
    * Simulates a Kubernetes node failure: the pod looks healthy until the heartbeat times out, then
    * is unknown, and finally is force-deleted.
    */
-  void loseHostOf(ObjectKey key) {
+  void failNodeOf(ObjectKey key) {
     store
         .get(key)
         .filter(pod -> pod.pod().running())
@@ -182,10 +182,10 @@ final class Kubelet implements StoreChange.Listener {
         .ifPresent(
             now ->
                 store.updateStatus(
-                    StoreWriter.KUBELET, pod.key(), same, now.pod().unheard(world.now())));
+                    StoreWriter.KUBELET, pod.key(), same, now.pod().unreachable(world.now())));
   }
 
-  void gate(ObjectKey key, boolean open) {
+  void setReadinessGate(ObjectKey key, boolean open) {
     store
         .get(key)
         .ifPresent(

@@ -11,16 +11,16 @@ import java.util.Optional;
  */
 public record NodeCapacity(int pods, Optional<String> taint) {
 
-  public static final NodeCapacity AMPLE = new NodeCapacity(110, Optional.empty());
+  public static final NodeCapacity DEFAULT = new NodeCapacity(110, Optional.empty());
 
   public static final NodeCapacity FULL = new NodeCapacity(0, Optional.empty());
 
   public static NodeCapacity tainted(String key) {
-    return new NodeCapacity(AMPLE.pods, Optional.of(key));
+    return new NodeCapacity(DEFAULT.pods, Optional.of(key));
   }
 
   /** Whether a pod with this spec fits next to the given number of pods. */
-  boolean takes(JsonObject spec, long others) {
+  boolean fits(JsonObject spec, long others) {
     return others < pods && taint.stream().allMatch(key -> tolerates(spec, key));
   }
 

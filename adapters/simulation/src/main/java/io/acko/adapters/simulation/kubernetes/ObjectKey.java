@@ -17,7 +17,7 @@ public record ObjectKey(String kind, String namespace, String name)
   }
 
   /** Returns a key in the same namespace. */
-  public ObjectKey beside(String otherKind, String otherName) {
+  public ObjectKey sibling(String otherKind, String otherName) {
     return new ObjectKey(otherKind, namespace, otherName);
   }
 

@@ -1,11 +1,7 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.WriteResponse.Accepted;
 import io.acko.adapters.simulation.kubernetes.WriteResponse.Rejected;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.spec.Uid;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -15,10 +11,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.Uid;
 
 /** The simulated API server and etcd, with one resourceVersion counter for all objects. */
 public final class ObjectStore {
-  private final World world;
+  private final SimulationEngine world;
   private final RandomStream uids;
   private final Map<String, TreeMap<ObjectKey, StoredObject>> kinds = new TreeMap<>();
   private final List<AdmissionHook> admissions = new ArrayList<>();
@@ -26,7 +26,7 @@ public final class ObjectStore {
   private long version = 1000;
   private boolean inDryRun;
 
-  public ObjectStore(World world) {
+  public ObjectStore(SimulationEngine world) {
     this.world = world;
     this.uids = world.seed().stream("uids");
   }
@@ -70,7 +70,7 @@ public final class ObjectStore {
     return validated(
         by,
         key,
-        ApiDefaults.filledIn(key.kind(), body),
+        ApiDefaults.withDefaults(key.kind(), body),
         next ->
             add(
                 by,
@@ -91,26 +91,26 @@ public final class ObjectStore {
     if (expected.uid().isEmpty() && get(key).isPresent()) {
       return Rejected.because(409, "AlreadyExists", key + " already exists");
     }
-    return apply(by, new Application(by.toString(), true, body), key, expected);
+    return apply(by, new ApplyRequest(by.toString(), true, body), key, expected);
   }
 
   public WriteResponse apply(
-      StoreWriter by, Application what, ObjectKey key, WriteCondition expected) {
+      StoreWriter by, ApplyRequest what, ObjectKey key, WriteCondition expected) {
     String kind = key.kind();
     Optional<StoredObject> found = get(key);
     if (found.isEmpty()) {
-      FieldOwners.Application fresh =
+      FieldOwners.ApplyResult fresh =
           FieldOwners.NONE.applied(kind, what.manager(), JsonObject.EMPTY, what.body());
       return expected.uid().isPresent()
           ? Rejected.because(409, "Conflict", key + " with that uid does not exist")
           : validated(
               by,
               key,
-              ApiDefaults.filledIn(kind, what.body()),
+              ApiDefaults.withDefaults(kind, what.body()),
               next -> add(by, key, next, fresh.after()));
     }
     StoredObject live = found.get();
-    FieldOwners.Application applied =
+    FieldOwners.ApplyResult applied =
         live.owners().applied(kind, what.manager(), live.written(), what.body());
     if (!what.force() && !applied.conflicts().isEmpty()) {
       return Rejected.because(
@@ -125,7 +125,7 @@ public final class ObjectStore {
     return validated(
         by,
         key,
-        ApiDefaults.filledIn(kind, merged),
+        ApiDefaults.withDefaults(kind, merged),
         next -> replace(by, live, live.ownedBy(applied.after()), next));
   }
 
@@ -135,11 +135,11 @@ public final class ObjectStore {
         get(key)
             .map(live -> FieldMerge.apply(key.kind(), live.written(), body, new TreeSet<>()))
             .orElse(body);
-    return refusal(by, key, ApiDefaults.filledIn(key.kind(), merged));
+    return rejection(by, key, ApiDefaults.withDefaults(key.kind(), merged));
   }
 
   /** Runs a write as a dry run. */
-  public WriteResponse rehearsed(Supplier<WriteResponse> write) {
+  public WriteResponse dryRun(Supplier<WriteResponse> write) {
     long before = version;
     inDryRun = true;
     try {
@@ -163,12 +163,12 @@ public final class ObjectStore {
       ObjectKey key,
       WriteCondition expected,
       UnaryOperator<JsonObject> change) {
-    Optional<Rejected> rejection = refusal(key, expected);
+    Optional<Rejected> rejection = rejection(key, expected);
     if (rejection.isPresent()) {
       return rejection.get();
     }
     StoredObject live = get(key).orElseThrow();
-    JsonObject filled = ApiDefaults.filledIn(key.kind(), change.apply(live.written()));
+    JsonObject filled = ApiDefaults.withDefaults(key.kind(), change.apply(live.written()));
     FieldOwners owners = live.owners().edited(key.kind(), manager, live.written(), filled);
     return validated(
         by,
@@ -178,7 +178,7 @@ public final class ObjectStore {
   }
 
   /** Sets the initial status of a new object without changing its resourceVersion. */
-  public WriteResponse born(StoredObject fresh, ObjectStatus status) {
+  public WriteResponse setInitialStatus(StoredObject fresh, ObjectStatus status) {
     StoredObject born = fresh.withStatus(status, fresh.version());
     ofKind(born.key().kind()).put(born.key(), born);
     return new Accepted(born, true);
@@ -187,7 +187,7 @@ public final class ObjectStore {
   /** Updates the status subresource. */
   public WriteResponse updateStatus(
       StoreWriter by, ObjectKey key, WriteCondition expected, ObjectStatus status) {
-    Optional<Rejected> rejection = refusal(key, expected);
+    Optional<Rejected> rejection = rejection(key, expected);
     if (rejection.isPresent()) {
       return rejection.get();
     }
@@ -200,7 +200,7 @@ public final class ObjectStore {
 
   /** Deletes an object, or marks it as terminating if it has finalizers or is a scheduled pod. */
   public WriteResponse delete(StoreWriter by, ObjectKey key, WriteCondition expected) {
-    Optional<Rejected> rejection = refusal(key, expected);
+    Optional<Rejected> rejection = rejection(key, expected);
     if (rejection.isPresent()) {
       return rejection.get();
     }
@@ -221,7 +221,7 @@ public final class ObjectStore {
     get(key).filter(live -> live.uid().equals(uid)).ifPresent(live -> remove(by, live));
   }
 
-  private Optional<Rejected> refusal(ObjectKey key, WriteCondition expected) {
+  private Optional<Rejected> rejection(ObjectKey key, WriteCondition expected) {
     Optional<StoredObject> live = get(key);
     if (live.isEmpty()) {
       return Optional.of(Rejected.because(404, "NotFound", key + " not found"));
@@ -232,12 +232,12 @@ public final class ObjectStore {
   }
 
   private WriteResponse validated(StoreWriter by, ObjectKey key, JsonObject next, Storing storing) {
-    Optional<Rejected> rejection = refusal(by, key, next);
+    Optional<Rejected> rejection = rejection(by, key, next);
     return rejection.isPresent() ? rejection.get() : storing.store(next);
   }
 
-  private Optional<Rejected> refusal(StoreWriter by, ObjectKey key, JsonObject next) {
-    Optional<Rejected> fixed = get(key).flatMap(live -> ImmutableFields.refusal(live, next));
+  private Optional<Rejected> rejection(StoreWriter by, ObjectKey key, JsonObject next) {
+    Optional<Rejected> fixed = get(key).flatMap(live -> ImmutableFields.rejection(live, next));
     return fixed.isPresent() ? fixed : admitted(by, key, next);
   }
 
@@ -250,7 +250,7 @@ public final class ObjectStore {
   private WriteResponse add(StoreWriter by, ObjectKey key, JsonObject next, FieldOwners owners) {
     Uid uid = new Uid(Long.toHexString(uids.next()));
     StoredObject fresh =
-        StoredObject.created(key, uid, ++version, ApiDefaults.atBirth(key.kind(), next))
+        StoredObject.created(key, uid, ++version, ApiDefaults.onCreate(key.kind(), next))
             .ownedBy(owners);
     return accept(StoreChange.Kind.ADDED, by, fresh, fresh);
   }
@@ -280,8 +280,8 @@ public final class ObjectStore {
     } else {
       ofKind(after.key().kind()).put(after.key(), after);
     }
-    world.note(by.toString(), kind.name(), after.key() + "@" + after.version());
-    notifier.tell(new StoreChange(kind, by, before, after));
+    world.addTrace(by.toString(), kind.name(), after.key() + "@" + after.version());
+    notifier.publish(new StoreChange(kind, by, before, after));
     return new Accepted(after, true);
   }
 
@@ -294,7 +294,7 @@ public final class ObjectStore {
    *
    * @param force whether to take over fields from other managers
    */
-  public record Application(String manager, boolean force, JsonObject body) {}
+  public record ApplyRequest(String manager, boolean force, JsonObject body) {}
 
   private interface Storing {
     WriteResponse store(JsonObject next);

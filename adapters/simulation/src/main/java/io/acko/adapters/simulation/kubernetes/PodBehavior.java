@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 /** Decides whether pods crash and whether their probes succeed. */
 public interface PodBehavior {
   /** Pods start and become ready. */
-  PodBehavior GOOD = readyIf(_ -> true);
+  PodBehavior HEALTHY = readyIf(_ -> true);
 
   /** Pods start, and become ready if the predicate is true. */
   static PodBehavior readyIf(Predicate<StoredObject> probe) {
@@ -16,7 +16,7 @@ public interface PodBehavior {
       }
 
       @Override
-      public boolean answersProbes(StoredObject pod) {
+      public boolean passesProbes(StoredObject pod) {
         return probe.test(pod);
       }
     };
@@ -26,5 +26,5 @@ public interface PodBehavior {
   boolean crashes(StoredObject pod);
 
   /** Whether the readiness probe succeeds after startup. */
-  boolean answersProbes(StoredObject pod);
+  boolean passesProbes(StoredObject pod);
 }

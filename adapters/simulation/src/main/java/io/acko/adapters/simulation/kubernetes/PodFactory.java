@@ -25,8 +25,8 @@ final class PodFactory {
   }
 
   /** Creates the pod and its missing PVCs, unless an old PVC is still terminating. */
-  void make(StoredObject set, ObjectKey key, String revision, JsonObject template) {
-    if (!makeClaims(set, key)) {
+  void createPod(StoredObject set, ObjectKey key, String revision, JsonObject template) {
+    if (!createPvcs(set, key)) {
       return;
     }
     List<JsonValue> volumes = new ArrayList<>(template.map("spec").list("volumes").items());
@@ -47,7 +47,7 @@ final class PodFactory {
   }
 
   /** Creates the missing PVCs. Returns false if one is terminating or cannot be created. */
-  boolean makeClaims(StoredObject set, ObjectKey pod) {
+  boolean createPvcs(StoredObject set, ObjectKey pod) {
     for (JsonObject claim : set.spec().list("volumeClaimTemplates").maps()) {
       ObjectKey key = claimKey(pod, claim);
       if (store.get(key).filter(StoredObject::terminating).isPresent()) {
@@ -61,7 +61,7 @@ final class PodFactory {
   }
 
   private static ObjectKey claimKey(ObjectKey pod, JsonObject claim) {
-    return pod.beside(Kinds.CLAIM, claim.text("metadata", "name").orElse("") + "-" + pod.name());
+    return pod.sibling(Kinds.PVC, claim.text("metadata", "name").orElse("") + "-" + pod.name());
   }
 
   private boolean create(StoredObject set, ObjectKey key, JsonObject object) {

@@ -9,12 +9,12 @@ public final class PodFiles {
 
   /** Returns the files that the init container copied, or else the current ConfigMap data. */
   public static JsonObject of(ObjectStore store, StoredObject pod) {
-    if (!pod.pod().copied().isEmpty()) {
-      return pod.pod().copied();
+    if (!pod.pod().configFiles().isEmpty()) {
+      return pod.pod().configFiles();
     }
     return pod.spec().list("volumes").maps().stream()
         .flatMap(volume -> volume.text("configMap", "name").stream())
-        .flatMap(name -> store.get(pod.key().beside(ObjectKind.CONFIG_MAP.kind(), name)).stream())
+        .flatMap(name -> store.get(pod.key().sibling(ObjectKind.CONFIG_MAP.kind(), name)).stream())
         .map(map -> map.body().map("data"))
         .filter(data -> data.get("aerospike.conf").isPresent())
         .findFirst()

@@ -14,11 +14,11 @@ import java.util.Optional;
  * @param containersReady whether the readiness probe succeeds
  * @param gateOpen whether the operator's readiness gate condition is true
  * @param ready whether the pod is Ready
- * @param trouble why a container is waiting, or empty
- * @param lastEnd the last termination of the server container
- * @param lost whether the Kubernetes node is unreachable
- * @param prepared whether the volume init container has succeeded
- * @param copied the ConfigMap data that the init container copied
+ * @param waitingReason why a container is waiting, or empty
+ * @param lastTermination the last termination of the server container
+ * @param nodeUnreachable whether the Kubernetes node is unreachable
+ * @param volumesInitialized whether the volume init container has succeeded
+ * @param configFiles the ConfigMap data that the init container copied
  */
 public record PodState(
     String node,
@@ -28,11 +28,11 @@ public record PodState(
     boolean gateOpen,
     boolean ready,
     Optional<Instant> notReadySince,
-    String trouble,
-    Optional<ContainerExit> lastEnd,
-    boolean lost,
-    boolean prepared,
-    JsonObject copied)
+    String waitingReason,
+    Optional<ContainerExit> lastTermination,
+    boolean nodeUnreachable,
+    boolean volumesInitialized,
+    JsonObject configFiles)
     implements ObjectStatus {
   /** A newly created pod. */
   public static final PodState PENDING =
@@ -71,11 +71,11 @@ public record PodState(
         gateOpen,
         ready,
         notReadySince,
-        trouble,
-        lastEnd,
-        lost,
-        prepared,
-        copied);
+        waitingReason,
+        lastTermination,
+        nodeUnreachable,
+        volumesInitialized,
+        configFiles);
   }
 
   PodState started(String ip, Instant now) {
@@ -88,10 +88,10 @@ public record PodState(
         false,
         Optional.of(now),
         "",
-        lastEnd,
+        lastTermination,
         false,
-        prepared,
-        copied);
+        volumesInitialized,
+        configFiles);
   }
 
   PodState failing(String why, ContainerExit end, Instant now) {
@@ -106,8 +106,8 @@ public record PodState(
         why,
         Optional.of(end),
         false,
-        prepared,
-        copied);
+        volumesInitialized,
+        configFiles);
   }
 
   PodState probed(boolean succeeds, boolean gated, Instant now) {
@@ -115,8 +115,8 @@ public record PodState(
     Optional<Instant> since =
         all ? Optional.empty() : Optional.of(notReadySince.filter(_ -> !ready).orElse(now));
     return new PodState(
-        node, address, running, succeeds, gateOpen, all, since, trouble, lastEnd, lost, prepared,
-        copied);
+        node, address, running, succeeds, gateOpen, all, since, waitingReason, lastTermination, nodeUnreachable, volumesInitialized,
+        configFiles);
   }
 
   PodState initialised(JsonObject files) {
@@ -128,16 +128,16 @@ public record PodState(
         gateOpen,
         ready,
         notReadySince,
-        trouble,
-        lastEnd,
-        lost,
-        prepared,
+        waitingReason,
+        lastTermination,
+        nodeUnreachable,
+        volumesInitialized,
         files);
   }
 
   /** Returns the configuration hash that the init container reported, or an empty string. */
-  public String copiedHash() {
-    return ConfigHash.in(copied);
+  public String configFilesHash() {
+    return ConfigHash.in(configFiles);
   }
 
   PodState withVolumesPrepared() {
@@ -149,11 +149,11 @@ public record PodState(
         gateOpen,
         ready,
         notReadySince,
-        trouble,
-        lastEnd,
-        lost,
+        waitingReason,
+        lastTermination,
+        nodeUnreachable,
         true,
-        copied);
+        configFiles);
   }
 
   /** Returns this state with the readiness gate condition set. */
@@ -166,15 +166,15 @@ public record PodState(
         open,
         ready,
         notReadySince,
-        trouble,
-        lastEnd,
-        lost,
-        prepared,
-        copied);
+        waitingReason,
+        lastTermination,
+        nodeUnreachable,
+        volumesInitialized,
+        configFiles);
   }
 
   /** Returns the state after the Kubernetes node became unreachable. */
-  PodState unheard(Instant now) {
+  PodState unreachable(Instant now) {
     return new PodState(
         node,
         address,
@@ -183,10 +183,10 @@ public record PodState(
         gateOpen,
         false,
         Optional.of(now),
-        trouble,
-        lastEnd,
+        waitingReason,
+        lastTermination,
         true,
-        prepared,
-        copied);
+        volumesInitialized,
+        configFiles);
   }
 }

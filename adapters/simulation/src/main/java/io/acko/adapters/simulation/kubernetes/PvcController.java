@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.World;
-import io.acko.domain.json.JsonArray;
-import io.acko.domain.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
 
 /** Binds and resizes PVCs after a delay, and protects PVCs in use from deletion. */
 final class PvcController implements StoreChange.Listener {
@@ -26,12 +26,12 @@ final class PvcController implements StoreChange.Listener {
   private static final Duration SHORTEST_BINDING = Duration.ofMillis(200);
   private static final Duration LONGEST_BINDING = Duration.ofSeconds(3);
 
-  private final World world;
+  private final SimulationEngine world;
   private final ObjectStore store;
   private final RandomStream random;
   private Duration delay = Duration.ZERO;
 
-  PvcController(World world, ObjectStore store) {
+  PvcController(SimulationEngine world, ObjectStore store) {
     this.world = world;
     this.store = store;
     this.random = world.seed().stream("claims");
@@ -47,12 +47,12 @@ final class PvcController implements StoreChange.Listener {
 
   @Override
   public void changed(StoreChange change) {
-    if (change.isOf(Kinds.CLAIM) && change.kind() == StoreChange.Kind.ADDED) {
+    if (change.isOf(Kinds.PVC) && change.kind() == StoreChange.Kind.ADDED) {
       provide(change.after());
-    } else if (change.isOf(Kinds.CLAIM) && asksForMore(change)) {
+    } else if (change.isOf(Kinds.PVC) && asksForMore(change)) {
       world.after(Duration.ZERO, () -> report(change.after(), RESIZING));
       provide(change.after());
-    } else if (change.isOf(Kinds.CLAIM) || isPodGone(change)) {
+    } else if (change.isOf(Kinds.PVC) || isPodGone(change)) {
       world.after(Duration.ofMillis(10), this::releaseUnused);
     }
   }
@@ -77,7 +77,7 @@ final class PvcController implements StoreChange.Listener {
   }
 
   private void releaseUnused() {
-    for (StoredObject claim : List.copyOf(store.list(Kinds.CLAIM))) {
+    for (StoredObject claim : List.copyOf(store.list(Kinds.PVC))) {
       if (claim.terminating()
           && store.list(Kinds.POD).stream().noneMatch(pod -> uses(pod, claim))) {
         store.edit(
@@ -90,7 +90,7 @@ final class PvcController implements StoreChange.Listener {
   private static boolean uses(StoredObject pod, StoredObject claim) {
     return !pod.pod().node().isEmpty()
         && pod.key().namespace().equals(claim.key().namespace())
-        && pod.claims().stream().anyMatch(claim.key().name()::equals);
+        && pod.pvcNames().stream().anyMatch(claim.key().name()::equals);
   }
 
   private static JsonObject released(JsonObject claim) {

@@ -1,7 +1,5 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.adapters.simulation.engine.World;
-import io.acko.domain.json.JsonObject;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -9,20 +7,22 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.domain.json.JsonObject;
 
 /** Binds pods to the least loaded eligible Kubernetes node once their PVCs are bound. */
 final class Scheduler implements StoreChange.Listener {
   private static final Duration LONGEST_WAIT = Duration.ofMillis(200);
 
   private final ObjectStore store;
-  private List<String> hosts;
+  private List<String> nodes;
   private final TreeSet<String> closed = new TreeSet<>();
   private final TreeMap<String, NodeCapacity> rooms = new TreeMap<>();
   private final ControllerQueue<ObjectKey> queue;
 
-  Scheduler(World world, ObjectStore store, List<String> hosts) {
+  Scheduler(SimulationEngine world, ObjectStore store, List<String> hosts) {
     this.store = store;
-    this.hosts = hosts;
+    this.nodes = hosts;
     this.queue = new ControllerQueue<>(world, "scheduler", LONGEST_WAIT, this::schedule);
   }
 
@@ -30,17 +30,17 @@ final class Scheduler implements StoreChange.Listener {
   public void changed(StoreChange change) {
     if (change.isOf(Kinds.POD) && change.kind() == StoreChange.Kind.ADDED) {
       queue.add(change.key());
-    } else if (change.isOf(Kinds.CLAIM) || isRoomAgain(change)) {
+    } else if (change.isOf(Kinds.PVC) || isRoomAgain(change)) {
       requeueUnscheduled();
     }
   }
 
-  void hosts(List<String> all) {
-    hosts = List.copyOf(all);
+  void nodes(List<String> all) {
+    nodes = List.copyOf(all);
   }
 
   /** Cordons or uncordons a node. */
-  void close(String host, boolean cordoned) {
+  void cordon(String host, boolean cordoned) {
     if (cordoned) {
       closed.add(host);
     } else {
@@ -50,13 +50,13 @@ final class Scheduler implements StoreChange.Listener {
   }
 
   /** Sets a node's capacity. Running pods are not affected. */
-  void room(String host, NodeCapacity room) {
+  void setCapacity(String host, NodeCapacity room) {
     rooms.put(host, room);
     requeueUnscheduled();
   }
 
-  SortedSet<String> open() {
-    TreeSet<String> open = new TreeSet<>(hosts);
+  SortedSet<String> schedulableNodes() {
+    TreeSet<String> open = new TreeSet<>(nodes);
     open.removeAll(closed);
     return open;
   }
@@ -85,10 +85,10 @@ final class Scheduler implements StoreChange.Listener {
 
   private Optional<String> choose(StoredObject pod) {
     boolean alone = isAloneOnItsHost(pod.spec());
-    return hosts.stream()
+    return nodes.stream()
         .filter(host -> !closed.contains(host) && mayRunOn(pod.spec(), host))
         .filter(host -> !alone || load(host) == 0)
-        .filter(host -> rooms.getOrDefault(host, NodeCapacity.AMPLE).takes(pod.spec(), load(host)))
+        .filter(host -> rooms.getOrDefault(host, NodeCapacity.DEFAULT).fits(pod.spec(), load(host)))
         .min(Comparator.comparingLong(this::load));
   }
 
@@ -114,11 +114,11 @@ final class Scheduler implements StoreChange.Listener {
   }
 
   private boolean claimsBound(StoredObject pod) {
-    return pod.claims().stream()
+    return pod.pvcNames().stream()
         .allMatch(
             name ->
                 store
-                    .get(pod.key().beside(Kinds.CLAIM, name))
+                    .get(pod.key().sibling(Kinds.PVC, name))
                     .filter(claim -> !claim.terminating() && PvcController.isBound(claim))
                     .isPresent());
   }

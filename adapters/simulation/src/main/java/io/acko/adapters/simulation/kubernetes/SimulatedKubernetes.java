@@ -1,11 +1,11 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.adapters.simulation.engine.World;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 
 /** A simulated Kubernetes cluster: API server, watches, controllers, scheduler and kubelet. */
 public final class SimulatedKubernetes {
@@ -19,11 +19,11 @@ public final class SimulatedKubernetes {
   private final Scheduler scheduler;
   private final PvcController claims;
 
-  public SimulatedKubernetes(World world) {
+  public SimulatedKubernetes(SimulationEngine world) {
     this(world, true);
   }
 
-  private SimulatedKubernetes(World world, boolean controlled) {
+  private SimulatedKubernetes(SimulationEngine world, boolean controlled) {
     store = new ObjectStore(world);
     watches = new WatchHub(world, store);
     api = new FaultInjectingApi(store);
@@ -36,12 +36,12 @@ public final class SimulatedKubernetes {
   }
 
   /** Creates only an API server. */
-  public static SimulatedKubernetes withoutControllers(World world) {
+  public static SimulatedKubernetes withoutControllers(SimulationEngine world) {
     return new SimulatedKubernetes(world, false);
   }
 
   /** Creates an API server with controllers, but without scheduler and kubelet. */
-  public static SimulatedKubernetes withoutNodes(World world) {
+  public static SimulatedKubernetes withoutNodes(SimulationEngine world) {
     SimulatedKubernetes kubernetes = new SimulatedKubernetes(world, false);
     kubernetes.store.listen(new GarbageCollector(world, kubernetes.store));
     kubernetes.store.listen(new StatefulSetController(world, kubernetes.store));
@@ -49,7 +49,7 @@ public final class SimulatedKubernetes {
     return kubernetes;
   }
 
-  private void control(World world) {
+  private void control(SimulationEngine world) {
     store.listen(new GarbageCollector(world, store));
     store.listen(new StatefulSetController(world, store));
     store.listen(claims);
@@ -66,18 +66,18 @@ public final class SimulatedKubernetes {
   }
 
   /** Returns the API that the operator uses, with fault injection. */
-  public FaultInjectingApi front() {
+  public FaultInjectingApi api() {
     return api;
   }
 
   /** Sets which pods crash or fail their probes. */
-  public void decideFatesBy(PodBehavior behavior) {
-    kubelet.decideFatesBy(behavior);
+  public void setPodBehavior(PodBehavior behavior) {
+    kubelet.setPodBehavior(behavior);
   }
 
   /** Sets a check that can make a server exit at startup, as with an invalid configuration. */
-  public void askBeforeStart(Function<StoredObject, Optional<ContainerExit>> server) {
-    kubelet.askBeforeStart(server);
+  public void setStartupCheck(Function<StoredObject, Optional<ContainerExit>> server) {
+    kubelet.setStartupCheck(server);
   }
 
   /** Kills a pod's server container. The kubelet restarts it. */
@@ -86,32 +86,32 @@ public final class SimulatedKubernetes {
   }
 
   /** Fails the Kubernetes node of a pod. The control plane detects this after a delay. */
-  public void loseHostOf(ObjectKey pod) {
-    kubelet.loseHostOf(pod);
+  public void failNodeOf(ObjectKey pod) {
+    kubelet.failNodeOf(pod);
   }
 
   /** Replaces the eight default Kubernetes nodes. */
-  public void hosts(List<String> names) {
-    scheduler.hosts(names);
+  public void setNodes(List<String> names) {
+    scheduler.nodes(names);
   }
 
   /** Returns the schedulable Kubernetes nodes. */
-  public SortedSet<String> openHosts() {
-    return scheduler.open();
+  public SortedSet<String> schedulableNodes() {
+    return scheduler.schedulableNodes();
   }
 
   /** Cordons or uncordons a Kubernetes node. */
   public void cordon(String host, boolean cordoned) {
-    scheduler.close(host, cordoned);
+    scheduler.cordon(host, cordoned);
   }
 
-  public void gate(ObjectKey pod, boolean open) {
-    kubelet.gate(pod, open);
+  public void setReadinessGate(ObjectKey pod, boolean open) {
+    kubelet.setReadinessGate(pod, open);
   }
 
   /** Sets a Kubernetes node's capacity for new pods. */
-  public void room(String host, NodeCapacity room) {
-    scheduler.room(host, room);
+  public void setCapacity(String host, NodeCapacity room) {
+    scheduler.setCapacity(host, room);
   }
 
   /** Adds a delay to future volume provisioning and resizing. */

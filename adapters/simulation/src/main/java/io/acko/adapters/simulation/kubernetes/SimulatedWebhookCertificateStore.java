@@ -32,12 +32,12 @@ public final class SimulatedWebhookCertificateStore implements WebhookCertificat
   }
 
   /** Deletes the stored certificates. */
-  public synchronized void loseKeys() {
+  public synchronized void deleteKeys() {
     kept = Optional.empty();
   }
 
   /** Makes reads fail with the given reason, or succeed again if it is empty. */
-  public synchronized void fallSilent(Optional<String> why) {
+  public synchronized void failReads(Optional<String> why) {
     readFailure = why;
   }
 
@@ -53,7 +53,7 @@ public final class SimulatedWebhookCertificateStore implements WebhookCertificat
   }
 
   @Override
-  public synchronized StepOutcome keep(Keys keys) {
+  public synchronized StepOutcome save(Keys keys) {
     if (!kept.flatMap(Keys::seen).equals(keys.seen())) {
       return new StepOutcome.Conflict("the certificates have changed");
     }
@@ -71,7 +71,7 @@ public final class SimulatedWebhookCertificateStore implements WebhookCertificat
   }
 
   @Override
-  public synchronized StepOutcome trust(Registration registration, String bundle) {
+  public synchronized StepOutcome setCaBundle(Registration registration, String bundle) {
     Registration now = registrations.get(registration.name());
     if (now == null || !now.seen().equals(registration.seen())) {
       return new StepOutcome.Conflict(registration.name() + " has changed");

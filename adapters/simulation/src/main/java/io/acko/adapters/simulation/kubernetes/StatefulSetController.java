@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.adapters.simulation.engine.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 
 /** Syncs a StatefulSet shortly after it, one of its pods or a PVC changes. */
 final class StatefulSetController implements StoreChange.Listener {
@@ -16,7 +16,7 @@ final class StatefulSetController implements StoreChange.Listener {
   private final PodFactory maker;
   private final ControllerQueue<ObjectKey> queue;
 
-  StatefulSetController(World world, ObjectStore store) {
+  StatefulSetController(SimulationEngine world, ObjectStore store) {
     this.store = store;
     this.queue = new ControllerQueue<>(world, "statefulsets", LONGEST_WAIT, this::sync);
     this.maker =
@@ -34,8 +34,8 @@ final class StatefulSetController implements StoreChange.Listener {
       queue.add(key);
     } else if (change.isOf(Kinds.POD)) {
       int dash = key.name().lastIndexOf('-');
-      queue.add(key.beside(Kinds.STATEFUL_SET, key.name().substring(0, Math.max(0, dash))));
-    } else if (change.isOf(Kinds.CLAIM) && change.kind() == StoreChange.Kind.DELETED) {
+      queue.add(key.sibling(Kinds.STATEFUL_SET, key.name().substring(0, Math.max(0, dash))));
+    } else if (change.isOf(Kinds.PVC) && change.kind() == StoreChange.Kind.DELETED) {
       store.list(Kinds.STATEFUL_SET).forEach(set -> queue.add(set.key()));
     }
   }

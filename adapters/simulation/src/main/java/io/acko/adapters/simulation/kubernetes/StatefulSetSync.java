@@ -50,7 +50,7 @@ final class StatefulSetSync {
         make(ordinal);
       } else if (pod.get().pod().node().isEmpty()) {
         // See createMissingPersistentVolumeClaims in Kubernetes 1.35.
-        var _ = maker.makeClaims(set, key(ordinal));
+        var _ = maker.createPvcs(set, key(ordinal));
       }
       if (inOrder && pod.filter(StatefulSetSync::isHealthy).isEmpty()) {
         return false;
@@ -105,7 +105,7 @@ final class StatefulSetSync {
             .flatMap(JsonValue::asInteger)
             .orElse(0);
     String revision = isRolling() && ordinal < partition ? current : update;
-    maker.make(set, key(ordinal), revision, revisions.template(revision, set));
+    maker.createPod(set, key(ordinal), revision, revisions.template(revision, set));
   }
 
   private void delete(StoredObject pod) {
@@ -130,7 +130,7 @@ final class StatefulSetSync {
   }
 
   private ObjectKey key(int ordinal) {
-    return set.key().beside(Kinds.POD, set.key().name() + "-" + ordinal);
+    return set.key().sibling(Kinds.POD, set.key().name() + "-" + ordinal);
   }
 
   private static int ordinal(StoredObject pod) {

@@ -54,7 +54,7 @@ public final class StoredObject {
 
   static StoredObject created(ObjectKey key, Uid uid, long version, JsonObject written) {
     ObjectStatus status = ObjectStatus.initial(key.kind());
-    long first = Kinds.COUNTED.contains(key.kind()) ? 1 : 0;
+    long first = Kinds.WITH_GENERATION.contains(key.kind()) ? 1 : 0;
     return new StoredObject(
         key, uid, version, first, Optional.empty(), written, FieldOwners.NONE, status);
   }
@@ -205,7 +205,7 @@ public final class StoredObject {
   }
 
   /** Returns the names of the PVCs that a pod mounts. */
-  public List<String> claims() {
+  public List<String> pvcNames() {
     return spec().list("volumes").maps().stream()
         .flatMap(volume -> volume.text("persistentVolumeClaim", "claimName").stream())
         .toList();

@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.adapters.simulation.engine.World;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -8,6 +7,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.TreeMap;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 
 /**
  * The recent changes that etcd retains until compaction, used to resume watches and to serve stale
@@ -17,14 +17,14 @@ final class WatchHistory implements StoreChange.Listener {
   /** The number of changes retained. A real API server retains five minutes. */
   private static final int WINDOW = 100;
 
-  private final World world;
+  private final SimulationEngine world;
   private final ObjectStore store;
-  private final Deque<Past> window = new ArrayDeque<>();
+  private final Deque<TimedChange> window = new ArrayDeque<>();
   private long compacted;
 
-  private record Past(Instant at, StoreChange change) {}
+  private record TimedChange(Instant at, StoreChange change) {}
 
-  WatchHistory(World world, ObjectStore store) {
+  WatchHistory(SimulationEngine world, ObjectStore store) {
     this.world = world;
     this.store = store;
     this.compacted = store.version();
@@ -32,7 +32,7 @@ final class WatchHistory implements StoreChange.Listener {
 
   @Override
   public void changed(StoreChange change) {
-    window.addLast(new Past(world.now(), change));
+    window.addLast(new TimedChange(world.now(), change));
     if (window.size() > WINDOW) {
       compacted = window.removeFirst().change().after().version();
     }
@@ -46,7 +46,7 @@ final class WatchHistory implements StoreChange.Listener {
   /** Returns the latest version at a time, or the oldest retained version. */
   long versionAt(Instant time) {
     long version = compacted;
-    for (Past past : window) {
+    for (TimedChange past : window) {
       if (past.at().isAfter(time)) {
         return version;
       }
@@ -58,7 +58,7 @@ final class WatchHistory implements StoreChange.Listener {
   /** The changes of a kind after a version, oldest first. */
   List<StoreChange> since(String kind, long version) {
     return window.stream()
-        .map(Past::change)
+        .map(TimedChange::change)
         .filter(change -> change.isOf(kind) && change.after().version() > version)
         .toList();
   }
@@ -67,7 +67,7 @@ final class WatchHistory implements StoreChange.Listener {
   Collection<StoredObject> list(String kind, long version) {
     TreeMap<ObjectKey, StoredObject> then = new TreeMap<>();
     store.list(kind).forEach(object -> then.put(object.key(), object));
-    for (Iterator<Past> newest = window.descendingIterator(); newest.hasNext(); ) {
+    for (Iterator<TimedChange> newest = window.descendingIterator(); newest.hasNext(); ) {
       StoreChange change = newest.next().change();
       if (change.isOf(kind) && change.after().version() > version) {
         if (change.kind() == StoreChange.Kind.ADDED) {

@@ -1,7 +1,5 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.World;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,6 +7,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 
 /**
  * Delivers changes to watchers with random delays.
@@ -19,11 +19,11 @@ import java.util.TreeMap;
 public final class WatchHub {
   private static final Duration LONGEST_LIST = Duration.ofMillis(300);
 
-  private final World world;
+  private final SimulationEngine world;
   private final ObjectStore store;
   private final RandomStream random;
   private final WatchHistory history;
-  private final List<Feed> feeds = new ArrayList<>();
+  private final List<Subscription> feeds = new ArrayList<>();
   private final Map<String, Duration> delays = new TreeMap<>();
   private Duration longestDelay = Duration.ofMillis(80);
   private Duration behind = Duration.ZERO;
@@ -31,7 +31,7 @@ public final class WatchHub {
   private int drops;
   private boolean coalescing;
 
-  public WatchHub(World world, ObjectStore store) {
+  public WatchHub(SimulationEngine world, ObjectStore store) {
     this.world = world;
     this.store = store;
     this.random = world.seed().stream("watches");
@@ -52,7 +52,7 @@ public final class WatchHub {
   }
 
   /** Makes new connections reach an API server that lags by the given time. */
-  public void connectToOneBehind(Duration lag) {
+  public void setServerLag(Duration lag) {
     behind = lag;
   }
 
@@ -79,8 +79,8 @@ public final class WatchHub {
   }
 
   /** Lists and watches a kind until the result is closed. */
-  public Feed follow(String kind, Watcher watcher) {
-    Feed feed = new Feed(kind, watcher);
+  public Subscription watch(String kind, Watcher watcher) {
+    Subscription feed = new Subscription(kind, watcher);
     world.after(random.between(Duration.ZERO, LONGEST_LIST), feed::begin);
     return feed;
   }
@@ -93,7 +93,7 @@ public final class WatchHub {
   }
 
   /** One watch of one kind. */
-  public final class Feed {
+  public final class Subscription {
     private final String kind;
     private final Watcher watcher;
     private final Map<ObjectKey, StoreChange> latest = new TreeMap<>();
@@ -102,7 +102,7 @@ public final class WatchHub {
     private long seen;
     private int connection;
 
-    Feed(String kind, Watcher watcher) {
+    Subscription(String kind, Watcher watcher) {
       this.kind = kind;
       this.watcher = watcher;
     }
@@ -142,7 +142,7 @@ public final class WatchHub {
       drops++;
       latest.clear();
       feeds.remove(this);
-      world.note("watch", "dropped", kind);
+      world.addTrace("watch", "dropped", kind);
       world.after(absence, this::reconnect);
     }
 
@@ -151,7 +151,7 @@ public final class WatchHub {
         return;
       }
       if (!history.reaches(seen) || !behind.isZero()) {
-        world.note("watch", "gone", kind);
+        world.addTrace("watch", "gone", kind);
         begin();
         return;
       }

@@ -47,7 +47,7 @@ final class CachedClusterObserver implements ClusterObserver {
 
   private ObservedCluster view(StoredObject stored) {
     TreeMap<ObjectRef, ObservedObject> objects = new TreeMap<>();
-    for (ObjectKind kind : Kinds.PARTS) {
+    for (ObjectKind kind : Kinds.OWNED) {
       for (StoredObject part : caches.list(kind.kind())) {
         if (belongs(part, stored)) {
           ObjectRef ref = new ObjectRef(kind, part.key().name());
@@ -73,7 +73,7 @@ final class CachedClusterObserver implements ClusterObserver {
   private static Reading<KubernetesNodeAddresses> host(String name) {
     TreeMap<String, String> configured = new TreeMap<>();
     for (AccessAddressType channel : AccessAddressType.values()) {
-      configured.put(channel.hostAnnotation(), name + "." + channel.addressSetting() + ".example");
+      configured.put(channel.nodeAnnotation(), name + "." + channel.addressSetting() + ".example");
     }
     return name.isEmpty()
         ? new Reading.Unknown<>("the pod is not scheduled")
@@ -83,7 +83,7 @@ final class CachedClusterObserver implements ClusterObserver {
 
   /** PVCs have no owner reference, so they are matched by label. */
   static boolean belongs(StoredObject part, StoredObject cluster) {
-    return part.key().kind().equals(Kinds.CLAIM)
+    return part.key().kind().equals(Kinds.PVC)
         ? part.key().namespace().equals(cluster.key().namespace())
             && part.label(ObjectNames.INSTANCE_LABEL).equals(Optional.of(cluster.key().name()))
         : part.owner().equals(Optional.of(cluster.uid()));

@@ -2,17 +2,17 @@ package io.acko.adapters.simulation.operator;
 
 /** Decides at which write the operator crashes. Writes are numbered across restarts. */
 public interface CrashPlan {
-  CrashPlan NEVER = _ -> Moment.NOT_NOW;
+  CrashPlan NEVER = _ -> CrashPoint.NOT_NOW;
 
-  Moment at(long write);
+  CrashPoint at(long write);
 
   /** Crashes once, at the n-th write. */
-  static CrashPlan once(long write, Moment moment) {
-    return now -> now == write ? moment : Moment.NOT_NOW;
+  static CrashPlan once(long write, CrashPoint moment) {
+    return now -> now == write ? moment : CrashPoint.NOT_NOW;
   }
 
   /** The point within a write at which the crash happens. */
-  enum Moment {
+  enum CrashPoint {
     NOT_NOW,
     /** Before the write is sent. */
     BEFORE,

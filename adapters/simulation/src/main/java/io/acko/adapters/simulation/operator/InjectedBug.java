@@ -10,27 +10,27 @@ public interface InjectedBug {
   InjectedBug NONE = new InjectedBug() {};
 
   /** Returns the request to send instead. */
-  default PortRequest asked(PortRequest call) {
+  default PortRequest onRequest(PortRequest call) {
     return call;
   }
 
   /** Returns a fake response, in which case the request is not sent. */
-  default Optional<PortResponse> madeUp(PortRequest call) {
+  default Optional<PortResponse> fakeResponse(PortRequest call) {
     return Optional.empty();
   }
 
   /** Returns additional requests to send after this one. */
-  default List<PortRequest> besides(PortRequest call) {
+  default List<PortRequest> extraRequests(PortRequest call) {
     return List.of();
   }
 
   /** Whether the operator stops writing when it loses the lease. */
-  default boolean mindsTheLease() {
+  default boolean respectsLease() {
     return true;
   }
 
   /** Returns the response that the reconcile receives instead. */
-  default PortResponse heard(PortRequest call, PortResponse response) {
+  default PortResponse onResponse(PortRequest call, PortResponse response) {
     return response;
   }
 }

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 public interface KubernetesPorts {
   ClusterObserver observer();
 
-  LiveVersionReader latest();
+  LiveVersionReader versionReader();
 
-  UnwatchedResourceReader surveyor();
+  UnwatchedResourceReader unwatchedReader();
 
   TemplateRepository templates();
 
@@ -24,7 +24,7 @@ public interface KubernetesPorts {
 
   StatusWriter statusWriter();
 
-  EventRecorder notices();
+  EventRecorder eventRecorder();
 
   /** Called when the process ends. */
   void close();

@@ -1,19 +1,19 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.adapters.simulation.engine.World;
-import io.acko.application.port.runtime.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.application.port.runtime.TimeSource;
 
 /** The operator's clock, which can be skewed or stopped. */
 public final class OperatorClock implements TimeSource {
-  private final World world;
+  private final SimulationEngine world;
   private Duration ahead = Duration.ZERO;
   private Optional<Instant> stopped = Optional.empty();
-  private int settings;
+  private int changeCount;
 
-  OperatorClock(World world) {
+  OperatorClock(SimulationEngine world) {
     this.world = world;
   }
 
@@ -24,21 +24,21 @@ public final class OperatorClock implements TimeSource {
 
   /** Sets the offset from simulated time, and restarts the clock if it is stopped. */
   public void set(Duration difference) {
-    world.note("clock", "set", difference.toString());
+    world.addTrace("clock", "set", difference.toString());
     ahead = difference;
     stopped = Optional.empty();
-    settings++;
+    changeCount++;
   }
 
   /** Stops the clock until {@link #set} is called. */
   public void stop() {
-    world.note("clock", "stopped", "");
+    world.addTrace("clock", "stopped", "");
     stopped = Optional.of(now());
-    settings++;
+    changeCount++;
   }
 
   /** Returns how often the clock was changed. Times are comparable only while this is constant. */
-  public int settings() {
-    return settings;
+  public int changeCount() {
+    return changeCount;
   }
 }

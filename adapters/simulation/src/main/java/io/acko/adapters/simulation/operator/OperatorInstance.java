@@ -1,10 +1,16 @@
 package io.acko.adapters.simulation.operator;
 
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.application.port.runtime.ReconcileExecutor;
 import io.acko.application.port.runtime.ReconcileListener;
-import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.queue.ReconcileLoop;
 import io.acko.application.reconcile.PortRequest;
 import io.acko.application.reconcile.PortResponse;
@@ -13,12 +19,6 @@ import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.reconcile.Reconciler;
 import io.acko.domain.spec.ClusterKey;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * One operator process. Runs the real reconcile loop with each port request as a separate event, so
@@ -29,12 +29,12 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   private static final Duration SLOWEST = Duration.ofMillis(25);
 
   private final SimulatedOperator operator;
-  private final World world;
+  private final SimulationEngine world;
   private final RandomStream random;
   private final KubernetesPorts process;
   private final ReconcileCluster reconcile;
   private final ReconcileLoop loop;
-  private final Map<ClusterKey, PortRequest> decided = new TreeMap<>();
+  private final Map<ClusterKey, PortRequest> pendingRequests = new TreeMap<>();
   private Instant pausedUntil = Instant.MIN;
   private boolean alive = true;
   private boolean replaced;
@@ -43,22 +43,22 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   OperatorInstance(SimulatedOperator operator, Reconciler reconciliation, OperatorWiring wiring) {
     this.operator = operator;
     this.world = operator.world();
-    this.random = world.seed().stream("latency" + operator.kubernetes().front().calls());
+    this.random = world.seed().stream("latency" + operator.kubernetes().api().calls());
     this.process = operator.connect(this::changed);
     this.reconcile =
         wiring.wire(
             reconciliation,
             new OperatorPorts(
                 process,
-                operator.probe(),
-                operator.fabric().nodes(),
+                operator.infoReader(),
+                operator.aerospike().nodes(),
                 operator.leadership(),
                 operator.clock()));
     this.loop = new ReconcileLoop(reconcile, this, operator.clock(), this);
   }
 
-  List<PortRequest> decided() {
-    return List.copyOf(decided.values());
+  List<PortRequest> pendingRequests() {
+    return List.copyOf(pendingRequests.values());
   }
 
   void end() {
@@ -75,7 +75,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   /** Runs the reconcile one request at a time. */
   @Override
   public void start(ClusterKey key, Runnable pass) {
-    operator.watches().forEach(watch -> watch.passBegan(key));
+    operator.listeners().forEach(watch -> watch.onReconcileStart(key));
     proceed(key, reconcile.begin(key, loop.memoryOf(key)));
   }
 
@@ -95,15 +95,15 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   }
 
   @Override
-  public void passed(ReconcileReport report) {
+  public void onReconciled(ReconcileReport report) {
     if (!report.remark().isEmpty()) {
-      world.note("operator", "remark", report.remark());
+      world.addTrace("operator", "remark", report.remark());
     }
   }
 
   @Override
-  public void forgotten(ClusterKey key) {
-    world.note("operator", "forgot", key.toString());
+  public void onRemoved(ClusterKey key) {
+    world.addTrace("operator", "forgot", key.toString());
   }
 
   private void proceed(ClusterKey key, ReconcileRun pass) {
@@ -112,27 +112,27 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
       finished(key, new ReconcileRunResult(finish, pass.memory()));
       return;
     }
-    decided.put(key, call);
-    later(() -> send(key, pass, operator.sabotage().asked(call)));
+    pendingRequests.put(key, call);
+    later(() -> send(key, pass, operator.injectedBug().onRequest(call)));
   }
 
   private void send(ClusterKey key, ReconcileRun pass, PortRequest call) {
-    decided.remove(key);
-    CrashPlan.Moment moment =
-        isWrite(call) ? operator.crashAtNextWrite() : CrashPlan.Moment.NOT_NOW;
-    if (moment == CrashPlan.Moment.BEFORE) {
+    pendingRequests.remove(key);
+    CrashPlan.CrashPoint moment =
+        isWrite(call) ? operator.crashAtNextWrite() : CrashPlan.CrashPoint.NOT_NOW;
+    if (moment == CrashPlan.CrashPoint.BEFORE) {
       operator.crash();
       return;
     }
-    Optional<PortResponse> madeUp = operator.sabotage().madeUp(call);
+    Optional<PortResponse> madeUp = operator.injectedBug().fakeResponse(call);
     PortResponse response =
         madeUp.map(told -> noted(key, call, told)).orElseGet(() -> perform(key, call));
-    if (moment == CrashPlan.Moment.AFTER) {
+    if (moment == CrashPlan.CrashPoint.AFTER) {
       operator.crash();
       return;
     }
-    operator.sabotage().besides(call).forEach(other -> perform(key, other));
-    Runnable deliver = () -> deliver(key, pass, call, operator.sabotage().heard(call, response));
+    operator.injectedBug().extraRequests(call).forEach(other -> perform(key, other));
+    Runnable deliver = () -> deliver(key, pass, call, operator.injectedBug().onResponse(call, response));
     Duration wait = queued(call);
     if (wait.isZero()) {
       later(deliver);
@@ -146,14 +146,14 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   }
 
   private PortResponse noted(ClusterKey key, PortRequest call, PortResponse response) {
-    world.note("operator", call.getClass().getSimpleName(), subject(key, call));
-    operator.watches().forEach(watch -> watch.answered(key, call, response));
+    world.addTrace("operator", call.getClass().getSimpleName(), subject(key, call));
+    operator.listeners().forEach(watch -> watch.onResponse(key, call, response));
     return response;
   }
 
   private Duration queued(PortRequest call) {
-    return call instanceof PortRequest.Probe(var nodes, var within)
-        ? operator.fabric().takes(nodes, within)
+    return call instanceof PortRequest.ReadNodes(var nodes, var within)
+        ? operator.aerospike().queryDuration(nodes, within)
         : Duration.ZERO;
   }
 
@@ -161,7 +161,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
     try {
       pass.feed(response, operator.clock().now());
     } catch (RuntimeException error) {
-      world.note("operator", "exception", call + " returned " + response + ": " + error);
+      world.addTrace("operator", "exception", call + " returned " + response + ": " + error);
       finished(key, pass.abort(String.valueOf(error), operator.clock().now()));
       return;
     }
@@ -169,7 +169,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   }
 
   private void finished(ClusterKey key, ReconcileRunResult end) {
-    operator.watches().forEach(watch -> watch.passEnded(key, end));
+    operator.listeners().forEach(watch -> watch.onReconcileEnd(key, end));
     loop.ended(key, end);
   }
 
@@ -190,56 +190,56 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   }
 
   void pauseFor(Duration length) {
-    world.note("operator", "paused", length.toString());
+    world.addTrace("operator", "paused", length.toString());
     pausedUntil = world.now().plus(length);
   }
 
   /** Marks this process as replaced by a new leader. */
-  void leave() {
+  void markReplaced() {
     end();
     replaced = true;
   }
 
   /** Sends the writes that were pending when this former leader was paused. */
-  void writeLate() {
+  void sendDelayedWrites() {
     if (replaced) {
-      decided.forEach(
+      pendingRequests.forEach(
           (key, call) -> {
             if (isWrite(call)) {
-              world.note("operator", "late", subject(key, call));
-              operator.watches().forEach(watch -> watch.lateWriteBegan(key));
+              world.addTrace("operator", "late", subject(key, call));
+              operator.listeners().forEach(watch -> watch.onDelayedWriteStart(key));
               var _ = reconcile.perform(key, call);
-              operator.watches().forEach(watch -> watch.lateWriteEnded(key));
+              operator.listeners().forEach(watch -> watch.onDelayedWriteEnd(key));
             }
           });
-      decided.clear();
+      pendingRequests.clear();
     }
   }
 
   private static boolean isWrite(PortRequest call) {
     return switch (call) {
-      case PortRequest.Write _, PortRequest.Instruct _, PortRequest.Publish _, PortRequest.Tell _ ->
+      case PortRequest.Write _, PortRequest.SendCommands _, PortRequest.UpdateStatus _, PortRequest.RecordEvent _ ->
           true;
-      case PortRequest.Observe _, PortRequest.Probe _, PortRequest.Consult _ -> false;
-      case PortRequest.Rehearse _, PortRequest.Recheck _, PortRequest.Finish _ -> false;
+      case PortRequest.Observe _, PortRequest.ReadNodes _, PortRequest.ReadConfig _ -> false;
+      case PortRequest.DryRunApply _, PortRequest.VerifyVersions _, PortRequest.Finish _ -> false;
     };
   }
 
   private static String subject(ClusterKey key, PortRequest call) {
     return switch (call) {
       case PortRequest.Write(var _, var step) -> step.target().toString();
-      case PortRequest.Instruct(var step, var _) -> step.orders().toString();
-      case PortRequest.Tell(var _, var event) -> event.reason();
-      case PortRequest.Publish(var _, var _, var status) ->
+      case PortRequest.SendCommands(var step, var _) -> step.commands().toString();
+      case PortRequest.RecordEvent(var _, var event) -> event.reason();
+      case PortRequest.UpdateStatus(var _, var _, var status) ->
           status.phase().map(phase -> phase.text()).orElse("")
               + ' '
               + status.health()
               + " failures="
               + status.failedReconcileCount();
 
-      case PortRequest.Rehearse(var _, var steps) -> steps.size() + " objects";
-      case PortRequest.Observe _, PortRequest.Probe _, PortRequest.Consult _ -> key.toString();
-      case PortRequest.Recheck _, PortRequest.Finish _ -> key.toString();
+      case PortRequest.DryRunApply(var _, var steps) -> steps.size() + " objects";
+      case PortRequest.Observe _, PortRequest.ReadNodes _, PortRequest.ReadConfig _ -> key.toString();
+      case PortRequest.VerifyVersions _, PortRequest.Finish _ -> key.toString();
     };
   }
 }

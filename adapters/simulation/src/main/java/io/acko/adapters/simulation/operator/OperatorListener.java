@@ -7,20 +7,20 @@ import io.acko.domain.spec.ClusterKey;
 
 /** Observes everything that the simulated operator does. */
 public interface OperatorListener {
-  default void passBegan(ClusterKey key) {}
+  default void onReconcileStart(ClusterKey key) {}
 
   /** Called when a port request has been executed. */
-  default void answered(ClusterKey key, PortRequest call, PortResponse response) {}
+  default void onResponse(ClusterKey key, PortRequest call, PortResponse response) {}
 
-  default void passEnded(ClusterKey key, ReconcileRunResult end) {}
+  default void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {}
 
   /** Called before a paused former leader sends a pending write. */
-  default void lateWriteBegan(ClusterKey key) {}
+  default void onDelayedWriteStart(ClusterKey key) {}
 
-  default void lateWriteEnded(ClusterKey key) {}
+  default void onDelayedWriteEnd(ClusterKey key) {}
 
   /** Called when the process dies. Running reconciles do not finish. */
-  default void died() {}
+  default void onCrash() {}
 
   /** Called when the given operator version is replaced. */
   default void upgradedFrom(String version) {}

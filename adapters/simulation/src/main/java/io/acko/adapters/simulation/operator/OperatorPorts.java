@@ -8,7 +8,7 @@ import io.acko.application.port.runtime.TimeSource;
 /** The simulated adapters of one operator process. */
 public record OperatorPorts(
     KubernetesPorts kubernetes,
-    AerospikeInfoReader probe,
-    AerospikeCommander control,
+    AerospikeInfoReader infoReader,
+    AerospikeCommander commander,
     LeaderStatus leadership,
     TimeSource time) {}

@@ -1,7 +1,8 @@
 package io.acko.adapters.simulation.operator;
 
+import java.util.function.Consumer;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
-import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Informers;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
@@ -24,11 +25,10 @@ import io.acko.application.port.runtime.TimeSource;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
-import java.util.function.Consumer;
 
 /** The simulated ports of one operator process. Its caches start empty. */
 public final class OperatorProcess implements KubernetesPorts {
-  private final World world;
+  private final SimulationEngine world;
   private final ObjectStore store;
   private final SimulatedAerospike aerospike;
   private final StoreUnwatchedResourceReader surveyor;
@@ -39,13 +39,13 @@ public final class OperatorProcess implements KubernetesPorts {
   private final StoreStatusWriter statusWriter;
   private final StoreEventRecorder notices;
   private final StoreClusterAnnotator annotator;
-  private final StoreClusterReader records;
+  private final StoreClusterReader clusterReader;
   private final StoreClusterEditor editor;
   private final StoreTemplateRepository templates;
 
   /** Creates ports that call {@code onChange} when a cluster's cached state changes. */
   public OperatorProcess(
-      World world,
+      SimulationEngine world,
       SimulatedKubernetes kubernetes,
       SimulatedAerospike aerospike,
       LeaderStatus leadership,
@@ -55,16 +55,16 @@ public final class OperatorProcess implements KubernetesPorts {
     this.aerospike = aerospike;
     this.leadership = leadership;
     caches = new Informers(kubernetes.watches(), object -> enqueue(object, onChange));
-    writer = new StoreResourceWriter(kubernetes.front());
-    latest = new StoreLiveVersionReader(kubernetes.front());
+    writer = new StoreResourceWriter(kubernetes.api());
+    latest = new StoreLiveVersionReader(kubernetes.api());
     surveyor = new StoreUnwatchedResourceReader(kubernetes);
-    statusWriter = new StoreStatusWriter(kubernetes.front());
+    statusWriter = new StoreStatusWriter(kubernetes.api());
     annotator = new StoreClusterAnnotator(kubernetes.store());
-    records = new StoreClusterReader(kubernetes.store());
+    clusterReader = new StoreClusterReader(kubernetes.store());
     editor = new StoreClusterEditor(kubernetes.store());
     templates = new StoreTemplateRepository(kubernetes.store());
     kubernetes.store().listen(change -> templates.users(change.key()).forEach(onChange));
-    notices = new StoreEventRecorder(kubernetes.front());
+    notices = new StoreEventRecorder(kubernetes.api());
   }
 
   private static void enqueue(StoredObject object, Consumer<ClusterKey> onChange) {
@@ -79,8 +79,8 @@ public final class OperatorProcess implements KubernetesPorts {
   }
 
   /** Syncs all caches with the store immediately. */
-  public void seeAtOnce() {
-    for (ObjectKind kind : ObjectKind.followed()) {
+  public void syncCaches() {
+    for (ObjectKind kind : ObjectKind.watched()) {
       caches.listed(kind.kind(), store.list(kind.kind()), store.version());
     }
   }
@@ -96,12 +96,12 @@ public final class OperatorProcess implements KubernetesPorts {
   }
 
   @Override
-  public LiveVersionReader latest() {
+  public LiveVersionReader versionReader() {
     return latest;
   }
 
   @Override
-  public UnwatchedResourceReader surveyor() {
+  public UnwatchedResourceReader unwatchedReader() {
     return surveyor;
   }
 
@@ -110,11 +110,11 @@ public final class OperatorProcess implements KubernetesPorts {
     return templates;
   }
 
-  public AerospikeInfoReader probe() {
+  public AerospikeInfoReader infoReader() {
     return aerospike.nodes();
   }
 
-  public AerospikeCommander control() {
+  public AerospikeCommander commander() {
     return aerospike.nodes();
   }
 
@@ -129,7 +129,7 @@ public final class OperatorProcess implements KubernetesPorts {
   }
 
   @Override
-  public EventRecorder notices() {
+  public EventRecorder eventRecorder() {
     return notices;
   }
 
@@ -137,8 +137,8 @@ public final class OperatorProcess implements KubernetesPorts {
     return annotator;
   }
 
-  public ClusterReader records() {
-    return records;
+  public ClusterReader clusterReader() {
+    return clusterReader;
   }
 
   public ClusterEditor editor() {

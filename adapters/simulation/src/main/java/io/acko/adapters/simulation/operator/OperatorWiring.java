@@ -15,13 +15,13 @@ public interface OperatorWiring {
               new EnrichingObserver(
                   new TemplateResolvingObserver(
                       ports.kubernetes().observer(), ports.kubernetes().templates(), ports.time()),
-                  ports.kubernetes().surveyor()),
-              ports.kubernetes().latest(),
-              ports.probe(),
-              ports.control(),
+                  ports.kubernetes().unwatchedReader()),
+              ports.kubernetes().versionReader(),
+              ports.infoReader(),
+              ports.commander(),
               ports.kubernetes().writer(),
               ports.kubernetes().statusWriter(),
-              ports.kubernetes().notices(),
+              ports.kubernetes().eventRecorder(),
               ports.leadership(),
               ports.time());
 

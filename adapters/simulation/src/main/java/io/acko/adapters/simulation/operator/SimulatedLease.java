@@ -7,12 +7,12 @@ public final class SimulatedLease implements LeaderStatus {
   private boolean held = true;
 
   /** Grants or revokes the lease. */
-  public void hold(boolean now) {
+  public void setHeld(boolean now) {
     held = now;
   }
 
   @Override
-  public boolean holds() {
+  public boolean isLeader() {
     return held;
   }
 }

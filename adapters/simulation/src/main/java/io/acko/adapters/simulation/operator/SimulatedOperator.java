@@ -1,7 +1,13 @@
 package io.acko.adapters.simulation.operator;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
-import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.LeaderStatus;
@@ -9,21 +15,15 @@ import io.acko.application.reconcile.PortRequest;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.reconcile.Reconciler;
 import io.acko.domain.spec.ClusterKey;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** Runs the operator in the simulation, with crashes, pauses, upgrades and leader changes. */
 public final class SimulatedOperator {
-  private final World world;
+  private final SimulationEngine world;
   private final SimulatedKubernetes kubernetes;
   private final SimulatedAerospike aerospike;
   private final SimulatedLease lease = new SimulatedLease();
   private final OperatorClock clock;
-  private final List<OperatorListener> watches = new ArrayList<>();
+  private final List<OperatorListener> listeners = new ArrayList<>();
   private Optional<OperatorInstance> instance = Optional.empty();
   private int pausedLeaders;
   private CrashPlan crashes = CrashPlan.NEVER;
@@ -31,17 +31,17 @@ public final class SimulatedOperator {
   private final Duration downtime = Duration.ofSeconds(3);
   private KubernetesPorts.Connector connector = this::inMemoryPorts;
   private OperatorWiring wiring = OperatorWiring.DIRECT;
-  private AerospikeInfoReader probe;
+  private AerospikeInfoReader infoReader;
   private Supplier<Duration> slowness = () -> Duration.ZERO;
   private long writesBegun;
   private String version = "simulated";
 
   public SimulatedOperator(
-      World world, SimulatedKubernetes kubernetes, SimulatedAerospike aerospike) {
+      SimulationEngine world, SimulatedKubernetes kubernetes, SimulatedAerospike aerospike) {
     this.world = world;
     this.kubernetes = kubernetes;
     this.aerospike = aerospike;
-    this.probe = aerospike.nodes();
+    this.infoReader = aerospike.nodes();
     this.clock = new OperatorClock(world);
   }
 
@@ -58,15 +58,15 @@ public final class SimulatedOperator {
     slowness = latency;
   }
 
-  public void watch(OperatorListener watch) {
-    watches.add(watch);
+  public void addListener(OperatorListener watch) {
+    listeners.add(watch);
   }
 
-  public void crashBy(CrashPlan plan) {
+  public void setCrashPlan(CrashPlan plan) {
     crashes = plan;
   }
 
-  public void sabotage(InjectedBug injected) {
+  public void injectedBug(InjectedBug injected) {
     injectedBug = injected;
   }
 
@@ -76,7 +76,7 @@ public final class SimulatedOperator {
 
   public void start() {
     if (instance.isEmpty()) {
-      world.note("operator", "started", "");
+      world.addTrace("operator", "started", "");
       Reconciler reconciliation = new Reconciler(version, CircuitBreakerConfig.DEFAULT);
       instance = Optional.of(new OperatorInstance(this, reconciliation, wiring));
     }
@@ -85,38 +85,38 @@ public final class SimulatedOperator {
   /** Kills the process and starts a new one after a delay. */
   public void crash() {
     if (instance.isPresent()) {
-      world.note("operator", "died", "");
+      world.addTrace("operator", "died", "");
       instance.get().end();
       instance = Optional.empty();
-      watches.forEach(OperatorListener::died);
+      listeners.forEach(OperatorListener::onCrash);
       world.after(downtime, this::start);
     }
   }
 
   /** Restarts the operator with a new version. */
   public void upgrade() {
-    watches.forEach(watch -> watch.upgradedFrom(version));
+    listeners.forEach(watch -> watch.upgradedFrom(version));
     version += "+";
     crash();
   }
 
   /** Replaces the Kubernetes ports of future processes. */
-  public void connectBy(KubernetesPorts.Connector way) {
+  public void setConnector(KubernetesPorts.Connector way) {
     connector = way;
   }
 
   /** Replaces the Aerospike info reader of future processes. */
-  public void probeBy(AerospikeInfoReader own) {
-    probe = own;
+  public void setInfoReader(AerospikeInfoReader own) {
+    infoReader = own;
   }
 
   /** Sets how the processes that start from now on are wired. */
-  public void wireBy(OperatorWiring replacement) {
+  public void setWiring(OperatorWiring replacement) {
     wiring = replacement;
   }
 
-  AerospikeInfoReader probe() {
-    return probe;
+  AerospikeInfoReader infoReader() {
+    return infoReader;
   }
 
   KubernetesPorts connect(Consumer<ClusterKey> onChange) {
@@ -129,7 +129,7 @@ public final class SimulatedOperator {
 
   /** Returns the lease, unless an injected bug ignores it. */
   LeaderStatus leadership() {
-    return () -> lease.holds() || !injectedBug.mindsTheLease();
+    return () -> lease.isLeader() || !injectedBug.respectsLease();
   }
 
   /** Pauses the process, as a long garbage collection would. */
@@ -141,7 +141,7 @@ public final class SimulatedOperator {
    * Pauses the process until a new leader takes over. On resuming, it sends its pending writes and
    * exits.
    */
-  public void overtakeAfter(Duration lease, Duration pause) {
+  public void replaceLeaderAfter(Duration lease, Duration pause) {
     instance.ifPresent(
         old -> {
           old.pauseFor(pause);
@@ -152,26 +152,26 @@ public final class SimulatedOperator {
   }
 
   private void wake(OperatorInstance old) {
-    old.writeLate();
+    old.sendDelayedWrites();
     pausedLeaders--;
   }
 
   /** Whether a paused former leader may still send a delayed write. */
-  public boolean mayWriteLate() {
+  public boolean hasDelayedWrites() {
     return pausedLeaders > 0;
   }
 
   /** Returns the requests that the process is about to send. */
-  public List<PortRequest> decided() {
-    return instance.map(OperatorInstance::decided).orElse(List.of());
+  public List<PortRequest> pendingRequests() {
+    return instance.map(OperatorInstance::pendingRequests).orElse(List.of());
   }
 
   private void overtake(OperatorInstance old) {
     if (instance.equals(Optional.of(old))) {
-      world.note("operator", "overtaken", "");
-      old.leave();
+      world.addTrace("operator", "overtaken", "");
+      old.markReplaced();
       instance = Optional.empty();
-      watches.forEach(OperatorListener::died);
+      listeners.forEach(OperatorListener::onCrash);
       start();
     }
   }
@@ -180,7 +180,7 @@ public final class SimulatedOperator {
     return slowness.get();
   }
 
-  World world() {
+  SimulationEngine world() {
     return world;
   }
 
@@ -188,19 +188,19 @@ public final class SimulatedOperator {
     return kubernetes;
   }
 
-  SimulatedAerospike fabric() {
+  SimulatedAerospike aerospike() {
     return aerospike;
   }
 
-  List<OperatorListener> watches() {
-    return watches;
+  List<OperatorListener> listeners() {
+    return listeners;
   }
 
-  InjectedBug sabotage() {
+  InjectedBug injectedBug() {
     return injectedBug;
   }
 
-  CrashPlan.Moment crashAtNextWrite() {
+  CrashPlan.CrashPoint crashAtNextWrite() {
     return crashes.at(++writesBegun);
   }
 }

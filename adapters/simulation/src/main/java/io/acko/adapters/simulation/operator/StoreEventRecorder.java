@@ -19,8 +19,8 @@ final class StoreEventRecorder implements EventRecorder {
   }
 
   @Override
-  public void tell(ClusterResource about, ClusterEvent notice) {
-    String name = about.key().name() + '.' + JsonDigest.of(about.uid().text() + notice.once());
+  public void record(ClusterResource about, ClusterEvent notice) {
+    String name = about.key().name() + '.' + JsonDigest.of(about.uid().text() + notice.dedupKey());
     ObjectKey key = new ObjectKey(Kinds.EVENT, about.key().namespace(), name);
     JsonObject event =
         JsonObject.build()

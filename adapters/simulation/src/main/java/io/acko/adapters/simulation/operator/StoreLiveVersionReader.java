@@ -30,12 +30,12 @@ final class StoreLiveVersionReader implements LiveVersionReader {
   }
 
   @Override
-  public Latest of(ClusterKey key, ObservedResourceVersions seen) {
+  public Result read(ClusterKey key, ObservedResourceVersions seen) {
     if (api.failedRead().map(WriteResponseMapper::of).orElseGet(StepOutcome.Unchanged::new)
         instanceof StepOutcome.Failed(var why)) {
-      return new Unread(why);
+      return new Failed(why);
     }
-    return new Stored(
+    return new Read(
         store
             .get(ObjectKey.of(key))
             .map(cluster -> versions(key, cluster))
@@ -49,7 +49,7 @@ final class StoreLiveVersionReader implements LiveVersionReader {
     sets.forEach(set -> put(all, ObjectKind.STATEFUL_SET, set));
     Set<Uid> owners = sets.stream().map(StoredObject::uid).collect(Collectors.toSet());
     ownedBy(owners, Kinds.POD).forEach(pod -> put(all, ObjectKind.POD, pod));
-    store.list(Kinds.CLAIM).stream()
+    store.list(Kinds.PVC).stream()
         .filter(claim -> cluster.terminating() && CachedClusterObserver.belongs(claim, cluster))
         .forEach(claim -> put(all, ObjectKind.PERSISTENT_VOLUME_CLAIM, claim));
     return new ObservedResourceVersions(all);

@@ -39,7 +39,7 @@ final class StoreResourceWriter implements ResourceWriter {
   }
 
   @Override
-  public StepOutcome write(ClusterResource owner, Step.OnObject step) {
+  public StepOutcome write(ClusterResource owner, Step.ApiWrite step) {
     ObjectKey key = ObjectKey.of(owner.key().namespace(), step.target());
     return switch (step) {
       case Step.Apply(var manifest, var uid, var version) ->
@@ -59,13 +59,13 @@ final class StoreResourceWriter implements ResourceWriter {
           ifNotFound(WriteResponseMapper.of(annotate(key, annotate)), superseded(key));
       case Step.SetReadinessGate setGate ->
           ifNotFound(WriteResponseMapper.of(setGate(key, setGate)), superseded(key));
-      case Step.RestartPod(var _, WritePrecondition precondition, var _, Step.Method method) ->
+      case Step.RestartPod(var _, WritePrecondition precondition, var _, Step.RemovalMethod method) ->
           ifNotFound(disrupt(key, precondition, method), superseded(key));
     };
   }
 
   @Override
-  public Optional<Failure> rehearse(ClusterResource owner, Step.Apply step) {
+  public Optional<Failure> dryRun(ClusterResource owner, Step.Apply step) {
     ObjectKey key = ObjectKey.of(owner.key().namespace(), step.target());
     if (!api.store().get(key).map(StoredObject::uid).equals(step.expected())) {
       return Optional.empty(); // The API server reports a conflict before it validates.
@@ -152,12 +152,12 @@ final class StoreResourceWriter implements ResourceWriter {
                         .get(key)
                         .map(StoredObject::pod)
                         .orElse(PodState.PENDING)
-                        .gated(setGate.holds())));
+                        .gated(setGate.satisfied())));
   }
 
   private static JsonObject marked(JsonObject pod, Step.RecordConfigHash mark) {
     JsonObject hashed = annotated(pod, ObjectNames.CONFIG_HASH, mark.configHash());
-    return annotated(hashed, ObjectNames.CHANGED_IN, mark.process());
+    return annotated(hashed, ObjectNames.DYNAMIC_CONFIG_RUN_ID, mark.containerRunId());
   }
 
   private static JsonObject annotated(JsonObject object, String name, String value) {
@@ -167,10 +167,10 @@ final class StoreResourceWriter implements ResourceWriter {
         metadata.with("annotations", metadata.map("annotations").with(name, JsonValue.of(value))));
   }
 
-  private StepOutcome disrupt(ObjectKey key, WritePrecondition precondition, Step.Method method) {
+  private StepOutcome disrupt(ObjectKey key, WritePrecondition precondition, Step.RemovalMethod method) {
     return switch (method) {
-      case EVICTED -> deferIfProtected(evict(key, precondition));
-      case DELETED -> WriteResponseMapper.of(delete(key, precondition));
+      case EVICT -> deferIfProtected(evict(key, precondition));
+      case DELETE -> WriteResponseMapper.of(delete(key, precondition));
     };
   }
 

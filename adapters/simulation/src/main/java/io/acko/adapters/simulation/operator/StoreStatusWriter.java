@@ -21,7 +21,7 @@ final class StoreStatusWriter implements StatusWriter {
   }
 
   @Override
-  public StepOutcome publish(
+  public StepOutcome update(
       ClusterResource resource, ResourceVersion version, ClusterStatus status) {
     ObjectKey key = ObjectKey.of(resource.key());
     WriteCondition same = new WriteCondition(Optional.of(resource.uid()), Optional.of(version));

@@ -23,13 +23,13 @@ final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
   }
 
   @Override
-  public UnwatchedResources survey(ClusterKey cluster, UnwatchedResourceQuery inquiry) {
+  public UnwatchedResources read(ClusterKey cluster, UnwatchedResourceQuery inquiry) {
     TreeMap<ObjectRef, ObjectLookup> objects = new TreeMap<>();
     inquiry.objects().forEach(ref -> objects.put(ref, lookup(cluster, ref)));
     return new UnwatchedResources(
         objects,
-        inquiry.machines()
-            ? new Reading.Known<>(kubernetes.openHosts())
+        inquiry.listNodes()
+            ? new Reading.Known<>(kubernetes.schedulableNodes())
             : new Reading.Unknown<>("not requested"),
         Collections.emptySortedMap());
   }

@@ -35,31 +35,31 @@ final class StoredPodMapper {
         new ObservedPod.Revision(
             pod.label("controller-revision-hash"),
             server.text("image").orElse(""),
-            ConfigHash.of(pod::annotation, state.copiedHash()),
+            ConfigHash.of(pod::annotation, state.configFilesHash()),
             pod.annotation(ObjectNames.POD_SPEC_HASH).orElse(""),
-            pod.annotation(ObjectNames.KEEPS_OFF).orElse("")),
+            pod.annotation(ObjectNames.BLOCKED_NODES).orElse("")),
         new ObservedPod.Network(
             nonEmpty(state.node()),
             nonEmpty(state.address()),
             nonEmpty(state.node()),
             servicePort(server),
             hasAddressVolume(pod),
-            pod.annotation(ObjectNames.ADVERTISED).flatMap(StoredPodMapper::nonEmpty)),
+            pod.annotation(ObjectNames.ADVERTISED_ADDRESSES).flatMap(StoredPodMapper::nonEmpty)),
         new ObservedPod.Containers(
             server(state),
-            nonEmpty(state.trouble()),
+            nonEmpty(state.waitingReason()),
             // The simulator gives each run a new IP, so the IP identifies the run.
             nonEmpty(state.address()),
-            pod.annotation(ObjectNames.CHANGED_IN)),
+            pod.annotation(ObjectNames.DYNAMIC_CONFIG_RUN_ID)),
         new ObservedPod.Readiness(
             state.ready(), state.notReadySince(), isGated(pod), state.gateOpen()),
-        pod.annotation(ObjectNames.CLAIM_MARK)
+        pod.annotation(ObjectNames.VOLUME_INIT_ID)
             .map(
                 mark ->
                     new ObservedVolumeInit(
                         mark,
-                        pod.annotation(ObjectNames.VOLUME_ORDER).orElse(""),
-                        state.prepared())));
+                        pod.annotation(ObjectNames.VOLUME_INIT_COMMAND).orElse(""),
+                        state.volumesInitialized())));
   }
 
   private static Optional<String> nonEmpty(String text) {
@@ -78,13 +78,13 @@ final class StoredPodMapper {
   }
 
   private static ServerContainerState server(PodState state) {
-    if (state.lost()) {
+    if (state.nodeUnreachable()) {
       return ServerContainerState.UNKNOWN;
     }
     if (state.running()) {
       return state.containersReady() ? ServerContainerState.READY : ServerContainerState.RUNNING;
     }
-    return state.trouble().isEmpty() ? ServerContainerState.ABSENT : ServerContainerState.ENDED;
+    return state.waitingReason().isEmpty() ? ServerContainerState.ABSENT : ServerContainerState.ENDED;
   }
 
   private static JsonObject server(StoredObject pod) {

@@ -30,7 +30,7 @@ final class WriteResponseMapper {
   private static Failure failure(Rejected rejected) {
     String message = rejected.code() + " " + rejected.reason() + ": " + rejected.message();
     return switch (rejected.code()) {
-      case 422 -> new Failure.Rejected(FailureReason.REFUSED_BY_API_SERVER, message);
+      case 422 -> new Failure.Rejected(FailureReason.REJECTED_BY_API_SERVER, message);
       case 401 -> new Failure.Rejected(FailureReason.UNAUTHORIZED, message);
       case 403 -> new Failure.Rejected(FailureReason.FORBIDDEN, message);
       case 404 -> new Failure.Rejected(FailureReason.NOT_FOUND, message);

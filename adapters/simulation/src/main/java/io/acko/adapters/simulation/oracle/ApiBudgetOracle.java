@@ -1,7 +1,14 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.FaultInjectingApi.Verb;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
@@ -15,18 +22,11 @@ import io.acko.application.reconcile.PortRequest;
 import io.acko.application.reconcile.PortResponse;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.breaker.CircuitBreakerState;
-import io.acko.domain.breaker.Open;
+import io.acko.domain.breaker.OpenState;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Limits the operator's API server load per cluster and hour.
@@ -55,7 +55,7 @@ public final class ApiBudgetOracle implements Oracle {
   private static final int MAX_RECONCILES = 2;
   private static final int MAX_WRITES = 60;
 
-  private final World world;
+  private final SimulationEngine world;
   private final OperatorClock clock;
   private final ObjectStore store;
   private final WatchHub watches;
@@ -76,7 +76,7 @@ public final class ApiBudgetOracle implements Oracle {
   private final Map<ClusterKey, UserInput> inputs = new TreeMap<>();
 
   public ApiBudgetOracle(
-      World world,
+      SimulationEngine world,
       OperatorClock clock,
       SimulatedKubernetes kubernetes,
       DelayedWriteDetector late,
@@ -102,7 +102,7 @@ public final class ApiBudgetOracle implements Oracle {
   }
 
   @Override
-  public void died() {
+  public void onCrash() {
     countWithinHour(occasions);
     reconciles.clear();
     changed = world.now();
@@ -110,14 +110,14 @@ public final class ApiBudgetOracle implements Oracle {
   }
 
   @Override
-  public void passEnded(ClusterKey key, ReconcileRunResult end) {
+  public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
     retryAfter = pendingRetryAfter.isAfter(retryAfter) ? pendingRetryAfter : retryAfter;
   }
 
   @Override
-  public void passBegan(ClusterKey key) {
+  public void onReconcileStart(ClusterKey key) {
     pendingRetryAfter = Instant.MIN;
-    int disturbances = watches.drops() + clock.settings();
+    int disturbances = watches.drops() + clock.changeCount();
     if (disturbances != lastDisturbances) {
       changed = world.now();
       lastDisturbances = disturbances;
@@ -141,11 +141,11 @@ public final class ApiBudgetOracle implements Oracle {
   }
 
   @Override
-  public void called(Verb verb, ObjectKey key, WriteResponse response) {
+  public void onResponse(Verb verb, ObjectKey key, WriteResponse response) {
     boolean reportsState = verb == Verb.STATUS || key.kind().equals(Kinds.EVENT);
     boolean patchesCluster = verb == Verb.PATCH && key.kind().equals(Kinds.CLUSTER);
-    boolean sameClock = clock.settings() == clockChangesAtRetryAfter;
-    if (!late.isUnderWay()
+    boolean sameClock = clock.changeCount() == clockChangesAtRetryAfter;
+    if (!late.isActive()
         && !reportsState
         && !patchesCluster
         && sameClock
@@ -155,7 +155,7 @@ public final class ApiBudgetOracle implements Oracle {
     }
     if (response instanceof WriteResponse.Rejected rejected
         && !reportsState
-        && !late.isUnderWay()) {
+        && !late.isActive()) {
       rejected.retryAfter().ifPresent(this::onRetryAfter);
     }
     int allowed = MAX_WRITES * mostPods * (1 + occasions.size());
@@ -166,13 +166,13 @@ public final class ApiBudgetOracle implements Oracle {
 
   private void onRetryAfter(Duration wait) {
     pendingRetryAfter = world.now().plus(wait);
-    clockChangesAtRetryAfter = clock.settings();
+    clockChangesAtRetryAfter = clock.changeCount();
   }
 
   /** A user edit also counts when the operator observes it late. */
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
-    if (response instanceof PortResponse.Sighted(ReadResult.Found(ObservedCluster view))) {
+  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
+    if (response instanceof PortResponse.Observed(ReadResult.Found(ObservedCluster view))) {
       UserInput now = UserInput.in(view.resource());
       UserInput before = inputs.put(key, now);
       // A force-reconcile annotation that could not be removed looks the same as a new one.
@@ -183,7 +183,7 @@ public final class ApiBudgetOracle implements Oracle {
   }
 
   private boolean isBlocking(CircuitBreakerState state) {
-    return state instanceof Open open && clock.now().isBefore(open.nextTrial());
+    return state instanceof OpenState open && clock.now().isBefore(open.nextTrial());
   }
 
   /** Records the current time and returns the count within the last hour. */

@@ -42,13 +42,13 @@ public final class AvailabilityOracle implements Oracle {
   }
 
   @Override
-  public void passBegan(ClusterKey key) {
+  public void onReconcileStart(ClusterKey key) {
     asked.remove(key);
   }
 
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
-    if (response instanceof PortResponse.Probed) {
+  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
+    if (response instanceof PortResponse.NodesRead) {
       asked.put(key, snapshot());
     }
   }
@@ -67,7 +67,7 @@ public final class AvailabilityOracle implements Oracle {
       int before = replicas(change.before());
       if (replicas(change.after()) < before) {
         store
-            .get(change.key().beside(Kinds.POD, change.key().name() + "-" + (before - 1)))
+            .get(change.key().sibling(Kinds.POD, change.key().name() + "-" + (before - 1)))
             .filter(pod -> pod.pod().ready())
             .ifPresent(this::disrupted);
       }
@@ -77,12 +77,12 @@ public final class AvailabilityOracle implements Oracle {
   /** A batch is approved as a whole, before its first pod is disrupted. */
   private boolean isOfABatch(StoredObject pod) {
     return store.list(Kinds.CLUSTER).stream()
-        .flatMap(cluster -> cluster.clusterStatus().ledger().disruption().current().stream())
+        .flatMap(cluster -> cluster.clusterStatus().operatorState().disruption().current().stream())
         .anyMatch(one -> one.pods().size() > 1 && one.pods().containsValue(pod.uid()));
   }
 
   private void disrupted(StoredObject pod) {
-    if (asked.isEmpty() || (late.isUnderWay() && isOfABatch(pod))) {
+    if (asked.isEmpty() || (late.isActive() && isOfABatch(pod))) {
       return;
     }
     String name = pod.key().toString();
@@ -97,7 +97,7 @@ public final class AvailabilityOracle implements Oracle {
     Map<String, Node> nodes = new TreeMap<>();
     for (StoredObject set : store.list(Kinds.STATEFUL_SET)) {
       for (int i = 0; i < replicas(set); i++) {
-        ObjectKey pod = set.key().beside(Kinds.POD, set.key().name() + "-" + i);
+        ObjectKey pod = set.key().sibling(Kinds.POD, set.key().name() + "-" + i);
         nodes.put(
             pod.toString(), new Node(podProblem(pod), aerospike.server(pod).map(Membership::of)));
       }
@@ -157,10 +157,10 @@ public final class AvailabilityOracle implements Oracle {
   private record Membership(String key, boolean member, int size, boolean moving) {
     static Membership of(Server server) {
       return new Membership(
-          server.standing().key(),
-          server.standing().isMember(),
-          server.standing().size(),
-          server.shelves().stream().anyMatch(shelf -> shelf.counters().remaining() > 0));
+          server.clusterView().key(),
+          server.clusterView().isMember(),
+          server.clusterView().size(),
+          server.namespaces().stream().anyMatch(shelf -> shelf.counters().remaining() > 0));
     }
 
     Optional<String> unsettled(int members) {

@@ -1,13 +1,13 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.engine.World;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
-import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.ForceRetryAnnotation;
-import io.acko.domain.breaker.Open;
+import io.acko.domain.breaker.OpenState;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
@@ -19,13 +19,13 @@ import io.acko.domain.status.ClusterStatus;
  * reconcile that observes it, and that no breaker is open at the end.
  */
 public final class BreakerExitOracle implements Oracle {
-  private final World world;
+  private final SimulationEngine world;
   private final ObjectStore store;
   private final OracleViolations violations;
   private final ReconcileObservations views;
 
   public BreakerExitOracle(
-      World world, ObjectStore store, ReconcileObservations views, OracleViolations violations) {
+      SimulationEngine world, ObjectStore store, ReconcileObservations views, OracleViolations violations) {
     this.world = world;
     this.store = store;
     this.views = views;
@@ -33,7 +33,7 @@ public final class BreakerExitOracle implements Oracle {
   }
 
   @Override
-  public void passEnded(ClusterKey key, ReconcileRunResult end) {
+  public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
     ReconcileReport report = end.finish().report();
     report
         .decision()
@@ -46,16 +46,16 @@ public final class BreakerExitOracle implements Oracle {
         || !views.hasExit(withoutHandled(resource, decision), decision.at())) {
       return;
     }
-    if (decision.course() instanceof ReconcileMode.BreakerBlocked) {
+    if (decision.mode() instanceof ReconcileMode.BreakerBlocked) {
       violations.report(
           this, "the breaker blocked a reconcile despite an exit condition, at " + decision.at());
     }
     CircuitBreaker before = resource.status().breaker();
     report
-        .settlement()
+        .result()
         .flatMap(settlement -> settlement.status())
         .map(ClusterStatus::breaker)
-        .filter(after -> after.state() instanceof Open && after.openings() <= before.openings())
+        .filter(after -> after.state() instanceof OpenState && after.openCount() <= before.openCount())
         .ifPresent(
             _ -> violations.report(this, "the breaker stayed open despite an exit condition"));
   }
@@ -75,7 +75,7 @@ public final class BreakerExitOracle implements Oracle {
   @Override
   public void ended() {
     store.list(Kinds.CLUSTER).stream()
-        .filter(cluster -> cluster.clusterStatus().breaker().state() instanceof Open)
+        .filter(cluster -> cluster.clusterStatus().breaker().state() instanceof OpenState)
         .forEach(
             cluster ->
                 violations.report(

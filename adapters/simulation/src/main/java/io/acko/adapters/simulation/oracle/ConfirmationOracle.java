@@ -1,6 +1,14 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.engine.World;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
@@ -15,14 +23,6 @@ import io.acko.domain.spec.Uid;
 import io.acko.domain.status.HibernationState;
 import io.acko.domain.status.OperatorState;
 import io.acko.domain.status.PendingDisruption;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Collection;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Checks that every disruption was recorded in the status first, and that the two observations it
@@ -33,7 +33,7 @@ public final class ConfirmationOracle implements Oracle {
   /** How long Aerospike can return stale data, measured on 8.1.2. */
   private static final Duration MIN_INTERVAL = Duration.ofMillis(2_900);
 
-  private final World world;
+  private final SimulationEngine world;
   private final ObjectStore store;
   private final OperatorClock clock;
   private final OracleViolations violations;
@@ -48,7 +48,7 @@ public final class ConfirmationOracle implements Oracle {
   private int clockChangesAtObservation;
 
   public ConfirmationOracle(
-      World world,
+      SimulationEngine world,
       ObjectStore store,
       OperatorClock clock,
       DelayedWriteDetector late,
@@ -62,11 +62,11 @@ public final class ConfirmationOracle implements Oracle {
   }
 
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
+  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
     // Without Aerospike nodes to query, the Kubernetes read is the only observation.
-    if (response instanceof PortResponse.Probed || response instanceof PortResponse.Sighted) {
+    if (response instanceof PortResponse.NodesRead || response instanceof PortResponse.Observed) {
       observedAt = world.now();
-      clockChangesAtObservation = clock.settings();
+      clockChangesAtObservation = clock.changeCount();
     }
   }
 
@@ -74,7 +74,7 @@ public final class ConfirmationOracle implements Oracle {
   public void changed(StoreChange change) {
     // Recreating the cluster does not cancel what was recorded for the old pods.
     if (change.isOf(Kinds.CLUSTER) && change.kind() != StoreChange.Kind.ADDED) {
-      recorded(change.after().clusterStatus().ledger());
+      recorded(change.after().clusterStatus().operatorState());
     } else if (change.by() == StoreWriter.OPERATOR && change.kind() != StoreChange.Kind.ADDED) {
       if (change.isOf(Kinds.POD)) {
         boolean goes = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;
@@ -92,7 +92,7 @@ public final class ConfirmationOracle implements Oracle {
     List<String> now =
         Stream.concat(
                 operatorState.disruption().current().map(PendingDisruption::pods).stream(),
-                operatorState.hibernation().map(HibernationState::served).stream())
+                operatorState.hibernation().map(HibernationState::memberPods).stream())
             .map(Map::values)
             .flatMap(Collection::stream)
             .map(Uid::text)
@@ -102,22 +102,22 @@ public final class ConfirmationOracle implements Oracle {
       settings = clockChangesAtObservation;
     }
     // A delayed write is based on an observation that is at least one lease duration old.
-    Instant since = late.isUnderWay() ? world.now().minus(MIN_INTERVAL) : observedAt;
+    Instant since = late.isActive() ? world.now().minus(MIN_INTERVAL) : observedAt;
     now.forEach(uid -> recorded.putIfAbsent(uid, since));
   }
 
   private Optional<StoredObject> leaving(StoreChange change) {
     int before = replicas(change.before());
     return replicas(change.after()) < before
-        ? store.get(change.key().beside(Kinds.POD, change.key().name() + "-" + (before - 1)))
+        ? store.get(change.key().sibling(Kinds.POD, change.key().name() + "-" + (before - 1)))
         : Optional.empty();
   }
 
   private void disrupted(StoredObject pod) {
     Instant since = recorded.getOrDefault(pod.uid().text(), observedAt);
-    if (!late.isUnderWay()
+    if (!late.isActive()
         && observedAt.isBefore(since.plus(MIN_INTERVAL))
-        && clock.settings() == settings) {
+        && clock.changeCount() == settings) {
       violations.report(
           this,
           pod.key()

@@ -1,21 +1,21 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.engine.World;
+import java.time.Duration;
+import java.util.Optional;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import java.time.Duration;
-import java.util.Optional;
 
 /** Checks that the cluster reaches and keeps the desired state once faults and edits stop. */
 public final class ConvergenceOracle implements Oracle {
-  private final World world;
+  private final SimulationEngine world;
   private final ObjectStore store;
   private final OracleViolations violations;
   private long evaluatedVersion = -1;
-  private Optional<String> lacking = Optional.of("not evaluated yet");
+  private Optional<String> difference = Optional.of("not evaluated yet");
 
-  public ConvergenceOracle(World world, ObjectStore store, OracleViolations violations) {
+  public ConvergenceOracle(SimulationEngine world, ObjectStore store, OracleViolations violations) {
     this.world = world;
     this.store = store;
     this.violations = violations;
@@ -23,27 +23,27 @@ public final class ConvergenceOracle implements Oracle {
 
   /** Advances time until the desired state is reached. Reports a violation on timeout. */
   public void requireWithin(Duration bound) {
-    if (!world.runUntil(() -> lacking().isEmpty(), bound)) {
-      violations.report(this, "not stable within " + bound + ": " + lacking().orElse(""));
+    if (!world.runUntil(() -> difference().isEmpty(), bound)) {
+      violations.report(this, "not stable within " + bound + ": " + difference().orElse(""));
     }
   }
 
   /** Reports a violation if the cluster has left the desired state. */
-  public void requireStill() {
-    lacking().ifPresent(what -> violations.report(this, "did not stay stable: " + what));
+  public void requireStillStable() {
+    difference().ifPresent(what -> violations.report(this, "did not stay stable: " + what));
   }
 
-  private Optional<String> lacking() {
+  private Optional<String> difference() {
     if (evaluatedVersion != store.version()) {
       evaluatedVersion = store.version();
-      lacking = judge();
+      difference = judge();
     }
-    return lacking;
+    return difference;
   }
 
   private Optional<String> judge() {
     for (StoredObject cluster : store.list(Kinds.CLUSTER)) {
-      Optional<String> missing = new ExpectedState(store, cluster).lacking();
+      Optional<String> missing = new ExpectedState(store, cluster).firstDifference();
       if (missing.isPresent()) {
         return missing;
       }

@@ -8,17 +8,17 @@ public final class DelayedWriteDetector implements OperatorListener {
 
   private boolean underWay;
 
-  boolean isUnderWay() {
+  boolean isActive() {
     return underWay;
   }
 
   @Override
-  public void lateWriteBegan(ClusterKey key) {
+  public void onDelayedWriteStart(ClusterKey key) {
     underWay = true;
   }
 
   @Override
-  public void lateWriteEnded(ClusterKey key) {
+  public void onDelayedWriteEnd(ClusterKey key) {
     underWay = false;
   }
 }

@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.Verdict;
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
 import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
 import java.util.List;
 
@@ -16,8 +16,8 @@ public final class DurabilityOracle implements Oracle {
 
   /** Reads back all acknowledged records. */
   public void requireAll() {
-    List<Verdict> missing =
-        client.audit().stream().filter(verdict -> !(verdict instanceof Verdict.Kept)).toList();
+    List<AuditResult> missing =
+        client.audit().stream().filter(verdict -> !(verdict instanceof AuditResult.Kept)).toList();
     if (!missing.isEmpty()) {
       violations.report(
           this,

@@ -1,11 +1,18 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.engine.World;
+import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.application.port.kubernetes.LiveVersionReader.Unread;
 import io.acko.application.reconcile.PortRequest;
 import io.acko.application.reconcile.PortResponse;
 import io.acko.domain.failure.ReadResult;
@@ -14,13 +21,6 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Checks that each breaker opening emits one event, that no event repeats for an unchanged state,
@@ -31,7 +31,7 @@ public final class EventDedupOracle implements Oracle {
   private static final Duration HOUR = Duration.ofHours(1);
   private static final int MOST_OF_ONE_REASON = 40;
 
-  private final World world;
+  private final SimulationEngine world;
   private final OracleViolations violations;
   private final Map<String, Integer> emitted = new TreeMap<>();
   private final Map<String, Integer> openings = new TreeMap<>();
@@ -42,7 +42,7 @@ public final class EventDedupOracle implements Oracle {
   private long generation;
   private int openingsSeen;
 
-  public EventDedupOracle(World world, OracleViolations violations) {
+  public EventDedupOracle(SimulationEngine world, OracleViolations violations) {
     this.world = world;
     this.violations = violations;
   }
@@ -54,7 +54,7 @@ public final class EventDedupOracle implements Oracle {
     }
     if (change.isOf(Kinds.CLUSTER)) {
       Uid uid = change.after().uid();
-      openings.put(uid.text(), change.after().clusterStatus().breaker().openings());
+      openings.put(uid.text(), change.after().clusterStatus().breaker().openCount());
     } else if (change.isOf(Kinds.EVENT)
         && change.by() == StoreWriter.OPERATOR
         && change.kind() == StoreChange.Kind.ADDED) {
@@ -64,17 +64,17 @@ public final class EventDedupOracle implements Oracle {
 
   /** A generation that the operator observes late is also a state change. */
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
-    if (response instanceof PortResponse.Sighted(ReadResult.Found(var view))
+  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
+    if (response instanceof PortResponse.Observed(ReadResult.Found(var view))
         && view.resource().generation() != generation) {
       generation = view.resource().generation();
       recent.clear();
       state++;
     }
     // So is a new opening of the breaker.
-    if (response instanceof PortResponse.Sighted(ReadResult.Found(var view))
-        && view.resource().status().breaker().openings() != openingsSeen) {
-      openingsSeen = view.resource().status().breaker().openings();
+    if (response instanceof PortResponse.Observed(ReadResult.Found(var view))
+        && view.resource().status().breaker().openCount() != openingsSeen) {
+      openingsSeen = view.resource().status().breaker().openCount();
       state++;
     }
     if (mayHaveOutdatedStatus(key, call, response)) {
@@ -87,20 +87,20 @@ public final class EventDedupOracle implements Oracle {
    * after a status write did not succeed, after an uncached read failed, or when a cache regressed.
    */
   private boolean mayHaveOutdatedStatus(ClusterKey key, PortRequest call, PortResponse response) {
-    if (response instanceof PortResponse.Sighted(ReadResult.Found(var view))) {
+    if (response instanceof PortResponse.Observed(ReadResult.Found(var view))) {
       ResourceVersion seen = view.resource().version();
       return !seen.equals(newestSeen.merge(key, seen, (a, b) -> b.isAtLeast(a) ? b : a));
     }
-    if (call instanceof PortRequest.Publish
-        && response instanceof PortResponse.Ran(StepOutcome outcome)) {
+    if (call instanceof PortRequest.UpdateStatus
+        && response instanceof PortResponse.Executed(StepOutcome outcome)) {
       return !(outcome instanceof StepOutcome.Done || outcome instanceof StepOutcome.Unchanged);
     }
-    return response instanceof PortResponse.Rechecked(Unread _);
+    return response instanceof PortResponse.VersionsRead(Failed _);
   }
 
   /** After a crash, the operator may repeat an event whose status update was not written. */
   @Override
-  public void died() {
+  public void onCrash() {
     state++;
   }
 

@@ -69,7 +69,7 @@ final class ExpectedState {
   }
 
   /** Returns the first difference from the desired state, if any. */
-  Optional<String> lacking() {
+  Optional<String> firstDifference() {
     return resource()
         .or(this::objects)
         .or(this::network)

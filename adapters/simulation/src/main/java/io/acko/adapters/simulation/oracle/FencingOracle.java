@@ -21,7 +21,7 @@ public final class FencingOracle implements Oracle {
   }
 
   @Override
-  public void asked(FaultInjectingApi.Verb verb, ObjectKey key, WriteCondition expected) {
+  public void onRequest(FaultInjectingApi.Verb verb, ObjectKey key, WriteCondition expected) {
     boolean scales =
         key.kind().equals(Kinds.STATEFUL_SET)
             && (verb == FaultInjectingApi.Verb.PATCH
@@ -33,8 +33,8 @@ public final class FencingOracle implements Oracle {
   }
 
   @Override
-  public void called(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse response) {
-    if (!lease.holds()) {
+  public void onResponse(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse response) {
+    if (!lease.isLeader()) {
       violations.report(this, verb + " of " + key + " without the lease");
     }
   }

@@ -7,20 +7,20 @@ import io.acko.adapters.simulation.kubernetes.WriteResponse;
 /** Checks that an idle cluster causes no writes, events or status updates. */
 public final class IdempotenceOracle implements Oracle {
   private final OracleViolations violations;
-  private boolean quiet;
+  private boolean setIdle;
 
   public IdempotenceOracle(OracleViolations violations) {
     this.violations = violations;
   }
 
   /** Starts or ends the idle period. */
-  public void quiet(boolean now) {
-    quiet = now;
+  public void setIdle(boolean now) {
+    setIdle = now;
   }
 
   @Override
-  public void called(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse response) {
-    if (quiet) {
+  public void onResponse(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse response) {
+    if (setIdle) {
       violations.report(this, verb + " of " + key + " although nothing changed");
     }
   }

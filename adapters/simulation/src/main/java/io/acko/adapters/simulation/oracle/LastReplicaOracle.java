@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.oracle;
 
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
-import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.Verdict;
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
 import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
 import io.acko.adapters.simulation.aerospike.data.StoredRecord;
@@ -36,7 +36,7 @@ public final class LastReplicaOracle implements Oracle {
   private final boolean concurrentFailures;
 
   /** A hibernating pod keeps its data on its PVC. */
-  private final HibernationAllowed hibernation = new HibernationAllowed();
+  private final HibernationTracker hibernation = new HibernationTracker();
 
   /**
    * Creates the oracle.
@@ -59,14 +59,14 @@ public final class LastReplicaOracle implements Oracle {
   @Override
   public void changed(StoreChange change) {
     hibernation.changed(change);
-    if (hibernation.holds()
+    if (hibernation.isAllowed()
         || change.by() != StoreWriter.OPERATOR
         || change.kind() == StoreChange.Kind.ADDED) {
       return;
     }
     if (change.isOf(Kinds.POD)) {
       boolean goes = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;
-      boolean comesBack = concurrentFailures && !change.before().claims().isEmpty();
+      boolean comesBack = concurrentFailures && !change.before().pvcNames().isEmpty();
       if (goes && !change.before().terminating() && !comesBack) {
         disrupted(change.key());
       }
@@ -74,7 +74,7 @@ public final class LastReplicaOracle implements Oracle {
       int before = replicas(change.before());
       int after = replicas(change.after());
       if (after < before) {
-        disrupted(change.key().beside(Kinds.POD, change.key().name() + "-" + (before - 1)));
+        disrupted(change.key().sibling(Kinds.POD, change.key().name() + "-" + (before - 1)));
       }
     }
   }
@@ -90,10 +90,10 @@ public final class LastReplicaOracle implements Oracle {
             .filter(other -> other != server.get() && other.isRunning())
             .toList();
     Set<String> had = concurrentFailures ? held(server.get()) : Set.of();
-    List<Verdict.Lost> missing =
+    List<AuditResult.Lost> missing =
         client.audit(key -> best(others, key)).stream()
-            .filter(Verdict.Lost.class::isInstance)
-            .map(Verdict.Lost.class::cast)
+            .filter(AuditResult.Lost.class::isInstance)
+            .map(AuditResult.Lost.class::cast)
             .filter(lost -> !concurrentFailures || had.contains(lost.key()))
             .toList();
     if (!missing.isEmpty()) {
@@ -117,8 +117,8 @@ public final class LastReplicaOracle implements Oracle {
   /** Returns the keys for which the server has the acknowledged value. */
   private Set<String> held(Server server) {
     return client.audit(key -> best(List.of(server), key)).stream()
-        .filter(Verdict.Kept.class::isInstance)
-        .map(kept -> ((Verdict.Kept) kept).key())
+        .filter(AuditResult.Kept.class::isInstance)
+        .map(kept -> ((AuditResult.Kept) kept).key())
         .collect(Collectors.toSet());
   }
 

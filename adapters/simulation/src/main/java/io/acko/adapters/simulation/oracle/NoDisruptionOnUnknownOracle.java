@@ -24,13 +24,13 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
   }
 
   @Override
-  public void passBegan(ClusterKey key) {
+  public void onReconcileStart(ClusterKey key) {
     answers.remove(key);
   }
 
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
-    if (response instanceof PortResponse.Probed(var nodes)) {
+  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
+    if (response instanceof PortResponse.NodesRead(var nodes)) {
       answers.put(key, nodes);
     }
     if (call instanceof PortRequest.Write(var _, Step step) && step.disrupts()) {
@@ -45,7 +45,7 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
     nodes.forEach(
         (pod, reading) ->
             reading
-                .unknown()
+                .unknownReason()
                 .or(() -> reading.known().flatMap(NoDisruptionOnUnknownOracle::open))
                 .ifPresent(why -> violations.report(this, step + " although " + pod + ": " + why)));
   }
@@ -60,7 +60,7 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
             node.migrations().allowed(),
             node.migrations().partitionsRemaining(),
             node.namespaces())
-        .flatMap(fact -> fact.unknown().stream())
+        .flatMap(fact -> fact.unknownReason().stream())
         .findFirst();
   }
 }

@@ -12,7 +12,7 @@ public final class NoExceptionOracle implements Oracle {
   }
 
   @Override
-  public void passEnded(ClusterKey key, ReconcileRunResult end) {
+  public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
     String remark = end.finish().report().remark();
     if (remark.startsWith("mistake")) {
       violations.report(this, key + ": " + remark);

@@ -25,7 +25,7 @@ public final class OneDisruptionOracle implements Oracle {
   /** The largest batch size so far, since a reconcile may act on an older spec. */
   private int maxBatch = 1;
 
-  private final HibernationAllowed hibernation = new HibernationAllowed();
+  private final HibernationTracker hibernation = new HibernationTracker();
 
   public OneDisruptionOracle(OracleViolations violations) {
     this.violations = violations;
@@ -39,12 +39,12 @@ public final class OneDisruptionOracle implements Oracle {
     } else if (change.isOf(Kinds.POD)) {
       pod(change);
     } else if (change.isOf(Kinds.STATEFUL_SET)
-        && !hibernation.holds()
+        && !hibernation.isAllowed()
         && change.by() == StoreWriter.OPERATOR
         && change.kind() == StoreChange.Kind.MODIFIED) {
       scaledDown(change);
     } else if (change.isOf(Kinds.STATEFUL_SET) && change.kind() == StoreChange.Kind.DELETED) {
-      String of = change.key().beside(Kinds.POD, change.key().name() + "-").toString();
+      String of = change.key().sibling(Kinds.POD, change.key().name() + "-").toString();
       disrupted.keySet().removeIf(pod -> pod.startsWith(of) && pod.indexOf('-', of.length()) < 0);
     }
   }
@@ -87,7 +87,7 @@ public final class OneDisruptionOracle implements Oracle {
             this, change.key() + " was scaled from " + before.get() + " to " + after.get());
       }
       String pod =
-          change.key().beside(Kinds.POD, change.key().name() + "-" + after.get()).toString();
+          change.key().sibling(Kinds.POD, change.key().name() + "-" + after.get()).toString();
       take(pod, "");
       if (!existing.contains(pod)) {
         disrupted.remove(pod);

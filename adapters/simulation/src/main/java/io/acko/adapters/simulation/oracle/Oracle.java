@@ -18,7 +18,7 @@ public interface Oracle extends StoreChange.Listener, FaultInjectingApi.Observer
   default void changed(StoreChange change) {}
 
   @Override
-  default void called(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse response) {}
+  default void onResponse(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse response) {}
 
   /** Called at the end of the run. */
   default void ended() {}

@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.engine.World;
 import java.util.ArrayList;
 import java.util.List;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 
 /**
  * Collects the violations of one run. Keeps a few per oracle, so that one cannot hide the others.
@@ -10,16 +10,16 @@ import java.util.List;
 public final class OracleViolations {
   private static final int MAX_PER_ORACLE = 5;
 
-  private final World world;
+  private final SimulationEngine world;
   private final List<OracleViolation> all = new ArrayList<>();
 
-  public OracleViolations(World world) {
+  public OracleViolations(SimulationEngine world) {
     this.world = world;
   }
 
   void report(Oracle oracle, String message) {
     if (all.stream().filter(one -> one.oracle().equals(oracle.name())).count() < MAX_PER_ORACLE) {
-      world.note("oracle", oracle.name(), message);
+      world.addTrace("oracle", oracle.name(), message);
       all.add(new OracleViolation(oracle.name(), world.clock().elapsed(), message));
     }
   }

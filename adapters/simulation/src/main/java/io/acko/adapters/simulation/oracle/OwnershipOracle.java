@@ -33,7 +33,7 @@ public final class OwnershipOracle implements Oracle {
     }
     boolean part = !change.isOf(Kinds.CLUSTER) && !change.isOf(Kinds.EVENT);
     boolean owned =
-        change.isOf(Kinds.CLAIM)
+        change.isOf(Kinds.PVC)
             ? isOfACluster(change.before())
                 || (change.kind() == StoreChange.Kind.MODIFIED && isTakenOver(change))
             : isOwned(change.before()) || isLate(change);
@@ -54,7 +54,7 @@ public final class OwnershipOracle implements Oracle {
         .filter(object -> object.owner().isPresent())
         .findFirst()
         .ifPresent(object -> violations.report(this, object.key() + " is left behind"));
-    store.list(Kinds.CLAIM).stream()
+    store.list(Kinds.PVC).stream()
         .filter(claim -> claim.annotation(ObjectNames.CASCADE_DELETE).equals(Optional.of("true")))
         .forEach(claim -> violations.report(this, claim.key() + " is left behind"));
     store

@@ -1,10 +1,12 @@
 package io.acko.adapters.simulation.oracle;
 
+import java.util.Map;
+import java.util.TreeMap;
 import io.acko.adapters.simulation.operator.OperatorClock;
 import io.acko.application.reconcile.PortRequest;
 import io.acko.application.reconcile.PortResponse;
 import io.acko.application.reconcile.ReconcileRunResult;
-import io.acko.domain.breaker.Open;
+import io.acko.domain.breaker.OpenState;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.TemplateResolver;
@@ -13,8 +15,6 @@ import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Checks that an invalid spec opens the breaker on the first attempt, and that an open breaker
@@ -38,49 +38,49 @@ public final class PermanentFailureOracle implements Oracle {
   }
 
   @Override
-  public void passBegan(ClusterKey key) {
-    settingsAtBeginning = clock.settings();
+  public void onReconcileStart(ClusterKey key) {
+    settingsAtBeginning = clock.changeCount();
   }
 
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
+  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
     boolean shut =
         views
             .of(key)
-            .filter(resource -> views.isShut(resource, clock.now()) && !requestsResync(resource))
+            .filter(resource -> views.isBlocked(resource, clock.now()) && !requestsResync(resource))
             .isPresent();
     if (shut
-        && clock.settings() == settingsAtBeginning
+        && clock.changeCount() == settingsAtBeginning
         && isRemoteCall(call)
         && !isForAGate(key, call)
         && !protects(call)) {
       violations.report(this, "request while the breaker is open: " + call);
     }
-    if (call instanceof PortRequest.Publish publish
-        && response instanceof PortResponse.Ran(StepOutcome.Done _)
+    if (call instanceof PortRequest.UpdateStatus publish
+        && response instanceof PortResponse.Executed(StepOutcome.Done _)
         && isInvalid(publish.resource())) {
       published(publish);
     }
   }
 
   @Override
-  public void passEnded(ClusterKey key, ReconcileRunResult end) {
+  public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
     end.finish()
         .report()
         .decision()
-        .filter(decision -> decision.course() instanceof ReconcileMode.Invalid)
+        .filter(decision -> decision.mode() instanceof ReconcileMode.Invalid)
         .ifPresent(
             decision -> {
               ClusterResource resource = decision.observed().resource();
-              if (views.isShut(resource, decision.at()) && !requestsResync(resource)) {
+              if (views.isBlocked(resource, decision.at()) && !requestsResync(resource)) {
                 violations.report(
                     this, "retried while the breaker is open, generation " + resource.generation());
               }
             });
   }
 
-  private void published(PortRequest.Publish publish) {
-    if (publish.status().breaker().state() instanceof Open) {
+  private void published(PortRequest.UpdateStatus publish) {
+    if (publish.status().breaker().state() instanceof OpenState) {
       return;
     }
     String input = publish.resource().uid().text() + '/' + publish.resource().generation();
@@ -111,7 +111,7 @@ public final class PermanentFailureOracle implements Oracle {
             .filter(view -> view.pods().stream().anyMatch(ObservedPod::waitsForGate))
             .isPresent();
     return waits
-        && (call instanceof PortRequest.Probe
+        && (call instanceof PortRequest.ReadNodes
             || (call instanceof PortRequest.Write write
                 && write.step() instanceof Step.SetReadinessGate));
   }
@@ -128,12 +128,12 @@ public final class PermanentFailureOracle implements Oracle {
   private static boolean isRemoteCall(PortRequest call) {
     return switch (call) {
       case PortRequest.Write _,
-          PortRequest.Rehearse _,
-          PortRequest.Instruct _,
-          PortRequest.Probe _ ->
+          PortRequest.DryRunApply _,
+          PortRequest.SendCommands _,
+          PortRequest.ReadNodes _ ->
           true;
-      case PortRequest.Consult _, PortRequest.Recheck _ -> true;
-      case PortRequest.Observe _, PortRequest.Tell _, PortRequest.Publish _, PortRequest.Finish _ ->
+      case PortRequest.ReadConfig _, PortRequest.VerifyVersions _ -> true;
+      case PortRequest.Observe _, PortRequest.RecordEvent _, PortRequest.UpdateStatus _, PortRequest.Finish _ ->
           false;
     };
   }

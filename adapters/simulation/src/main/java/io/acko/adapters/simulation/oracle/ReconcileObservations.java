@@ -1,14 +1,5 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.operator.OperatorListener;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
-import io.acko.domain.breaker.InputFingerprint;
-import io.acko.domain.breaker.Open;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import io.acko.adapters.simulation.operator.OperatorListener;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
+import io.acko.domain.breaker.OpenState;
+import io.acko.domain.breaker.ReconcileInputHash;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterKey;
 
 /**
  * Stores the state that each running reconcile observed. Register it before the oracles that use
@@ -29,8 +29,8 @@ public final class ReconcileObservations implements OperatorListener {
   private final List<String> formerBuilds = new ArrayList<>();
 
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
-    if (response instanceof PortResponse.Sighted(var sighting)) {
+  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
+    if (response instanceof PortResponse.Observed(var sighting)) {
       if (sighting instanceof ReadResult.Found(var cluster)) {
         shown.put(key, cluster);
       } else {
@@ -48,17 +48,17 @@ public final class ReconcileObservations implements OperatorListener {
   }
 
   @Override
-  public void died() {
+  public void onCrash() {
     shown.clear();
   }
 
   /** Whether the breaker is open and no exit condition applies. */
-  boolean isShut(ClusterResource resource, Instant now) {
+  boolean isBlocked(ClusterResource resource, Instant now) {
     return isOpen(resource) && !hasExit(resource, now);
   }
 
   static boolean isOpen(ClusterResource resource) {
-    return resource.status().breaker().state() instanceof Open
+    return resource.status().breaker().state() instanceof OpenState
         && !resource.deleting()
         && !resource.spec().paused();
   }
@@ -68,7 +68,7 @@ public final class ReconcileObservations implements OperatorListener {
     return resource.generation() != resource.status().observedGeneration()
         || isOfAFormerBuild(resource)
         || resource.retryToken().isPresent()
-        || (resource.status().breaker().state() instanceof Open open
+        || (resource.status().breaker().state() instanceof OpenState open
             && (!now.isBefore(open.nextTrial())
                 || now.plus(LONGEST_OPEN).isBefore(open.nextTrial())));
   }
@@ -80,7 +80,7 @@ public final class ReconcileObservations implements OperatorListener {
 
   private boolean isOfAFormerBuild(ClusterResource resource) {
     return formerBuilds.stream()
-        .map(build -> InputFingerprint.of(resource.uid().text(), resource.generation(), "", build))
+        .map(build -> ReconcileInputHash.of(resource.uid().text(), resource.generation(), "", build))
         .anyMatch(resource.status().breaker().input()::equals);
   }
 }

@@ -16,12 +16,12 @@ public final class RevertOracle implements Oracle {
   }
 
   /** Records the state before the change, one line per object. */
-  public void leave(List<String> endState) {
+  public void recordBefore(List<String> endState) {
     before = List.copyOf(endState);
   }
 
   /** Compares the state after the revert with the recorded one. */
-  public void requireBack(List<String> endState) {
+  public void requireRestored(List<String> endState) {
     without(endState, before)
         .forEach(line -> violations.report(this, "unexpected after revert: " + line));
     without(before, endState)

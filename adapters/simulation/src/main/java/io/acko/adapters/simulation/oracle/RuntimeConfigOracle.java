@@ -24,7 +24,7 @@ public final class RuntimeConfigOracle implements Oracle {
     this.violations = violations;
   }
 
-  public void requireWanted() {
+  public void requireDesiredConfig() {
     for (StoredObject cluster : store.list(Kinds.CLUSTER)) {
       JsonObject config = ExpectedState.spec(cluster).document().map("aerospikeConfig");
       for (StoredObject pod : store.list(Kinds.POD)) {

@@ -50,7 +50,7 @@ public final class StatusAccuracyOracle implements Oracle {
   }
 
   @Override
-  public void passBegan(ClusterKey key) {
+  public void onReconcileStart(ClusterKey key) {
     began.put(key, store.version());
     probed.remove(key);
     claimed.put(key, new ArrayList<>());
@@ -69,18 +69,18 @@ public final class StatusAccuracyOracle implements Oracle {
   }
 
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
-    if (response instanceof PortResponse.Probed(var nodes)) {
+  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
+    if (response instanceof PortResponse.NodesRead(var nodes)) {
       probed.put(key, nodes.values());
     }
-    if (!(response instanceof PortResponse.Ran(StepOutcome.Done _))) {
+    if (!(response instanceof PortResponse.Executed(StepOutcome.Done _))) {
       return;
     }
     if (call instanceof PortRequest.Write(var _, var step)) {
       claimed
           .computeIfAbsent(key, _ -> new ArrayList<>())
           .add(ObjectKey.of(key.namespace(), step.target()));
-    } else if (call instanceof PortRequest.Publish(var _, var _, var status)) {
+    } else if (call instanceof PortRequest.UpdateStatus(var _, var _, var status)) {
       claimed.getOrDefault(key, List.of()).forEach(object -> requireWritten(key, object));
       views.view(key).ifPresent(view -> requireShown(status, view));
       if (status.phase().equals(Optional.of(ClusterPhase.COMPLETED))) {
@@ -94,7 +94,7 @@ public final class StatusAccuracyOracle implements Oracle {
       violations.report(this, "generation " + status.observedGeneration() + " was never observed");
     }
     // While deleting, the status reports only what the deletion waits for.
-    if (view.resource().deleting() || view.resource().rests()) {
+    if (view.resource().deleting() || view.resource().isHibernatedOrResuming()) {
       return;
     }
     long ready = view.pods().stream().filter(pod -> pod.ready() && !pod.terminating()).count();
@@ -107,7 +107,7 @@ public final class StatusAccuracyOracle implements Oracle {
   }
 
   private static boolean holds(ClusterStatus status, ConditionType type) {
-    return status.condition(type).filter(one -> one.truth() == Status.TRUE).isPresent();
+    return status.condition(type).filter(one -> one.status() == Status.TRUE).isPresent();
   }
 
   private void requireWritten(ClusterKey key, ObjectKey object) {
@@ -147,7 +147,7 @@ public final class StatusAccuracyOracle implements Oracle {
                 containsAll(pod.metadata().map("labels"), desired.map("labels"))
                     && containsAll(
                         pod.metadata().map("annotations"),
-                        desired.map("annotations").without(ObjectNames.KEEPS_OFF)));
+                        desired.map("annotations").without(ObjectNames.BLOCKED_NODES)));
   }
 
   private static boolean containsAll(JsonObject all, JsonObject some) {
@@ -156,8 +156,8 @@ public final class StatusAccuracyOracle implements Oracle {
   }
 
   private static boolean areOneCluster(Collection<Reading<AerospikeNodeInfo>> servers, int size) {
-    return servers.stream().allMatch(one -> one.then(node -> node.membership().size()).is(size))
-        && servers.stream().map(one -> one.then(node -> node.membership().key())).distinct().count()
+    return servers.stream().allMatch(one -> one.flatMap(node -> node.membership().size()).is(size))
+        && servers.stream().map(one -> one.flatMap(node -> node.membership().key())).distinct().count()
             == 1;
   }
 }

@@ -1,19 +1,25 @@
 package io.acko.adapters.simulation.oracle;
 
+import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.operator.OperatorClock;
-import io.acko.application.port.kubernetes.LiveVersionReader.Unread;
-import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.reconcile.PortRequest;
 import io.acko.application.reconcile.PortResponse;
 import io.acko.application.reconcile.ReconcileRunResult;
+import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.CircuitBreaker;
-import io.acko.domain.breaker.Closed;
-import io.acko.domain.breaker.HalfOpen;
-import io.acko.domain.breaker.Open;
-import io.acko.domain.breaker.OpenCause;
+import io.acko.domain.breaker.ClosedState;
+import io.acko.domain.breaker.HalfOpenState;
+import io.acko.domain.breaker.OpenState;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
@@ -22,12 +28,6 @@ import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.CircuitBreakerOverrides;
 import io.acko.domain.spec.ClusterKey;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Checks that transient failures back off exponentially (by default from 1 s to 5 min, with 10%
@@ -61,28 +61,28 @@ public final class TransientFailureOracle implements Oracle {
   }
 
   @Override
-  public void passBegan(ClusterKey key) {
+  public void onReconcileStart(ClusterKey key) {
     began.put(key, clock.now());
-    settings.put(key, clock.settings());
+    settings.put(key, clock.changeCount());
     failing.remove(key);
   }
 
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
-    boolean stepFailed = isStep(call) && response instanceof PortResponse.Ran(StepOutcome.Failed _);
-    if (stepFailed || response instanceof PortResponse.Rechecked(Unread _)) {
+  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
+    boolean stepFailed = isStep(call) && response instanceof PortResponse.Executed(StepOutcome.Failed _);
+    if (stepFailed || response instanceof PortResponse.VersionsRead(Failed _)) {
       failing.add(key);
     }
   }
 
   private static boolean isStep(PortRequest call) {
     return switch (call) {
-      case PortRequest.Write _, PortRequest.Instruct _ -> true;
-      case PortRequest.Observe _, PortRequest.Probe _, PortRequest.Publish _, PortRequest.Tell _ ->
+      case PortRequest.Write _, PortRequest.SendCommands _ -> true;
+      case PortRequest.Observe _, PortRequest.ReadNodes _, PortRequest.UpdateStatus _, PortRequest.RecordEvent _ ->
           false;
-      case PortRequest.Consult _,
-          PortRequest.Rehearse _,
-          PortRequest.Recheck _,
+      case PortRequest.ReadConfig _,
+          PortRequest.DryRunApply _,
+          PortRequest.VerifyVersions _,
           PortRequest.Finish _ ->
           false;
     };
@@ -95,7 +95,7 @@ public final class TransientFailureOracle implements Oracle {
         && change.kind() == StoreChange.Kind.MODIFIED) {
       CircuitBreaker before = change.before().clusterStatus().breaker();
       CircuitBreaker after = change.after().clusterStatus().breaker();
-      if (before.state() instanceof Closed from && !before.equals(after)) {
+      if (before.state() instanceof ClosedState from && !before.equals(after)) {
         boolean same = before.input().equals(after.input());
         moved(change, same ? from.failures() : 0, after);
       }
@@ -111,8 +111,8 @@ public final class TransientFailureOracle implements Oracle {
             .flatMap(JsonValue::asInteger)
             .orElse(LIMIT);
     switch (after.state()) {
-      case Closed to when to.failures() > failures -> counted(change, failures, to, limit);
-      case Open open when open.cause() == OpenCause.CONSECUTIVE_FAILURES ->
+      case ClosedState to when to.failures() > failures -> counted(change, failures, to, limit);
+      case OpenState open when open.cause() == BreakerOpenCause.CONSECUTIVE_FAILURES ->
           check(
               open.failures() == limit && failures == limit - 1,
               "opened after "
@@ -120,11 +120,11 @@ public final class TransientFailureOracle implements Oracle {
                   + " failures, "
                   + failures
                   + " in the previous status");
-      case Closed _, Open _, HalfOpen _ -> {}
+      case ClosedState _, OpenState _, HalfOpenState _ -> {}
     }
   }
 
-  private void counted(StoreChange change, int failures, Closed to, int limit) {
+  private void counted(StoreChange change, int failures, ClosedState to, int limit) {
     check(to.failures() == failures + 1, "counted " + failures + ", then " + to.failures());
     check(to.failures() < limit, "closed although " + to.failures() + " failures were counted");
     ClusterKey key = new ClusterKey(change.key().namespace(), change.key().name());
@@ -133,7 +133,7 @@ public final class TransientFailureOracle implements Oracle {
     Instant earliest =
         began.getOrDefault(key, Instant.MIN).plusMillis((long) (nominal * (1 - JITTER)));
     Instant latest = clock.now().plusMillis((long) (nominal * (1 + JITTER)) + 1);
-    boolean otherTimes = late.isUnderWay() || settings.getOrDefault(key, -1) != clock.settings();
+    boolean otherTimes = late.isActive() || settings.getOrDefault(key, -1) != clock.changeCount();
     boolean asked = to.message().startsWith("429");
     check(
         otherTimes || (!next.isBefore(earliest) && (asked || !next.isAfter(latest))),
@@ -148,17 +148,17 @@ public final class TransientFailureOracle implements Oracle {
   }
 
   @Override
-  public void passEnded(ClusterKey key, ReconcileRunResult end) {
+  public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
     ReconcileReport report = end.finish().report();
-    if (report.decision().isEmpty() || report.settlement().isEmpty()) {
+    if (report.decision().isEmpty() || report.result().isEmpty()) {
       return;
     }
     ReconcileDecision decision = report.decision().get();
     ClusterResource resource = decision.observed().resource();
-    boolean failed = decision.course() instanceof ReconcileMode.Invalid || failing.contains(key);
+    boolean failed = decision.mode() instanceof ReconcileMode.Invalid || failing.contains(key);
     int before = resource.status().breaker().state().failures();
     report
-        .settlement()
+        .result()
         .get()
         .status()
         .map(status -> status.breaker().state().failures())
@@ -167,8 +167,8 @@ public final class TransientFailureOracle implements Oracle {
             after ->
                 check(
                     false, "nothing failed, but the failure count " + before + " became " + after));
-    if (decision.course() instanceof ReconcileMode.Active
-        && resource.status().breaker().state() instanceof Closed closed
+    if (decision.mode() instanceof ReconcileMode.Active
+        && resource.status().breaker().state() instanceof ClosedState closed
         && !views.hasExit(resource, decision.at())) {
       closed
           .nextAttempt()

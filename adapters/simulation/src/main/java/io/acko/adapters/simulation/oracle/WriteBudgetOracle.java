@@ -39,13 +39,13 @@ public final class WriteBudgetOracle implements Oracle {
   }
 
   @Override
-  public void died() {
+  public void onCrash() {
     seen.clear();
   }
 
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
-    if (response instanceof PortResponse.Sighted(ReadResult.Found(ObservedCluster view))) {
+  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
+    if (response instanceof PortResponse.Observed(ReadResult.Found(ObservedCluster view))) {
       seen.put(key, view.resource());
     }
   }
@@ -68,7 +68,7 @@ public final class WriteBudgetOracle implements Oracle {
 
   private void deleted(StoredObject object) {
     ObjectKey key = object.key();
-    if (key.kind().equals(Kinds.CLAIM)) {
+    if (key.kind().equals(Kinds.PVC)) {
       pods()
           .filter(pod -> key.name().endsWith("-" + pod))
           .filter(pod -> !isReleased(object, pod))
@@ -91,7 +91,7 @@ public final class WriteBudgetOracle implements Oracle {
             .anyMatch(name -> claim.spec().text("storageClassName").equals(Optional.of(name)));
     return asked
         && store
-            .get(claim.key().beside(Kinds.POD, pod))
+            .get(claim.key().sibling(Kinds.POD, pod))
             .filter(StoredObject::terminating)
             .isPresent();
   }

@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.report;
 
-import io.acko.adapters.simulation.scenario.chart.EventLog.Entry;
+import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
 import java.util.Locale;
 
 /** The categories of timeline entries that are displayed differently. */
@@ -16,8 +16,8 @@ enum EventType {
   static EventType of(Entry entry) {
     return switch (entry.actor()) {
       case USER -> USER;
-      case FATE -> FAULT;
-      case KUBERNETES, SERVERS -> POD;
+      case FAULT -> FAULT;
+      case KUBERNETES, AEROSPIKE -> POD;
       case OPERATOR -> ofOperator(entry.text());
     };
   }
@@ -41,8 +41,8 @@ enum EventType {
   static String describe(Entry entry) {
     return switch (entry.actor()) {
       case USER -> "▶ user " + entry.text();
-      case FATE -> "⚡ " + entry.text();
-      case OPERATOR, KUBERNETES, SERVERS -> entry.text();
+      case FAULT -> "⚡ " + entry.text();
+      case OPERATOR, KUBERNETES, AEROSPIKE -> entry.text();
     };
   }
 

@@ -1,14 +1,14 @@
 package io.acko.adapters.simulation.report;
 
-import io.acko.adapters.simulation.scenario.chart.ClusterSample;
-import io.acko.adapters.simulation.scenario.chart.EventLog.Entry;
-import io.acko.adapters.simulation.scenario.chart.PodInterval;
-import io.acko.adapters.simulation.scenario.chart.PodTimeline;
-import io.acko.adapters.simulation.scenario.chart.RunRecording;
+import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import io.acko.adapters.simulation.scenario.timeline.ClusterSample;
+import io.acko.adapters.simulation.scenario.timeline.PodInterval;
+import io.acko.adapters.simulation.scenario.timeline.PodTimeline;
+import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 
 /**
  * The key figures and the result of a simulation run.
@@ -23,14 +23,14 @@ public record SimulationSummary(
     ClusterSample last = run.chart().last();
     SequencedMap<String, String> figures = new LinkedHashMap<>();
     figures.put("virtual time", Elapsed.length(run.timeline().took()));
-    figures.put("minimum available nodes", run.chart().fewestServing() + " of " + maxDesired(run));
-    figures.put("pods replaced", String.valueOf(replaced(run.chart().lanes())));
-    if (last.tried() > 0) {
+    figures.put("minimum available nodes", run.chart().minAvailable() + " of " + maxDesired(run));
+    figures.put("pods replaced", String.valueOf(replaced(run.chart().pods())));
+    if (last.attempted() > 0) {
       figures.put("acknowledged writes", String.valueOf(last.acknowledged()));
-      figures.put("unacknowledged writes", String.valueOf(last.tried() - last.acknowledged()));
+      figures.put("unacknowledged writes", String.valueOf(last.attempted() - last.acknowledged()));
       figures.put(
           "missing records",
-          last.isOutOfReach()
+          last.isUnreachable()
               ? "unknown (no Aerospike node is available)"
               : String.valueOf(last.missing()));
     }
@@ -58,21 +58,21 @@ public record SimulationSummary(
   }
 
   private static String verdict(RunRecording run, ClusterSample last) {
-    if (!run.holds()) {
+    if (!run.passed()) {
       return "Failed.";
     }
-    return last.tried() > 0
+    return last.attempted() > 0
         ? "Passed: no acknowledged write was lost and the cluster is stable."
         : "Passed: the cluster is stable.";
   }
 
   private static int maxDesired(RunRecording run) {
-    return run.chart().levels().stream().mapToInt(ClusterSample::wanted).max().orElse(0);
+    return run.chart().samples().stream().mapToInt(ClusterSample::desired).max().orElse(0);
   }
 
   private static long replaced(List<PodTimeline> lanes) {
     return lanes.stream()
-        .flatMap(lane -> lane.stays().stream())
+        .flatMap(lane -> lane.intervals().stream())
         .filter(PodInterval::restarted)
         .count();
   }

@@ -1,14 +1,14 @@
 package io.acko.adapters.simulation.report;
 
-import io.acko.adapters.simulation.scenario.chart.ClusterSample;
-import io.acko.adapters.simulation.scenario.chart.EventLog;
-import io.acko.adapters.simulation.scenario.chart.EventLog.Entry;
-import io.acko.adapters.simulation.scenario.chart.RunRecording;
-import io.acko.adapters.ui.text.TextWriter;
+import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import io.acko.adapters.simulation.scenario.timeline.ClusterSample;
+import io.acko.adapters.simulation.scenario.timeline.EventLog;
+import io.acko.adapters.simulation.scenario.timeline.RunRecording;
+import io.acko.adapters.ui.text.TextWriter;
 
 /** Prints one line for each timeline entry: its time, the state of the cluster and its text. */
 public final class TerminalTimeline {
@@ -76,7 +76,7 @@ public final class TerminalTimeline {
 
   private static String servers(ClusterSample level) {
     String moving = level.migrating() == 0 ? "" : String.valueOf(level.migrating());
-    return String.format(Locale.ROOT, SERVERS, level.serving() + "/" + level.wanted(), moving);
+    return String.format(Locale.ROOT, SERVERS, level.available() + "/" + level.desired(), moving);
   }
 
   private static String shortened(String phase) {

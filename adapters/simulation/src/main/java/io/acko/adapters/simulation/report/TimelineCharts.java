@@ -1,12 +1,6 @@
 package io.acko.adapters.simulation.report;
 
-import io.acko.adapters.simulation.scenario.chart.ClusterSample;
-import io.acko.adapters.simulation.scenario.chart.ClusterTimeline;
-import io.acko.adapters.simulation.scenario.chart.EventLog;
-import io.acko.adapters.simulation.scenario.chart.EventLog.Entry;
-import io.acko.adapters.simulation.scenario.chart.PodInterval;
-import io.acko.adapters.simulation.scenario.chart.PodTimeline;
-import io.acko.adapters.simulation.scenario.chart.RunRecording;
+import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +9,12 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import io.acko.adapters.simulation.scenario.timeline.ClusterSample;
+import io.acko.adapters.simulation.scenario.timeline.ClusterTimeline;
+import io.acko.adapters.simulation.scenario.timeline.EventLog;
+import io.acko.adapters.simulation.scenario.timeline.PodInterval;
+import io.acko.adapters.simulation.scenario.timeline.PodTimeline;
+import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 
 /**
  * Computes the geometry of the report's charts. All charts share one time axis and use SVG
@@ -63,24 +63,24 @@ final class TimelineCharts {
     List<Figure> charts = new ArrayList<>();
     charts.add(stateChart("breaker", Entry::breaker));
     charts.add(stateChart("phase", Entry::phase));
-    samples.lanes().forEach(lane -> charts.add(podChart(lane)));
-    long nodes = Math.max(max(ClusterSample::wanted), max(ClusterSample::serving));
+    samples.pods().forEach(lane -> charts.add(podChart(lane)));
+    long nodes = Math.max(max(ClusterSample::desired), max(ClusterSample::available));
     charts.add(
         areaChart(
-            "available Aerospike nodes, of " + max(ClusterSample::wanted),
+            "available Aerospike nodes, of " + max(ClusterSample::desired),
             "tall",
-            steps("desired", ClusterSample::wanted, nodes),
-            steps("serving", ClusterSample::serving, nodes)));
+            steps("desired", ClusterSample::desired, nodes),
+            steps("serving", ClusterSample::available, nodes)));
     charts.add(
         areaChart(
             "migrating partitions, peak " + max(ClusterSample::migrating),
             "tall",
             steps("migrating", ClusterSample::migrating, max(ClusterSample::migrating))));
     ClusterSample last = samples.last();
-    if (last.tried() > 0) {
-      double[] attempted = rates(ClusterSample::tried);
+    if (last.attempted() > 0) {
+      double[] attempted = rates(ClusterSample::attempted);
       double peak = Math.max(Double.MIN_NORMAL, Arrays.stream(attempted).max().orElse(0));
-      long failed = last.tried() - last.acknowledged();
+      long failed = last.attempted() - last.acknowledged();
       // The acknowledged writes cover the attempted ones, so only the failed ones remain visible.
       charts.add(
           areaChart(
@@ -91,7 +91,7 @@ final class TimelineCharts {
       charts.add(
           areaChart(
               "missing records: "
-                  + (last.isOutOfReach() ? "unknown" : last.missing())
+                  + (last.isUnreachable() ? "unknown" : last.missing())
                   + " at the end",
               "",
               steps("missing", ClusterSample::missing, max(ClusterSample::missing))));
@@ -145,10 +145,10 @@ final class TimelineCharts {
   private Figure podChart(PodTimeline lane) {
     List<Bar> bars = new ArrayList<>();
     List<Double> restarts = new ArrayList<>();
-    for (PodInterval stay : lane.stays()) {
-      String cssClass = "p-" + stay.look().name().toLowerCase(Locale.ROOT);
+    for (PodInterval stay : lane.intervals()) {
+      String cssClass = "p-" + stay.state().name().toLowerCase(Locale.ROOT);
       String node = stay.node().isEmpty() ? "" : " on " + stay.node();
-      bars.add(bar(cssClass, stay.from(), stay.to(), stay.look().text() + node));
+      bars.add(bar(cssClass, stay.from(), stay.to(), stay.state().text() + node));
       if (stay.restarted()) {
         restarts.add(axis.x(stay.from()));
       }
@@ -169,13 +169,13 @@ final class TimelineCharts {
   }
 
   private long max(ToLongFunction<ClusterSample> value) {
-    return samples.levels().stream().mapToLong(value).max().orElse(0);
+    return samples.samples().stream().mapToLong(value).max().orElse(0);
   }
 
   /** The area under a sampled value, scaled so that {@code top} reaches the upper edge. */
   private Area steps(String cssClass, ToLongFunction<ClusterSample> value, long top) {
     List<Point> steps = new ArrayList<>();
-    for (ClusterSample sample : samples.levels()) {
+    for (ClusterSample sample : samples.samples()) {
       steps.add(
           new Point(
               axis.x(sample.at()),

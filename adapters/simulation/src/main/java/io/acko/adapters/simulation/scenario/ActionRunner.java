@@ -1,17 +1,17 @@
 package io.acko.adapters.simulation.scenario;
 
+import io.acko.adapters.simulation.engine.decision.FaultScheduler.PlannedAction;
+import java.time.Duration;
+import java.util.List;
 import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.engine.decision.FaultScheduler;
-import io.acko.adapters.simulation.engine.decision.FaultScheduler.Planned;
 import io.acko.adapters.simulation.engine.decision.ScheduledAction;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.domain.spec.ObjectKind;
-import java.time.Duration;
-import java.util.List;
 
 /** Schedules and executes random {@link ScenarioAction}s. */
 final class ActionRunner {
@@ -22,7 +22,7 @@ final class ActionRunner {
 
   private static final List<ScenarioAction> ACTIONS = List.of(ScenarioAction.values());
 
-  private final World world;
+  private final SimulationEngine world;
   private final FaultScheduler scheduler;
   private final SimulatedUser user;
   private final SimulatedOperator operator;
@@ -31,28 +31,28 @@ final class ActionRunner {
   private int turns;
 
   ActionRunner(SimulationEnvironment env) {
-    this.world = env.world();
-    this.scheduler = env.decider();
+    this.world = env.engine();
+    this.scheduler = env.faultScheduler();
     this.user = env.user();
     this.operator = env.operator();
-    this.refusals = env.refusals();
+    this.refusals = env.writeRejections();
     this.random = world.seed().stream("drama");
   }
 
   /** Schedules the given number of actions at random times. */
   void plan(int count, Duration within) {
-    scheduler.plan("actions", count, () -> drawn(within), this::play);
+    scheduler.plan("actions", count, () -> drawn(within), this::execute);
   }
 
-  private Planned drawn(Duration within) {
-    ScenarioAction action = ACTIONS.get(random.below(ACTIONS.size()));
-    return new Planned(action.name(), random.between(Duration.ZERO, within));
+  private PlannedAction drawn(Duration within) {
+    ScenarioAction action = ACTIONS.get(random.nextInt(ACTIONS.size()));
+    return new PlannedAction(action.name(), random.between(Duration.ZERO, within));
   }
 
-  private void play(ScheduledAction scheduled) {
-    scheduled.begins();
-    ScenarioAction action = ScenarioAction.valueOf(scheduled.what());
-    world.note("actions", "act", action.name());
+  private void execute(ScheduledAction scheduled) {
+    scheduled.markStarted();
+    ScenarioAction action = ScenarioAction.valueOf(scheduled.name());
+    world.addTrace("actions", "act", action.name());
     turns++;
     switch (action) {
       case GROW,
@@ -68,31 +68,31 @@ final class ActionRunner {
       case FORCE -> user.force();
       case RECREATE -> recreate();
       case FAIL_STATEFULSET_WRITES ->
-          refusals.refuse(Kinds.STATEFUL_SET, ApiFault.serverError(), writes(scheduled, 14));
+          refusals.reject(Kinds.STATEFUL_SET, ApiFault.serverError(), writes(scheduled, 14));
       case FAIL_STATUS_WRITES ->
-          refusals.refuse(Kinds.CLUSTER, ApiFault.unavailable(), writes(scheduled, 6));
+          refusals.reject(Kinds.CLUSTER, ApiFault.unavailable(), writes(scheduled, 6));
       case KILL_POD -> killPod(scheduled);
       case KILL_OPERATOR -> operator.crash();
       case LOSE_LEASE -> loseLease(scheduled);
-      case CORRUPT_CONFIGMAP -> user.meddle(ObjectKind.CONFIG_MAP.kind(), "demo-0-config");
+      case CORRUPT_CONFIGMAP -> user.corrupt(ObjectKind.CONFIG_MAP.kind(), "demo-0-config");
       case DELETE_OWNED_OBJECT -> deletePart(scheduled);
       case RESTART_STALE_POD -> user.restartOneStalePod();
     }
   }
 
   private int writes(ScheduledAction scheduled, int most) {
-    return scheduled.number("writes", () -> 1 + random.below(most));
+    return scheduled.number("writes", () -> 1 + random.nextInt(most));
   }
 
   private void rewrite(ScenarioAction action) {
-    SpecBuilder specBuilder = user.sheet();
+    SpecBuilder specBuilder = user.spec();
     switch (action) {
       case GROW -> specBuilder.size(Math.min(MAX_PODS, specBuilder.size() + 1));
       case SHRINK ->
           specBuilder.size(
               specBuilder.size() > MIN_PODS ? specBuilder.size() - 1 : specBuilder.size());
       case CHANGE_LABELS -> specBuilder.label("team", "t" + turns);
-      case CHANGE_CONFIG -> specBuilder.files(15_000 + turns);
+      case CHANGE_CONFIG -> specBuilder.protoFdMax(15_000 + turns);
       case CHANGE_IMAGE -> specBuilder.image("aerospike:ce-8.1.2." + turns);
       case BREAK_SPEC -> specBuilder.enterprise(true);
       case FIX_SPEC -> specBuilder.enterprise(false);
@@ -101,7 +101,7 @@ final class ActionRunner {
       default -> throw new IllegalArgumentException(action.name());
     }
     if (!user.cluster().map(StoredObject::terminating).orElse(false)) {
-      user.applySheet();
+      user.applySpec();
     }
   }
 
@@ -112,7 +112,7 @@ final class ActionRunner {
 
   private void applyWhenGone() {
     if (user.isGone()) {
-      user.applySheet();
+      user.applySpec();
     } else if (user.cluster().orElseThrow().terminating()) {
       world.after(Duration.ofMillis(500), this::applyWhenGone);
     }
@@ -126,19 +126,19 @@ final class ActionRunner {
   }
 
   private void loseLease(ScheduledAction scheduled) {
-    operator.lease().hold(false);
+    operator.lease().setHeld(false);
     Duration absence =
         scheduled.time("for", () -> random.between(Duration.ofSeconds(5), Duration.ofSeconds(40)));
-    world.after(absence, () -> operator.lease().hold(true));
+    world.after(absence, () -> operator.lease().setHeld(true));
   }
 
   private void deletePart(ScheduledAction scheduled) {
-    switch (scheduled.number("part", () -> random.below(5))) {
+    switch (scheduled.number("part", () -> random.nextInt(5))) {
       case 0 -> user.delete(Kinds.SERVICE, "demo");
       case 1 -> user.delete(ObjectKind.CONFIG_MAP.kind(), "demo-0-config");
       case 2 -> user.delete(ObjectKind.POD_DISRUPTION_BUDGET.kind(), "demo-pdb");
       case 3 -> user.delete(Kinds.STATEFUL_SET, "demo-0");
-      default -> user.delete(Kinds.CLAIM, "data-vol-demo-0-0");
+      default -> user.delete(Kinds.PVC, "data-vol-demo-0-0");
     }
   }
 }

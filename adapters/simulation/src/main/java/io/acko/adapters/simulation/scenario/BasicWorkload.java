@@ -13,32 +13,32 @@ final class BasicWorkload {
 
   private BasicWorkload() {}
 
-  static void play(SimulationEnvironment env) {
+  static void run(SimulationEnvironment env) {
     SimulatedUser user = env.user();
     env.operator().start();
-    user.sheet().size(2);
-    user.applySheet();
+    user.spec().size(2);
+    user.applySpec();
     until(env, ClusterPhase.COMPLETED);
-    user.sheet().size(3).label("team", "blue");
-    user.applySheet();
-    env.world().run(Duration.ofMinutes(2));
+    user.spec().size(3).label("team", "blue");
+    user.applySpec();
+    env.engine().run(Duration.ofMinutes(2));
     until(env, ClusterPhase.COMPLETED);
-    user.sheet().size(2);
-    user.applySheet();
-    env.world().run(Duration.ofMinutes(2));
+    user.spec().size(2);
+    user.applySpec();
+    env.engine().run(Duration.ofMinutes(2));
     until(env, ClusterPhase.COMPLETED);
-    user.sheet().enterprise(true);
-    user.applySheet();
+    user.spec().enterprise(true);
+    user.applySpec();
     until(env, ClusterPhase.BACKOFF_ACTIVE);
     user.force();
-    env.world().run(Duration.ofMinutes(1));
-    user.sheet().enterprise(false);
-    user.applySheet();
-    env.world().run(Duration.ofMinutes(1));
+    env.engine().run(Duration.ofMinutes(1));
+    user.spec().enterprise(false);
+    user.applySpec();
+    env.engine().run(Duration.ofMinutes(1));
   }
 
   private static void until(SimulationEnvironment env, ClusterPhase phase) {
-    env.world()
+    env.engine()
         .runUntil(
             () ->
                 env.user()

@@ -35,7 +35,7 @@ final class CallFaults implements FaultInjectingApi.FaultSource {
   }
 
   /** Fails all writes of one kind. */
-  Runnable refuse(String kind, ApiFault fault) {
+  Runnable reject(String kind, ApiFault fault) {
     byKind.put(kind, fault);
     return () -> byKind.remove(kind);
   }
@@ -53,7 +53,7 @@ final class CallFaults implements FaultInjectingApi.FaultSource {
   }
 
   @Override
-  public Optional<ApiFault> ofReads() {
+  public Optional<ApiFault> readFault() {
     return unreadable || cutOff ? Optional.of(ApiFault.timeout()) : Optional.empty();
   }
 
@@ -76,11 +76,11 @@ final class CallFaults implements FaultInjectingApi.FaultSource {
     }
     if (timeouts > 0) {
       timeouts--;
-      return Optional.of(ApiFault.gatewayTimeout().althoughApplied());
+      return Optional.of(ApiFault.gatewayTimeout().butApplied());
     }
     if (resets > 0) {
       resets--;
-      return Optional.of(lateReset ? ApiFault.reset().althoughApplied() : ApiFault.reset());
+      return Optional.of(lateReset ? ApiFault.reset().butApplied() : ApiFault.reset());
     }
     return Optional.ofNullable(byKind.get(key.kind()));
   }

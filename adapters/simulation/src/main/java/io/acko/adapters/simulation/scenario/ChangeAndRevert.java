@@ -13,7 +13,7 @@ import java.util.List;
 /** Changes the spec of a stable cluster, reverts it, and compares the result. */
 final class ChangeAndRevert {
   private static final double SHARE = 0.2;
-  private static final String CLAIMS = Kinds.CLAIM + "/";
+  private static final String CLAIMS = Kinds.PVC + "/";
 
   private final SimulationEnvironment env;
   private final OracleSet oracles;
@@ -22,11 +22,11 @@ final class ChangeAndRevert {
   ChangeAndRevert(SimulationEnvironment env, OracleSet oracles) {
     this.env = env;
     this.oracles = oracles;
-    this.random = env.world().seed().stream("excursion");
+    this.random = env.engine().seed().stream("excursion");
   }
 
   /** Runs the check in one of five runs. */
-  void makeNowAndThen(Runnable afterwards) {
+  void runOccasionally(Runnable afterwards) {
     if (random.happens(SHARE)) {
       make();
       afterwards.run();
@@ -34,16 +34,16 @@ final class ChangeAndRevert {
   }
 
   private void make() {
-    RevertOracle back = oracles.thereAndBack();
+    RevertOracle back = oracles.revert();
     JsonObject spec = env.user().cluster().orElseThrow().spec();
-    back.leave(picture());
+    back.recordBefore(picture());
     applyAndAwait(other(spec));
     applyAndAwait(spec);
-    back.requireBack(picture());
+    back.requireRestored(picture());
   }
 
   private void applyAndAwait(JsonObject spec) {
-    env.world().note("user", "wants", "a different spec");
+    env.engine().addTrace("user", "wants", "a different spec");
     env.kubernetes()
         .store()
         .edit(
@@ -51,12 +51,12 @@ final class ChangeAndRevert {
             ObjectKey.of(SimulationEnvironment.CLUSTER),
             WriteCondition.ANY,
             whole -> whole.with("spec", spec));
-    oracles.stability().requireWithin(ConvergenceDeadline.of(env));
+    oracles.convergence().requireWithin(ConvergenceDeadline.of(env));
   }
 
   /** Changes the size, the image, a label or a configuration parameter. */
   private JsonObject other(JsonObject spec) {
-    return switch (random.below(4)) {
+    return switch (random.nextInt(4)) {
       case 0 ->
           spec.with(
               "size", JsonValue.of(1 + spec.get("size").flatMap(JsonValue::asInteger).orElse(1)));

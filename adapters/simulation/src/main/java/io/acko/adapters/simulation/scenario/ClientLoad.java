@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.Verdict;
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
 import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
@@ -37,15 +37,15 @@ public final class ClientLoad {
     this.namespace = namespace;
     this.keys = keys;
     this.pause = pause;
-    this.random = env.world().seed().stream(random);
-    env.joined(this);
+    this.random = env.engine().seed().stream(random);
+    env.register(this);
   }
 
   public SimulatedClient client() {
     return client;
   }
 
-  public long tried() {
+  public long attempted() {
     return writes;
   }
 
@@ -68,17 +68,17 @@ public final class ClientLoad {
   }
 
   private void rewrite() {
-    write("key-" + random.below(keys));
-    env.world().after(pause, this::rewrite);
+    write("key-" + random.nextInt(keys));
+    env.engine().after(pause, this::rewrite);
   }
 
   private void addNowAndThen() {
     write("once-" + writes);
-    env.world().after(BETWEEN_NEW_RECORDS, this::addNowAndThen);
+    env.engine().after(BETWEEN_NEW_RECORDS, this::addNowAndThen);
   }
 
   private void write(String key) {
-    long now = env.world().now().toEpochMilli();
+    long now = env.engine().now().toEpochMilli();
     Write result = client.write(key, "value-" + writes++, now);
     if (result instanceof Write.Acked) {
       acknowledged++;
@@ -93,21 +93,21 @@ public final class ClientLoad {
   List<String> lost() {
     Optional<DataPath> path =
         env.user().pods().stream()
-            .flatMap(pod -> env.fabric().through(pod.key(), namespace).stream())
+            .flatMap(pod -> env.aerospike().through(pod.key(), namespace).stream())
             .findFirst();
     return path.stream()
         .flatMap(through -> client.audit(through::read).stream())
-        .filter(Verdict.Lost.class::isInstance)
-        .map(lost -> ((Verdict.Lost) lost).key())
+        .filter(AuditResult.Lost.class::isInstance)
+        .map(lost -> ((AuditResult.Lost) lost).key())
         .toList();
   }
 
   private Optional<DataPath> connection() {
     List<StoredObject> pods = env.user().pods();
-    int first = pods.isEmpty() ? 0 : random.below(pods.size());
+    int first = pods.isEmpty() ? 0 : random.nextInt(pods.size());
     for (int i = 0; i < pods.size(); i++) {
       StoredObject pod = pods.get((first + i) % pods.size());
-      Optional<DataPath> path = env.fabric().through(pod.key(), namespace);
+      Optional<DataPath> path = env.aerospike().through(pod.key(), namespace);
       if (path.isPresent()) {
         return path;
       }

@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.domain.breaker.CircuitBreakerState;
-import io.acko.domain.breaker.Closed;
-import io.acko.domain.breaker.HalfOpen;
-import io.acko.domain.breaker.Open;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import io.acko.domain.breaker.CircuitBreakerState;
+import io.acko.domain.breaker.ClosedState;
+import io.acko.domain.breaker.HalfOpenState;
+import io.acko.domain.breaker.OpenState;
 
 /**
  * The maximum time to reach the desired state after faults stop: the breaker's remaining delay,
@@ -25,12 +25,12 @@ final class ConvergenceDeadline {
   private ConvergenceDeadline() {}
 
   static Duration of(SimulationEnvironment env) {
-    int nodes = env.user().pods().size() + env.user().sheet().size();
+    int nodes = env.user().pods().size() + env.user().spec().size();
     return breaker(env).plus(ONCE).plus(EACH.multipliedBy(nodes));
   }
 
   private static Duration breaker(SimulationEnvironment env) {
-    Instant now = env.world().now();
+    Instant now = env.engine().now();
     return env.user()
         .cluster()
         .flatMap(cluster -> due(cluster.clusterStatus().breaker().state()))
@@ -42,9 +42,9 @@ final class ConvergenceDeadline {
 
   private static Optional<Instant> due(CircuitBreakerState state) {
     return switch (state) {
-      case Open open -> Optional.of(open.nextTrial());
-      case Closed closed -> closed.nextAttempt();
-      case HalfOpen _ -> Optional.empty();
+      case OpenState open -> Optional.of(open.nextTrial());
+      case ClosedState closed -> closed.nextAttempt();
+      case HalfOpenState _ -> Optional.empty();
     };
   }
 }

@@ -42,10 +42,10 @@ public record CounterfactualRun(int lost, List<String> spared) {
 
   private record NoDisruptionWriter() implements InjectedBug {
     @Override
-    public Optional<PortResponse> madeUp(PortRequest call) {
+    public Optional<PortResponse> fakeResponse(PortRequest call) {
       return call instanceof PortRequest.Write(var _, Step step) && removesPod(step)
           ? Optional.of(
-              new PortResponse.Ran(
+              new PortResponse.Executed(
                   new StepOutcome.Deferred("disruptions are disabled", Duration.ofMinutes(1))))
           : Optional.empty();
     }

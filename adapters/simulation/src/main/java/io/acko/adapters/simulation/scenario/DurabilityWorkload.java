@@ -1,16 +1,16 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.World;
-import io.acko.adapters.simulation.engine.decision.FaultScheduler;
-import io.acko.adapters.simulation.kubernetes.PodBehavior;
-import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.scenario.EnvironmentFaults.Family;
-import io.acko.domain.status.ClusterPhase;
+import io.acko.adapters.simulation.scenario.EnvironmentFaults.FaultType;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.engine.decision.FaultScheduler;
+import io.acko.adapters.simulation.kubernetes.PodBehavior;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.domain.status.ClusterPhase;
 
 /**
  * Random spec changes and single-node failures under continuous writes, with at least two replicas.
@@ -27,50 +27,50 @@ final class DurabilityWorkload {
    * Excludes node failures, which {@link PodFaults} injects one at a time, and split brain, in
    * which Community Edition loses conflicting writes regardless of the operator.
    */
-  private static final Set<Family> HARMLESS =
+  private static final Set<FaultType> HARMLESS =
       EnumSet.complementOf(
           EnumSet.of(
-              Family.HOST_LOST,
-              Family.HOST_DRAINED,
-              Family.POD_DELETED_BY_FORCE,
-              Family.NAMES_UNRESOLVED,
-              Family.SERVER_CUT_OFF,
-              Family.SERVER_CLOCK_SKEWED));
+              FaultType.HOST_LOST,
+              FaultType.HOST_DRAINED,
+              FaultType.POD_DELETED_BY_FORCE,
+              FaultType.NAMES_UNRESOLVED,
+              FaultType.SERVER_CUT_OFF,
+              FaultType.SERVER_CLOCK_SKEWED));
 
   private final SimulationEnvironment env;
-  private final World world;
+  private final SimulationEngine world;
   private final FaultScheduler scheduler;
   private final RandomStream random;
   private boolean faultsEnabled;
 
   private DurabilityWorkload(SimulationEnvironment env) {
     this.env = env;
-    this.world = env.world();
-    this.scheduler = env.decider();
+    this.world = env.engine();
+    this.scheduler = env.faultScheduler();
     this.random = world.seed().stream("promise");
   }
 
-  static void play(SimulationEnvironment env, ClientLoad load) {
-    new DurabilityWorkload(env).play(load);
+  static void run(SimulationEnvironment env, ClientLoad load) {
+    new DurabilityWorkload(env).run(load);
   }
 
-  private void play(ClientLoad load) {
-    sheet();
+  private void run(ClientLoad load) {
+    chooseSpec();
     RandomSpecChanges specChanges = new RandomSpecChanges(env);
     PodFaults podFaults = new PodFaults(env);
     SwarmFaults faults = new SwarmFaults(world.seed(), scheduler);
     faults.stop();
-    env.kubernetes().front().add(faults);
-    env.kubernetes().decideFatesBy(new ByImage());
+    env.kubernetes().api().add(faults);
+    env.kubernetes().setPodBehavior(new BadImageCrashes());
     env.operator().start();
-    env.user().applySheet();
+    env.user().applySpec();
     world.runUntil(this::isCompleted, CREATION);
     load.begin();
-    goWrong(faults);
+    enableFaults(faults);
     EnvironmentFaults environmentFaults = new EnvironmentFaults(env, 1);
     environmentFaults.begin(HARMLESS);
-    specChanges.plan(1 + random.below(MAX_CHANGES), LENGTH.minusMinutes(1));
-    podFaults.plan(random.below(MAX_POD_FAULTS + 1), LENGTH);
+    specChanges.plan(1 + random.nextInt(MAX_CHANGES), LENGTH.minusMinutes(1));
+    podFaults.plan(random.nextInt(MAX_POD_FAULTS + 1), LENGTH);
     world.run(scheduler.time("workload", "length", LENGTH, LENGTH));
     faultsEnabled = false;
     podFaults.end();
@@ -79,32 +79,32 @@ final class DurabilityWorkload {
     environmentFaults.end();
     env.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
     env.operator().start();
-    world.runUntil(() -> podFaults.haveShown() && environmentFaults.haveShown(), LENGTH);
+    world.runUntil(() -> podFaults.haveTakenEffect() && environmentFaults.haveTakenEffect(), LENGTH);
   }
 
-  private void sheet() {
+  private void chooseSpec() {
     env.user()
-        .sheet()
-        .size(scheduler.number("cluster", "size", 2 + random.below(MAX_PODS - 1), 2))
+        .spec()
+        .size(scheduler.number("cluster", "size", 2 + random.nextInt(MAX_PODS - 1), 2))
         .racks(
-            scheduler.number("cluster", "racks", random.happens(0.5) ? 0 : 1 + random.below(3), 0))
-        .claims(scheduler.flag("cluster", "pvcs", random.happens(0.4)))
-        .live(scheduler.flag("cluster", "dynamic config", random.happens(0.5)))
+            scheduler.number("cluster", "racks", random.happens(0.5) ? 0 : 1 + random.nextInt(3), 0))
+        .pvcs(scheduler.flag("cluster", "pvcs", random.happens(0.4)))
+        .dynamicConfig(scheduler.flag("cluster", "dynamic config", random.happens(0.5)))
         .podManagement(
             scheduler.flag("cluster", "ordered", random.happens(0.3))
                 ? "OrderedReady"
                 : "Parallel");
   }
 
-  private void goWrong(SwarmFaults faults) {
+  private void enableFaults(SwarmFaults faults) {
     faultsEnabled = true;
     boolean faulty = random.happens(0.3);
-    if (faulty || scheduler.follows()) {
+    if (faulty || scheduler.isReplaying()) {
       faults.resume();
     }
-    WatchLag.byChance(env, random, Duration.ofSeconds(3));
-    double rate = random.happens(0.3) ? random.logarithmic(0.01, 0.2) : 0;
-    env.operator().crashBy(OperatorCrashes.byChance(env, rate, () -> faultsEnabled));
+    WatchLag.applyRandom(env, random, Duration.ofSeconds(3));
+    double rate = random.happens(0.3) ? random.logUniform(0.01, 0.2) : 0;
+    env.operator().setCrashPlan(OperatorCrashes.random(env, rate, () -> faultsEnabled));
   }
 
   private boolean isCompleted() {
@@ -114,7 +114,7 @@ final class DurabilityWorkload {
         .equals(Optional.of(ClusterPhase.COMPLETED));
   }
 
-  private record ByImage() implements PodBehavior {
+  private record BadImageCrashes() implements PodBehavior {
     @Override
     public boolean crashes(StoredObject pod) {
       return pod.spec().list("containers").maps().stream()
@@ -122,7 +122,7 @@ final class DurabilityWorkload {
     }
 
     @Override
-    public boolean answersProbes(StoredObject pod) {
+    public boolean passesProbes(StoredObject pod) {
       return true;
     }
   }

@@ -45,10 +45,10 @@ final class EndState {
   static JsonObject withoutVersions(JsonObject object) {
     JsonObject metadata = object.map("metadata");
     JsonObject annotations = metadata.map("annotations");
-    return annotations.get(ObjectNames.REVOKED_VERSION).isEmpty()
+    return annotations.get(ObjectNames.FENCED_VERSION).isEmpty()
         ? object
         : object.with(
             "metadata",
-            metadata.with("annotations", annotations.without(ObjectNames.REVOKED_VERSION)));
+            metadata.with("annotations", annotations.without(ObjectNames.FENCED_VERSION)));
   }
 }

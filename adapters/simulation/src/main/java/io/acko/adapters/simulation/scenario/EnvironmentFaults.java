@@ -1,8 +1,12 @@
 package io.acko.adapters.simulation.scenario;
 
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.engine.decision.FaultPoint;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -11,10 +15,6 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WatchHub;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.domain.spec.ObjectKind;
-import java.time.Duration;
-import java.util.Collection;
-import java.util.List;
-import java.util.Locale;
 
 /**
  * Injects random faults into watches, the operator's process, clock and network, and Kubernetes
@@ -24,19 +24,19 @@ final class EnvironmentFaults {
   private static final double SHARE = 0.3;
   private static final double MOST_FREQUENT = 15;
   private static final double RAREST = 240;
-  private static final List<ObjectKind> KINDS = ObjectKind.followed();
+  private static final List<ObjectKind> KINDS = ObjectKind.watched();
   private static final Duration LEASE = Duration.ofSeconds(15);
   private static final Duration RENEW_DEADLINE = Duration.ofSeconds(10);
 
   private final SimulationEnvironment env;
-  private final World world;
+  private final SimulationEngine world;
   private final CallFaults answers = new CallFaults();
   private final NodeFaults hosts;
   private final long pace;
   private boolean over;
 
   /** The fault types. Their names seed random streams, so renaming one changes known seeds. */
-  enum Family {
+  enum FaultType {
     WATCH_DROPPED,
     WATCH_REPEATS,
     WATCH_COALESCES,
@@ -77,12 +77,12 @@ final class EnvironmentFaults {
     this.env = env;
     this.pace = pace;
     this.hosts = new NodeFaults(env);
-    this.world = env.world();
-    env.kubernetes().front().add(answers);
+    this.world = env.engine();
+    env.kubernetes().api().add(answers);
   }
 
   /** Enables a random subset of the given fault types. */
-  void begin(Collection<Family> families) {
+  void begin(Collection<FaultType> families) {
     families.forEach(this::begin);
   }
 
@@ -91,75 +91,75 @@ final class EnvironmentFaults {
     over = true;
     answers.end();
     WatchHub watches = env.kubernetes().watches();
-    watches.connectToOneBehind(Duration.ZERO);
+    watches.setServerLag(Duration.ZERO);
     watches.repeat(0);
     watches.coalesce(false);
     resolveNoNames(Duration.ZERO);
     env.operator().slowDownBy(() -> Duration.ZERO);
-    if (env.operator().clock().settings() > 0) {
+    if (env.operator().clock().changeCount() > 0) {
       env.operator().clock().set(Duration.ZERO);
     }
   }
 
   /** Whether all injected faults have taken full effect. */
-  boolean haveShown() {
-    return hosts.haveShown();
+  boolean haveTakenEffect() {
+    return hosts.haveTakenEffect();
   }
 
-  private void begin(Family family) {
+  private void begin(FaultType family) {
     RandomStream random = world.seed().stream("world-" + family.name().toLowerCase(Locale.ROOT));
-    boolean there = env.decider().flag("environment", family.name(), random.happens(SHARE));
-    double seconds = random.logarithmic(MOST_FREQUENT, RAREST);
+    boolean there = env.faultScheduler().flag("environment", family.name(), random.happens(SHARE));
+    double seconds = random.logUniform(MOST_FREQUENT, RAREST);
     if (there) {
-      FaultPoint exposure = env.decider().exposure(family.name());
+      FaultPoint exposure = env.faultScheduler().faultPoint(family.name());
       recur(family, exposure, random, Duration.ofSeconds((long) (2 * seconds)).dividedBy(pace));
     }
   }
 
-  private void recur(Family family, FaultPoint exposure, RandomStream random, Duration longest) {
+  private void recur(FaultType family, FaultPoint exposure, RandomStream random, Duration longest) {
     world.after(
         random.between(Duration.ofSeconds(1), longest),
         () -> {
           if (!over) {
             Seed own = new Seed(random.next());
-            if (exposure.strikes(true, () -> true)) {
-              world.note("fault", family.name(), "");
-              strike(family, own.stream("strike"));
+            if (exposure.fires(true, () -> true)) {
+              world.addTrace("fault", family.name(), "");
+              inject(family, own.stream("strike"));
             }
             recur(family, exposure, random, longest);
           }
         });
   }
 
-  private void strike(Family family, RandomStream random) {
+  private void inject(FaultType family, RandomStream random) {
     WatchHub watches = env.kubernetes().watches();
     SimulatedOperator operator = env.operator();
     Duration span = random.between(Duration.ofMillis(100), Duration.ofSeconds(40));
     switch (family) {
       case WATCH_DROPPED -> watches.drop(anyKind(random), span);
       case WATCH_REPEATS -> {
-        watches.repeat(random.below(20));
+        watches.repeat(random.nextInt(20));
         watches.drop(anyKind(random), Duration.ofMillis(50));
       }
       case WATCH_COALESCES -> watches.coalesce(random.happens(0.5));
       case WATCH_OF_ONE_KIND_LATE -> watches.delayUpTo(anyKind(random), span.dividedBy(4));
       case SERVER_BEHIND -> reconnectBehind(anyKind(random), span);
-      case ANSWER_504 -> answers.gatewayTimeouts(random.below(4));
-      case CONNECTION_RESET -> answers.resets(random.below(4), random.happens(0.5));
+      case ANSWER_504 -> answers.gatewayTimeouts(random.nextInt(4));
+      case CONNECTION_RESET -> answers.resets(random.nextInt(4), random.happens(0.5));
       case FORBIDDEN_WINDOW -> world.after(span, answers.forbid());
       case CALLS_SLOW -> operator.slowDownBy(() -> heavyTailed(random));
       case OPERATOR_PAUSED -> operator.pause(span.dividedBy(4));
-      case OPERATOR_OVERTAKEN -> operator.overtakeAfter(LEASE, LEASE.plus(span));
+      case OPERATOR_OVERTAKEN -> operator.replaceLeaderAfter(LEASE, LEASE.plus(span));
       case CLOCK_SKEWED -> operator.clock().set(span.minusSeconds(20));
       case CLOCK_JUMPS -> operator.clock().set(jump(random));
       case CLOCK_STOPS -> {
         operator.clock().stop();
         world.after(span, () -> operator.clock().set(Duration.ZERO));
       }
-      case HOST_LOST -> anyPod(random).forEach(hosts::lose);
+      case HOST_LOST -> anyPod(random).forEach(hosts::failNode);
       case HOST_DRAINED -> anyPod(random).forEach(hosts::drain);
-      case HOSTS_FULL -> hosts.leaveRoom(NodeCapacity.FULL, span);
-      case HOSTS_TAINTED -> hosts.leaveRoom(NodeCapacity.tainted("maintenance"), span);
+      case HOSTS_FULL -> hosts.limitCapacity(NodeCapacity.FULL, span);
+      case HOSTS_TAINTED -> hosts.limitCapacity(NodeCapacity.tainted("maintenance"), span);
       case VOLUMES_SLOW -> hosts.delayVolumes(span);
       case QUOTA_EXHAUSTED -> hosts.exhaustQuota(anyKind(random), span);
       case SERVER_CLOCK_SKEWED -> anyPod(random).forEach(pod -> hosts.skew(pod, span));
@@ -169,18 +169,18 @@ final class EnvironmentFaults {
       case SERVER_CUT_OFF -> anyPod(random).forEach(pod -> hosts.cutOff(pod, span));
       case POD_DELETED_BY_FORCE -> anyPod(random).forEach(pod -> hosts.deleteByForce(pod, span));
       case WEBHOOK_DOWN ->
-          world.after(span, answers.refuse(anyKind(random), ApiFault.webhookDown()));
+          world.after(span, answers.reject(anyKind(random), ApiFault.webhookDown()));
       case DEFINITION_UNSERVED ->
-          world.after(span, answers.refuse(Kinds.CLUSTER, ApiFault.undefined()));
+          world.after(span, answers.reject(Kinds.CLUSTER, ApiFault.crdNotServed()));
       case NAMES_UNRESOLVED -> resolveNoNames(span.multipliedBy(4));
     }
   }
 
   private void reconnectBehind(String kind, Duration span) {
     WatchHub watches = env.kubernetes().watches();
-    watches.connectToOneBehind(span);
+    watches.setServerLag(span);
     watches.drop(kind, Duration.ofMillis(50));
-    world.after(span, () -> watches.connectToOneBehind(Duration.ZERO));
+    world.after(span, () -> watches.setServerLag(Duration.ZERO));
   }
 
   /** Disconnects the operator from the API server. It exits if it cannot renew its lease. */
@@ -196,26 +196,26 @@ final class EnvironmentFaults {
   private Duration heavyTailed(RandomStream random) {
     return over
         ? Duration.ZERO
-        : Duration.ofMillis((long) (10 / Math.max(0.001, Math.pow(random.share(), 1.5))));
+        : Duration.ofMillis((long) (10 / Math.max(0.001, Math.pow(random.nextDouble(), 1.5))));
   }
 
   private static Duration jump(RandomStream random) {
     List<Duration> jumps = List.of(Duration.ofHours(1), Duration.ofDays(1));
-    Duration far = jumps.get(random.below(jumps.size()));
+    Duration far = jumps.get(random.nextInt(jumps.size()));
     return random.happens(0.5) ? far : far.negated();
   }
 
   private static String anyKind(RandomStream random) {
-    return KINDS.get(random.below(KINDS.size())).kind();
+    return KINDS.get(random.nextInt(KINDS.size())).kind();
   }
 
   private List<StoredObject> anyPod(RandomStream random) {
     List<StoredObject> pods = env.user().pods();
-    int which = random.below(Math.max(1, pods.size()));
+    int which = random.nextInt(Math.max(1, pods.size()));
     return pods.isEmpty() ? List.of() : List.of(pods.get(which));
   }
 
   private void resolveNoNames(Duration span) {
-    env.fabric().mesh().resolveNoNames(world.now().plus(span).toEpochMilli());
+    env.aerospike().mesh().resolveNoNames(world.now().plus(span).toEpochMilli());
   }
 }

@@ -1,6 +1,11 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.engine.World;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.EvictionApi;
 import io.acko.adapters.simulation.kubernetes.NodeCapacity;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -8,11 +13,6 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 
 /** Faults of Kubernetes nodes, volumes, quotas and the Aerospike network. */
 final class NodeFaults {
@@ -22,25 +22,25 @@ final class NodeFaults {
   private static final Duration NOTICED = Duration.ofSeconds(10);
 
   private final SimulationEnvironment env;
-  private final World world;
+  private final SimulationEngine world;
   private final Map<String, Instant> quotas = new TreeMap<>();
   private Instant effectiveAt = Instant.MIN;
 
   NodeFaults(SimulationEnvironment env) {
     this.env = env;
-    this.world = env.world();
+    this.world = env.engine();
     env.kubernetes().store().admit((by, key, _) -> overQuota(by, key));
   }
 
   /** Whether all injected faults have taken full effect. */
-  boolean haveShown() {
+  boolean haveTakenEffect() {
     return !world.now().isBefore(effectiveAt);
   }
 
-  void lose(StoredObject pod) {
+  void failNode(StoredObject pod) {
     takesEffectWithin(LONGEST_LOSS);
-    env.fabric().kill(pod.key());
-    env.kubernetes().loseHostOf(pod.key());
+    env.aerospike().kill(pod.key());
+    env.kubernetes().failNodeOf(pod.key());
   }
 
   void drain(StoredObject pod) {
@@ -53,7 +53,7 @@ final class NodeFaults {
   void cutOff(StoredObject pod, Duration span) {
     takesEffectWithin(span.plus(NOTICED));
     long until = world.now().plus(span).toEpochMilli();
-    env.fabric().server(pod.key()).ifPresent(one -> env.fabric().mesh().cutOff(one, until));
+    env.aerospike().server(pod.key()).ifPresent(one -> env.aerospike().mesh().cutOff(one, until));
   }
 
   /**
@@ -62,18 +62,18 @@ final class NodeFaults {
    */
   void deleteByForce(StoredObject pod, Duration span) {
     takesEffectWithin(span.plus(NOTICED));
-    if (pod.claims().isEmpty()) {
-      env.fabric().outlive(pod, span);
+    if (pod.pvcNames().isEmpty()) {
+      env.aerospike().outlive(pod, span);
     }
     env.kubernetes().store().finish(StoreWriter.USER, pod.key(), pod.uid());
   }
 
   /** Limits the capacity of all Kubernetes nodes. */
-  void leaveRoom(NodeCapacity room, Duration span) {
+  void limitCapacity(NodeCapacity room, Duration span) {
     takesEffectWithin(span);
-    for (String host : env.kubernetes().openHosts()) {
-      env.kubernetes().room(host, room);
-      world.after(span, () -> env.kubernetes().room(host, NodeCapacity.AMPLE));
+    for (String host : env.kubernetes().schedulableNodes()) {
+      env.kubernetes().setCapacity(host, room);
+      world.after(span, () -> env.kubernetes().setCapacity(host, NodeCapacity.DEFAULT));
     }
   }
 
@@ -100,7 +100,7 @@ final class NodeFaults {
   }
 
   void skew(StoredObject pod, Duration ahead) {
-    env.fabric().server(pod.key()).ifPresent(server -> server.skew(ahead));
+    env.aerospike().server(pod.key()).ifPresent(server -> server.skew(ahead));
   }
 
   private void takesEffectWithin(Duration time) {

@@ -1,7 +1,8 @@
 package io.acko.adapters.simulation.scenario;
 
+import java.util.List;
 import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
-import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.oracle.ApiBudgetOracle;
 import io.acko.adapters.simulation.oracle.AvailabilityOracle;
@@ -27,12 +28,11 @@ import io.acko.adapters.simulation.oracle.RuntimeConfigOracle;
 import io.acko.adapters.simulation.oracle.StatusAccuracyOracle;
 import io.acko.adapters.simulation.oracle.TransientFailureOracle;
 import io.acko.adapters.simulation.oracle.WriteBudgetOracle;
-import java.util.List;
 
 /** Creates the oracles of a run and registers them as listeners. */
 final class OracleSet {
   private final OracleViolations violations;
-  private final ConvergenceOracle stability;
+  private final ConvergenceOracle convergence;
   private final IdempotenceOracle idempotence;
   private final OwnershipOracle ownership;
   private final RevertOracle revert;
@@ -40,10 +40,10 @@ final class OracleSet {
   private final List<Oracle> all;
 
   OracleSet(SimulationEnvironment env) {
-    World world = env.world();
+    SimulationEngine world = env.engine();
     ObjectStore store = env.kubernetes().store();
     violations = new OracleViolations(world);
-    stability = new ConvergenceOracle(world, store, violations);
+    convergence = new ConvergenceOracle(world, store, violations);
     idempotence = new IdempotenceOracle(violations);
     ownership = new OwnershipOracle(store, violations);
     revert = new RevertOracle(violations);
@@ -51,21 +51,21 @@ final class OracleSet {
     all = createOracles(env);
     for (Oracle oracle : all) {
       store.listen(oracle);
-      env.kubernetes().front().observe(oracle);
-      env.operator().watch(oracle);
+      env.kubernetes().api().observe(oracle);
+      env.operator().addListener(oracle);
     }
   }
 
   /** Registers the shared listeners first, so that they are up to date for the oracles. */
   private List<Oracle> createOracles(SimulationEnvironment env) {
-    World world = env.world();
+    SimulationEngine world = env.engine();
     ObjectStore store = env.kubernetes().store();
     DelayedWriteDetector late = new DelayedWriteDetector();
     ReconcileObservations views = new ReconcileObservations();
-    env.operator().watch(late);
-    env.operator().watch(views);
+    env.operator().addListener(late);
+    env.operator().addListener(views);
     return List.of(
-        stability,
+        convergence,
         idempotence,
         ownership,
         new PermanentFailureOracle(env.operator().clock(), views, violations),
@@ -74,7 +74,7 @@ final class OracleSet {
         new EventDedupOracle(world, violations),
         new NoExceptionOracle(violations),
         new OneDisruptionOracle(violations),
-        new AvailabilityOracle(store, env.fabric(), late, violations),
+        new AvailabilityOracle(store, env.aerospike(), late, violations),
         writeBudget,
         new ApiBudgetOracle(world, env.operator().clock(), env.kubernetes(), late, violations),
         new ConfirmationOracle(world, store, env.operator().clock(), late, violations),
@@ -83,19 +83,19 @@ final class OracleSet {
         new FencingOracle(env.operator().lease(), violations));
   }
 
-  void requireSettings(SimulationEnvironment env) {
-    new RuntimeConfigOracle(env.kubernetes().store(), env.fabric(), violations).requireWanted();
+  void requireRuntimeConfig(SimulationEnvironment env) {
+    new RuntimeConfigOracle(env.kubernetes().store(), env.aerospike(), violations).requireDesiredConfig();
   }
 
   /** Adds the oracles for a client workload. */
-  DurabilityOracle judge(SimulationEnvironment env, SimulatedClient client) {
+  DurabilityOracle checkDurability(SimulationEnvironment env, SimulatedClient client) {
     DurabilityOracle writes = new DurabilityOracle(client, violations);
     checkLastReplica(env, client, false);
     return writes;
   }
 
   /** Adds the oracle for a client workload in which faults alone may lose records. */
-  void judgeInChaos(SimulationEnvironment env, SimulatedClient client) {
+  void checkLastReplicaOnly(SimulationEnvironment env, SimulatedClient client) {
     checkLastReplica(env, client, true);
   }
 
@@ -103,22 +103,22 @@ final class OracleSet {
       SimulationEnvironment env, SimulatedClient client, boolean concurrentFailures) {
     ObjectStore store = env.kubernetes().store();
     store.listen(
-        new LastReplicaOracle(store, env.fabric(), client, violations, concurrentFailures));
+        new LastReplicaOracle(store, env.aerospike(), client, violations, concurrentFailures));
   }
 
-  OracleViolations findings() {
+  OracleViolations violations() {
     return violations;
   }
 
-  ConvergenceOracle stability() {
-    return stability;
+  ConvergenceOracle convergence() {
+    return convergence;
   }
 
   IdempotenceOracle idempotence() {
     return idempotence;
   }
 
-  RevertOracle thereAndBack() {
+  RevertOracle revert() {
     return revert;
   }
 
@@ -126,7 +126,7 @@ final class OracleSet {
     return ownership;
   }
 
-  WriteBudgetOracle economy() {
+  WriteBudgetOracle writeBudget() {
     return writeBudget;
   }
 

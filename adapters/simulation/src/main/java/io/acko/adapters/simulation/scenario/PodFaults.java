@@ -1,8 +1,13 @@
 package io.acko.adapters.simulation.scenario;
 
+import io.acko.adapters.simulation.engine.decision.FaultScheduler.PlannedAction;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.World;
-import io.acko.adapters.simulation.engine.decision.FaultScheduler.Planned;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.engine.decision.ScheduledAction;
 import io.acko.adapters.simulation.kubernetes.EvictionApi;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -13,11 +18,6 @@ import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ObjectKind;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Injects random pod and Kubernetes node failures, one at a time and only into a stable cluster
@@ -33,7 +33,7 @@ final class PodFaults {
   private static final Duration LONGEST_SILENCE = Duration.ofSeconds(90);
 
   private final SimulationEnvironment env;
-  private final World world;
+  private final SimulationEngine world;
   private final TrueClusterHealth health;
   private final ReconcileInProgress pass;
   private final RandomStream random;
@@ -52,11 +52,11 @@ final class PodFaults {
 
   PodFaults(SimulationEnvironment env) {
     this.env = env;
-    this.world = env.world();
+    this.world = env.engine();
     this.health = new TrueClusterHealth(env);
     this.random = world.seed().stream("mishaps");
     this.pass = new ReconcileInProgress(env.operator());
-    env.fabric().mute(pod -> silent.contains(pod.uid().text()));
+    env.aerospike().mute(pod -> silent.contains(pod.uid().text()));
     env.kubernetes().store().listen(change -> unnoticed = unnoticed && !closesBudget(change));
   }
 
@@ -66,12 +66,12 @@ final class PodFaults {
   }
 
   void plan(int count, Duration within) {
-    env.decider().plan("pod faults", count, () -> drawn(within), this::strike);
+    env.faultScheduler().plan("pod faults", count, () -> drawn(within), this::inject);
   }
 
-  private Planned drawn(Duration within) {
-    Kind kind = Kind.values()[random.below(Kind.values().length)];
-    return new Planned(kind.name(), random.between(Duration.ZERO, within));
+  private PlannedAction drawn(Duration within) {
+    Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
+    return new PlannedAction(kind.name(), random.between(Duration.ZERO, within));
   }
 
   void end() {
@@ -80,23 +80,23 @@ final class PodFaults {
   }
 
   /** Whether all injected faults have taken full effect. */
-  boolean haveShown() {
+  boolean haveTakenEffect() {
     return !world.now().isBefore(recoveredAt);
   }
 
-  private void strike(ScheduledAction scheduled) {
+  private void inject(ScheduledAction scheduled) {
     if (over) {
       return;
     }
-    Kind kind = Kind.valueOf(scheduled.what());
+    Kind kind = Kind.valueOf(scheduled.name());
     boolean guarded = kind == Kind.POD_EVICTED && !unnoticed && !env.user().pods().isEmpty();
-    if (pass.holds() || !(guarded || health.holds())) {
-      world.after(RETRY_DELAY, () -> strike(scheduled));
+    if (pass.isActive() || !(guarded || health.isHealthy())) {
+      world.after(RETRY_DELAY, () -> inject(scheduled));
       return;
     }
     StoredObject pod = TargetPod.pod(scheduled, env.user().pods(), random);
     if (kind == Kind.POD_EVICTED && !evict(pod)) {
-      world.after(EVICT_AGAIN, () -> strike(scheduled));
+      world.after(EVICT_AGAIN, () -> inject(scheduled));
     } else {
       apply(scheduled, kind, pod);
     }
@@ -110,20 +110,20 @@ final class PodFaults {
   }
 
   private void apply(ScheduledAction scheduled, Kind kind, StoredObject pod) {
-    scheduled.begins();
+    scheduled.markStarted();
     unnoticed = true;
-    world.note("pod fault", kind.name(), pod.key().name());
+    world.addTrace("pod fault", kind.name(), pod.key().name());
     recoveredAt = world.now().plus(MAX_RECOVERY_TIME);
     switch (kind) {
       case POD_EVICTED -> {} // Already evicted.
       case POD_DELETED -> env.user().delete(Kinds.POD, pod.key().name());
       case SERVER_CRASHED -> {
-        env.fabric().kill(pod.key());
+        env.aerospike().kill(pod.key());
         env.kubernetes().crash(pod.key());
       }
       case HOST_LOST -> {
-        env.fabric().kill(pod.key());
-        env.kubernetes().loseHostOf(pod.key());
+        env.aerospike().kill(pod.key());
+        env.kubernetes().failNodeOf(pod.key());
       }
       case SERVER_UNRESPONSIVE -> {
         silent.add(pod.uid().text());

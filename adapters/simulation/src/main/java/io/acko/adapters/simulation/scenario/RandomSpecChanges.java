@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.World;
-import io.acko.adapters.simulation.engine.decision.FaultScheduler.Planned;
-import io.acko.adapters.simulation.engine.decision.ScheduledAction;
-import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.engine.decision.FaultScheduler.PlannedAction;
 import java.time.Duration;
 import java.util.List;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.engine.decision.ScheduledAction;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
 
 /** Random spec changes to a cluster that holds data. */
 final class RandomSpecChanges {
@@ -21,7 +21,7 @@ final class RandomSpecChanges {
   private static final Duration MAX_REVERT_DELAY = Duration.ofMinutes(8);
 
   private final SimulationEnvironment env;
-  private final World world;
+  private final SimulationEngine world;
   private final RandomStream random;
   private String image = "aerospike:ce-8.1.2.0";
   private int turns;
@@ -50,31 +50,31 @@ final class RandomSpecChanges {
 
   RandomSpecChanges(SimulationEnvironment env) {
     this.env = env;
-    this.world = env.world();
+    this.world = env.engine();
     this.random = world.seed().stream("wishes");
-    env.user().sheet().image(image);
+    env.user().spec().image(image);
   }
 
   void plan(int count, Duration within) {
-    env.decider().plan("spec changes", count, () -> drawn(within), this::execute);
+    env.faultScheduler().plan("spec changes", count, () -> drawn(within), this::execute);
   }
 
-  private Planned drawn(Duration within) {
-    Change change = Change.values()[random.below(Change.values().length)];
-    return new Planned(change.name(), random.between(Duration.ZERO, within));
+  private PlannedAction drawn(Duration within) {
+    Change change = Change.values()[random.nextInt(Change.values().length)];
+    return new PlannedAction(change.name(), random.between(Duration.ZERO, within));
   }
 
   /** Restores a valid image and unpauses the cluster. */
   void end() {
-    env.user().sheet().image(image).paused(false);
+    env.user().spec().image(image).paused(false);
   }
 
   private void execute(ScheduledAction scheduled) {
-    scheduled.begins();
-    Change change = Change.valueOf(scheduled.what());
-    world.note("spec changes", "change", change.name());
+    scheduled.markStarted();
+    Change change = Change.valueOf(scheduled.name());
+    world.addTrace("spec changes", "change", change.name());
     turns++;
-    SpecBuilder specBuilder = env.user().sheet();
+    SpecBuilder specBuilder = env.user().spec();
     switch (change) {
       case GROW -> specBuilder.size(Math.min(MAX_PODS, specBuilder.size() + more(scheduled)));
       case SHRINK -> specBuilder.size(Math.max(MIN_PODS, specBuilder.size() - 1));
@@ -83,9 +83,9 @@ final class RandomSpecChanges {
       case FEWER_RACKS -> specBuilder.racks(Math.max(0, specBuilder.racks() - 1));
       case TOGGLE_RACKS -> specBuilder.racks(specBuilder.racks() == 0 ? 2 : 0);
       case CHANGE_LABELS -> specBuilder.label("team", "t" + turns);
-      case CHANGE_CONFIG -> specBuilder.files(15_000 + turns);
+      case CHANGE_CONFIG -> specBuilder.protoFdMax(15_000 + turns);
       // Never 1, which has no durability guarantee.
-      case CHANGE_REPLICATION_FACTOR -> specBuilder.copies(specBuilder.copies() == 2 ? 3 : 2);
+      case CHANGE_REPLICATION_FACTOR -> specBuilder.replicationFactor(specBuilder.replicationFactor() == 2 ? 3 : 2);
       case CHANGE_IMAGE -> {
         image = "aerospike:ce-8.1.2." + turns;
         specBuilder.image(image);
@@ -105,13 +105,13 @@ final class RandomSpecChanges {
       case CANCEL_RESTART -> specBuilder.withoutOperation();
       case TOGGLE_SECOND_NAMESPACE ->
           specBuilder.namespaces(specBuilder.namespaces().equals(TWO) ? ONE : TWO);
-      case ROLL_IN_BATCHES -> specBuilder.copies(3).batches(true).label("team", "t" + turns);
+      case ROLL_IN_BATCHES -> specBuilder.replicationFactor(3).batches(true).label("team", "t" + turns);
     }
-    env.user().applySheet();
+    env.user().applySpec();
   }
 
   private int more(ScheduledAction scheduled) {
-    return scheduled.number("more", () -> 1 + random.below(2));
+    return scheduled.number("more", () -> 1 + random.nextInt(2));
   }
 
   private Duration revertDelay(ScheduledAction scheduled) {
@@ -124,19 +124,19 @@ final class RandomSpecChanges {
   }
 
   private void restoreImage() {
-    env.user().sheet().image(image);
-    env.user().applySheet();
+    env.user().spec().image(image);
+    env.user().applySpec();
   }
 
   private void resume() {
-    env.user().sheet().paused(false);
-    env.user().applySheet();
+    env.user().spec().paused(false);
+    env.user().applySpec();
   }
 
   private void loseLease(ScheduledAction scheduled) {
-    env.operator().lease().hold(false);
+    env.operator().lease().setHeld(false);
     Duration absence =
         scheduled.time("for", () -> random.between(Duration.ofSeconds(5), Duration.ofSeconds(40)));
-    world.after(absence, () -> env.operator().lease().hold(true));
+    world.after(absence, () -> env.operator().lease().setHeld(true));
   }
 }

@@ -12,25 +12,25 @@ final class ReconcileInProgress implements OperatorListener {
 
   ReconcileInProgress(SimulatedOperator operator) {
     this.operator = operator;
-    operator.watch(this);
+    operator.addListener(this);
   }
 
-  boolean holds() {
-    return deciding || operator.mayWriteLate();
+  boolean isActive() {
+    return deciding || operator.hasDelayedWrites();
   }
 
   @Override
-  public void passBegan(ClusterKey key) {
+  public void onReconcileStart(ClusterKey key) {
     deciding = true;
   }
 
   @Override
-  public void passEnded(ClusterKey key, ReconcileRunResult end) {
+  public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
     deciding = false;
   }
 
   @Override
-  public void died() {
+  public void onCrash() {
     deciding = false;
   }
 }

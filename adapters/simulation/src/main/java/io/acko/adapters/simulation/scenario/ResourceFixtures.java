@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Writes complete resources to the store, bypassing the webhook. */
-record ResourceFixtures(SimulationEnvironment stage) {
+record ResourceFixtures(SimulationEnvironment env) {
 
   /** Creates the templates and the cluster. */
   void begin(InitialSpec initialSpec) {
@@ -31,8 +31,8 @@ record ResourceFixtures(SimulationEnvironment stage) {
             whole.text("kind").orElseThrow(),
             metadata.text("namespace").orElse(""),
             metadata.text("name").orElseThrow());
-    if (stage.kubernetes().store().get(key).isEmpty()) {
-      must(stage.kubernetes().store().create(StoreWriter.USER, key, whole));
+    if (env.kubernetes().store().get(key).isEmpty()) {
+      must(env.kubernetes().store().create(StoreWriter.USER, key, whole));
     } else {
       edit(key, stored -> stored.with("spec", whole.map("spec")));
     }
@@ -54,11 +54,11 @@ record ResourceFixtures(SimulationEnvironment stage) {
         object.text("kind").equals(Optional.of(Kinds.CLUSTER))
             ? CustomResourceDefinitions.CLUSTERS
             : CustomResourceDefinitions.TEMPLATES;
-    return SchemaDefaults.complete(kind, object).overlaidBy(object);
+    return SchemaDefaults.apply(kind, object).overlaidBy(object);
   }
 
   private void edit(ObjectKey key, UnaryOperator<JsonObject> change) {
-    must(stage.kubernetes().store().edit(StoreWriter.USER, key, WriteCondition.ANY, change));
+    must(env.kubernetes().store().edit(StoreWriter.USER, key, WriteCondition.ANY, change));
   }
 
   private static void must(WriteResponse response) {

@@ -23,7 +23,7 @@ final class RunCoverage
 
   SortedMap<String, Integer> counts(SimulationEnvironment env) {
     counts.put("dropped watches", env.kubernetes().watches().drops());
-    counts.put("clock changes", env.operator().clock().settings());
+    counts.put("clock changes", env.operator().clock().changeCount());
     counts.values().removeIf(times -> times == 0);
     return counts;
   }
@@ -40,7 +40,7 @@ final class RunCoverage
   }
 
   @Override
-  public void called(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse response) {
+  public void onResponse(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse response) {
     switch (response) {
       case WriteResponse.Accepted _ -> {}
       case WriteResponse.Rejected rejected -> count("response: " + rejected.code());
@@ -49,12 +49,12 @@ final class RunCoverage
   }
 
   @Override
-  public void died() {
+  public void onCrash() {
     count("operator crashes");
   }
 
   @Override
-  public void lateWriteBegan(ClusterKey key) {
+  public void onDelayedWriteStart(ClusterKey key) {
     count("delayed writes");
   }
 
@@ -64,10 +64,10 @@ final class RunCoverage
   }
 
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
-    if (response instanceof PortResponse.Rechecked(LiveVersionReader.Unread _)) {
+  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
+    if (response instanceof PortResponse.VersionsRead(LiveVersionReader.Failed _)) {
       count("failed reads");
-    } else if (call instanceof PortRequest.Write(var _, Step.Annotate note) && note.revokes()) {
+    } else if (call instanceof PortRequest.Write(var _, Step.Annotate note) && note.isFence()) {
       count("fencing writes");
     }
   }

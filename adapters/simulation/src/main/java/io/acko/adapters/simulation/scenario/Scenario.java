@@ -11,23 +11,23 @@ import java.util.Optional;
 /**
  * The parameters of one simulation run.
  *
- * @param decisions scripted choices; if empty, they follow from the seed
+ * @param choices scripted choices; if empty, they follow from the seed
  * @param crashes when the operator crashes; if empty, this follows from the seed
- * @param unheard the number of a write that takes effect but times out; 0 for none
- * @param sabotage a bug injected into the operator
+ * @param lostResponse the number of a write that takes effect but times out; 0 for none
+ * @param injectedBug a bug injected into the operator
  * @param servers the timing of the simulated Aerospike nodes
- * @param disturbance a hook that runs after setup
+ * @param setupHook a hook that runs after setup
  * @param wiring how the operator is connected to the simulated adapters
  */
 public record Scenario(
     long seed,
     Profile profile,
-    Optional<ChoiceScript> decisions,
+    Optional<ChoiceScript> choices,
     Optional<CrashPlan> crashes,
-    long unheard,
-    InjectedBug sabotage,
+    long lostResponse,
+    InjectedBug injectedBug,
     MeshSettings servers,
-    Disturbance disturbance,
+    SetupHook setupHook,
     OperatorWiring wiring) {
 
   private Scenario(long seed, Profile profile, Optional<CrashPlan> crashes) {
@@ -39,7 +39,7 @@ public record Scenario(
         0,
         InjectedBug.NONE,
         MeshSettings.fast(),
-        Disturbance.NONE,
+        SetupHook.NONE,
         OperatorWiring.DIRECT);
   }
 
@@ -48,11 +48,11 @@ public record Scenario(
     return new Scenario(seed, Profile.SWARM, Optional.empty());
   }
 
-  public static Scenario brief(long seed) {
+  public static Scenario shortSwarm(long seed) {
     return new Scenario(seed, Profile.SHORT, Optional.empty());
   }
 
-  public static Scenario promise(long seed) {
+  public static Scenario durability(long seed) {
     return new Scenario(seed, Profile.DURABILITY, Optional.empty())
         .withSlowMigrationsIf(seed % 3 == 0);
   }
@@ -61,7 +61,7 @@ public record Scenario(
     return new Scenario(seed, Profile.CHAOS, Optional.empty()).withSlowMigrationsIf(seed % 3 == 0);
   }
 
-  public static Scenario driver(long seed) {
+  public static Scenario specFuzz(long seed) {
     return new Scenario(seed, Profile.SPEC_FUZZ, Optional.empty());
   }
 
@@ -81,7 +81,7 @@ public record Scenario(
 
   /** Slows migrations down, to expose an operator that does not wait for them. */
   private Scenario withSlowMigrationsIf(boolean laden) {
-    return laden ? withServers(MeshSettings.laden()) : this;
+    return laden ? withServers(MeshSettings.loaded()) : this;
   }
 
   /** Returns the default scenario of a profile. */
@@ -89,10 +89,10 @@ public record Scenario(
     return switch (profile) {
       case BASIC -> basic(seed);
       case SWARM -> of(seed);
-      case SHORT -> brief(seed);
-      case DURABILITY -> promise(seed);
+      case SHORT -> shortSwarm(seed);
+      case DURABILITY -> durability(seed);
       case CHAOS -> chaos(seed);
-      case SPEC_FUZZ -> driver(seed);
+      case SPEC_FUZZ -> specFuzz(seed);
       case ROLL,
           ROLL_WITH_PVCS,
           GROW,
@@ -110,47 +110,47 @@ public record Scenario(
   }
 
   /** Returns this scenario with scripted choices. */
-  public Scenario deciding(ChoiceScript list) {
+  public Scenario withChoices(ChoiceScript list) {
     return new Scenario(
-        seed, profile, Optional.of(list), crashes, unheard, sabotage, servers, disturbance, wiring);
+        seed, profile, Optional.of(list), crashes, lostResponse, injectedBug, servers, setupHook, wiring);
   }
 
   public Scenario withCrash(CrashPlan plan) {
     return new Scenario(
         seed,
         profile,
-        decisions,
+        choices,
         Optional.of(plan),
-        unheard,
-        sabotage,
+        lostResponse,
+        injectedBug,
         servers,
-        disturbance,
+        setupHook,
         wiring);
   }
 
-  public Scenario withUnheard(long write) {
+  public Scenario withLostResponse(long write) {
     return new Scenario(
-        seed, profile, decisions, crashes, write, sabotage, servers, disturbance, wiring);
+        seed, profile, choices, crashes, write, injectedBug, servers, setupHook, wiring);
   }
 
   public Scenario withServers(MeshSettings kind) {
     return new Scenario(
-        seed, profile, decisions, crashes, unheard, sabotage, kind, disturbance, wiring);
+        seed, profile, choices, crashes, lostResponse, injectedBug, kind, setupHook, wiring);
   }
 
   public Scenario with(InjectedBug injected) {
     return new Scenario(
-        seed, profile, decisions, crashes, unheard, injected, servers, disturbance, wiring);
+        seed, profile, choices, crashes, lostResponse, injected, servers, setupHook, wiring);
   }
 
-  public Scenario with(Disturbance hook) {
+  public Scenario with(SetupHook hook) {
     return new Scenario(
-        seed, profile, decisions, crashes, unheard, sabotage, servers, hook, wiring);
+        seed, profile, choices, crashes, lostResponse, injectedBug, servers, hook, wiring);
   }
 
   public Scenario wiredBy(OperatorWiring other) {
     return new Scenario(
-        seed, profile, decisions, crashes, unheard, sabotage, servers, disturbance, other);
+        seed, profile, choices, crashes, lostResponse, injectedBug, servers, setupHook, other);
   }
 
   /** The workload and faults of a run. */
@@ -198,9 +198,9 @@ public record Scenario(
   }
 
   /** A test hook that customizes the environment before the run starts. */
-  public interface Disturbance {
-    Disturbance NONE = _ -> {};
+  public interface SetupHook {
+    SetupHook NONE = _ -> {};
 
-    void disturb(SimulationEnvironment env);
+    void apply(SimulationEnvironment env);
   }
 }

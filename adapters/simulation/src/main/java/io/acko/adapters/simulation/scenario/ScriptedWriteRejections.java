@@ -12,7 +12,7 @@ public final class ScriptedWriteRejections implements FaultInjectingApi.FaultSou
   private int left;
 
   /** Fails the next {@code times} writes of a kind. */
-  public void refuse(String kindOfObject, ApiFault how, int times) {
+  public void reject(String kindOfObject, ApiFault how, int times) {
     kind = kindOfObject;
     fault = how;
     left = times;

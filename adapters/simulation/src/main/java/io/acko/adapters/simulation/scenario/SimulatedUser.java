@@ -1,6 +1,8 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.engine.World;
+import java.util.List;
+import java.util.Optional;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
@@ -12,32 +14,30 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
-import java.util.List;
-import java.util.Optional;
 
 /** A user who edits the cluster and its objects, as with kubectl. */
 public final class SimulatedUser {
   private static final String FORCE = "acko.io/force-reconcile";
 
-  private final World world;
+  private final SimulationEngine world;
   private final ObjectStore store;
   private final ClusterKey key;
   private final SpecBuilder specBuilder;
 
-  public SimulatedUser(World world, ObjectStore store, ClusterKey key, SpecBuilder specBuilder) {
+  public SimulatedUser(SimulationEngine world, ObjectStore store, ClusterKey key, SpecBuilder specBuilder) {
     this.world = world;
     this.store = store;
     this.key = key;
     this.specBuilder = specBuilder;
   }
 
-  public SpecBuilder sheet() {
+  public SpecBuilder spec() {
     return specBuilder;
   }
 
   /** Creates the cluster or updates it to the current spec. */
-  public void applySheet() {
-    world.note("user", "applies", key.toString());
+  public void applySpec() {
+    world.addTrace("user", "applies", key.toString());
     ObjectKey at = ObjectKey.of(key);
     if (store.get(at).isEmpty()) {
       JsonObject metadata =
@@ -51,11 +51,11 @@ public final class SimulatedUser {
               .put("apiVersion", ObjectKind.AEROSPIKE_CLUSTER.apiVersion())
               .put("kind", Kinds.CLUSTER)
               .put("metadata", metadata)
-              .put("spec", specBuilder.spec())
+              .put("spec", specBuilder.build())
               .build();
       must(store.create(StoreWriter.USER, at, whole));
     } else {
-      edit(whole -> whole.with("spec", specBuilder.spec()));
+      edit(whole -> whole.with("spec", specBuilder.build()));
     }
   }
 
@@ -68,7 +68,7 @@ public final class SimulatedUser {
 
   /** Sets the force-reconcile annotation. */
   public void force() {
-    world.note("user", "forces", key.toString());
+    world.addTrace("user", "forces", key.toString());
     annotate(FORCE, "true");
   }
 
@@ -82,7 +82,7 @@ public final class SimulatedUser {
   }
 
   public void deleteCluster() {
-    world.note("user", "deletes", key.toString());
+    world.addTrace("user", "deletes", key.toString());
     store.delete(StoreWriter.USER, ObjectKey.of(key), WriteCondition.ANY);
   }
 
@@ -95,13 +95,13 @@ public final class SimulatedUser {
   }
 
   public void delete(String kind, String name) {
-    world.note("user", "deletes", kind + "/" + name);
+    world.addTrace("user", "deletes", kind + "/" + name);
     store.delete(StoreWriter.USER, new ObjectKey(kind, key.namespace(), name), WriteCondition.ANY);
   }
 
   /** Corrupts the data of an operator-managed ConfigMap. */
-  public void meddle(String kind, String name) {
-    world.note("user", "meddles", kind + "/" + name);
+  public void corrupt(String kind, String name) {
+    world.addTrace("user", "meddles", kind + "/" + name);
     store.edit(
         StoreWriter.USER,
         new ObjectKey(kind, key.namespace(), name),

@@ -1,17 +1,17 @@
 package io.acko.adapters.simulation.scenario;
 
+import io.acko.adapters.simulation.scenario.Scenario.Profile;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.operator.OperatorListener;
 import io.acko.adapters.simulation.oracle.DurabilityOracle;
-import io.acko.adapters.simulation.scenario.Scenario.Profile;
 import io.acko.domain.spec.ClusterKey;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * Runs one scenario in four phases: workload with faults, convergence, idle period and deletion.
@@ -41,19 +41,19 @@ public final class Simulation implements OperatorListener {
   private Simulation(Scenario scenario, int traceKept) {
     this.scenario = scenario;
     env = new SimulationEnvironment(new Seed(scenario.seed()), traceKept, scenario.servers());
-    scenario.decisions().ifPresent(env.decider()::follow);
+    scenario.choices().ifPresent(env.faultScheduler()::replay);
     oracles = new OracleSet(env);
-    env.operator().watch(this);
-    env.operator().watch(coverage);
+    env.operator().addListener(this);
+    env.operator().addListener(coverage);
     env.kubernetes().store().listen(coverage);
-    env.kubernetes().front().observe(coverage);
-    env.operator().wireBy(scenario.wiring());
-    env.operator().sabotage(scenario.sabotage());
-    scenario.crashes().ifPresent(env.operator()::crashBy);
-    if (scenario.unheard() > 0) {
-      env.kubernetes().front().add(this::unheard);
+    env.kubernetes().api().observe(coverage);
+    env.operator().setWiring(scenario.wiring());
+    env.operator().injectedBug(scenario.injectedBug());
+    scenario.crashes().ifPresent(env.operator()::setCrashPlan);
+    if (scenario.lostResponse() > 0) {
+      env.kubernetes().api().add(this::unheard);
     }
-    scenario.disturbance().disturb(env);
+    scenario.setupHook().apply(env);
   }
 
   /** Runs the swarm scenario of a seed. */
@@ -71,28 +71,28 @@ public final class Simulation implements OperatorListener {
   }
 
   @Override
-  public void passBegan(ClusterKey key) {
+  public void onReconcileStart(ClusterKey key) {
     passes++;
   }
 
   private SimulationResult play() {
     Optional<DurabilityOracle> writes = runWorkload();
     stopFaults();
-    env.world().run(RECONCILE_TIME);
-    oracles.stability().requireWithin(ConvergenceDeadline.of(env));
+    env.engine().run(RECONCILE_TIME);
+    oracles.convergence().requireWithin(ConvergenceDeadline.of(env));
     settle();
     requireQuiet();
     writes.ifPresent(DurabilityOracle::requireAll);
     lost = env.loads().stream().flatMap(load -> load.lost().stream()).toList();
-    oracles.requireSettings(env);
+    oracles.requireRuntimeConfig(env);
     oracles.ended();
     endState = EndState.of(env.kubernetes().store());
     if (scenario.profile() != Profile.SHORT) {
       new ChangeAndRevert(env, oracles)
-          .makeNowAndThen(() -> writes.ifPresent(DurabilityOracle::requireAll));
+          .runOccasionally(() -> writes.ifPresent(DurabilityOracle::requireAll));
     }
     env.user().deleteCluster();
-    env.world().run(DELETION_TIME);
+    env.engine().run(DELETION_TIME);
     oracles.ownership().requireNothingLeft();
     return outcome();
   }
@@ -101,20 +101,20 @@ public final class Simulation implements OperatorListener {
   private Optional<DurabilityOracle> runWorkload() {
     Optional<DurabilityOracle> writes = Optional.empty();
     switch (scenario.profile()) {
-      case BASIC -> BasicWorkload.play(env);
-      case SWARM -> SwarmWorkload.play(env, scenario);
-      case SHORT -> SwarmWorkload.playBriefly(env, scenario);
+      case BASIC -> BasicWorkload.run(env);
+      case SWARM -> SwarmWorkload.run(env, scenario);
+      case SHORT -> SwarmWorkload.runShort(env, scenario);
       case CHAOS -> {
         ClientLoad load = new ClientLoad(env);
-        oracles.judgeInChaos(env, load.client());
+        oracles.checkLastReplicaOnly(env, load.client());
         load.begin();
-        SwarmWorkload.play(env, scenario);
+        SwarmWorkload.run(env, scenario);
       }
-      case SPEC_FUZZ -> SpecFuzzWorkload.play(env);
+      case SPEC_FUZZ -> SpecFuzzWorkload.run(env);
       case DURABILITY -> {
         ClientLoad load = new ClientLoad(env);
-        writes = Optional.of(oracles.judge(env, load.client()));
-        DurabilityWorkload.play(env, load);
+        writes = Optional.of(oracles.checkDurability(env, load.client()));
+        DurabilityWorkload.run(env, load);
       }
       case ROLL,
           ROLL_WITH_PVCS,
@@ -129,8 +129,8 @@ public final class Simulation implements OperatorListener {
           PAUSED_CHANGE,
           HIBERNATION -> {
         ClientLoad load = new ClientLoad(env);
-        writes = Optional.of(oracles.judge(env, load.client()));
-        SingleChangeWorkload.play(env, load, scenario.profile());
+        writes = Optional.of(oracles.checkDurability(env, load.client()));
+        SingleChangeWorkload.run(env, load, scenario.profile());
       }
     }
     return writes;
@@ -139,26 +139,26 @@ public final class Simulation implements OperatorListener {
   /** Waits for the next reconcile, so that the status is up to date. */
   private void settle() {
     long before = passes;
-    env.world().runUntil(() -> passes > before, SETTLING);
-    env.world().run(RECONCILE_TIME);
+    env.engine().runUntil(() -> passes > before, SETTLING);
+    env.engine().run(RECONCILE_TIME);
   }
 
   /** Requires that the idle cluster causes no writes. */
   private void requireQuiet() {
-    oracles.idempotence().quiet(true);
-    env.world().run(scenario.profile() == Profile.SHORT ? SHORT_IDLE_TIME : IDLE_TIME);
-    oracles.idempotence().quiet(false);
-    oracles.stability().requireStill();
+    oracles.idempotence().setIdle(true);
+    env.engine().run(scenario.profile() == Profile.SHORT ? SHORT_IDLE_TIME : IDLE_TIME);
+    oracles.idempotence().setIdle(false);
+    oracles.convergence().requireStillStable();
   }
 
   /** Stops all faults and applies a valid spec. */
   private void stopFaults() {
-    env.refusals().stop();
-    env.operator().lease().hold(true);
+    env.writeRejections().stop();
+    env.operator().lease().setHeld(true);
     SimulatedUser user = env.user();
-    user.sheet().enterprise(false).paused(false).asleep(false);
-    env.world().runUntil(() -> !isDeleting(), ConvergenceDeadline.of(env));
-    user.applySheet();
+    user.spec().enterprise(false).paused(false).hibernated(false);
+    env.engine().runUntil(() -> !isDeleting(), ConvergenceDeadline.of(env));
+    user.applySpec();
   }
 
   private boolean isDeleting() {
@@ -166,25 +166,25 @@ public final class Simulation implements OperatorListener {
   }
 
   private Optional<ApiFault> unheard(FaultInjectingApi.Verb verb, ObjectKey key) {
-    return env.kubernetes().front().calls() == scenario.unheard()
-        ? Optional.of(ApiFault.timeout().althoughApplied())
+    return env.kubernetes().api().calls() == scenario.lostResponse()
+        ? Optional.of(ApiFault.timeout().butApplied())
         : Optional.empty();
   }
 
   private SimulationResult outcome() {
-    World world = env.world();
+    SimulationEngine world = env.engine();
     return new SimulationResult(
         scenario.seed(),
         scenario.profile(),
-        oracles.findings().all(),
-        env.decider().fired(),
+        oracles.violations().all(),
+        env.faultScheduler().fired(),
         world.trace().hash(),
         world.clock().elapsed(),
-        env.kubernetes().front().calls(),
+        env.kubernetes().api().calls(),
         passes,
         endState,
         coverage.counts(env),
-        oracles.economy().counts(),
+        oracles.writeBudget().counts(),
         lost,
         world.trace().latest());
   }

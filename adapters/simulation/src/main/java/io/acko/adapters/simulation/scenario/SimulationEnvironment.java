@@ -1,28 +1,28 @@
 package io.acko.adapters.simulation.scenario;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.engine.decision.FaultScheduler;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.domain.spec.ClusterKey;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Simulated Kubernetes and Aerospike with one operator and one user. */
 public final class SimulationEnvironment {
   /** The default cluster of scenarios. */
   public static final ClusterKey CLUSTER = new ClusterKey("default", "demo");
 
-  private final World world;
+  private final SimulationEngine engine;
   private final FaultScheduler scheduler;
   private final SimulatedKubernetes kubernetes;
   private final SimulatedAerospike aerospike;
   private final SimulatedOperator operator;
   private final SimulatedUser user;
-  private final ScriptedWriteRejections refusals = new ScriptedWriteRejections();
+  private final ScriptedWriteRejections writeRejections = new ScriptedWriteRejections();
   private final List<ClientLoad> loads = new ArrayList<>();
 
   public SimulationEnvironment(Seed seed, int traceKept) {
@@ -34,21 +34,21 @@ public final class SimulationEnvironment {
   }
 
   public SimulationEnvironment(Seed seed, int traceKept, ClusterKey cluster, MeshSettings servers) {
-    world = new World(seed, traceKept);
-    scheduler = new FaultScheduler(world);
-    kubernetes = new SimulatedKubernetes(world);
-    aerospike = new SimulatedAerospike(world, kubernetes.store(), servers);
-    kubernetes.askBeforeStart(aerospike::refusal);
-    operator = new SimulatedOperator(world, kubernetes, aerospike);
-    user = new SimulatedUser(world, kubernetes.store(), cluster, new SpecBuilder());
-    kubernetes.front().add(refusals);
+    engine = new SimulationEngine(seed, traceKept);
+    scheduler = new FaultScheduler(engine);
+    kubernetes = new SimulatedKubernetes(engine);
+    aerospike = new SimulatedAerospike(engine, kubernetes.store(), servers);
+    kubernetes.setStartupCheck(aerospike::startupFailure);
+    operator = new SimulatedOperator(engine, kubernetes, aerospike);
+    user = new SimulatedUser(engine, kubernetes.store(), cluster, new SpecBuilder());
+    kubernetes.api().add(writeRejections);
   }
 
-  public World world() {
-    return world;
+  public SimulationEngine engine() {
+    return engine;
   }
 
-  public FaultScheduler decider() {
+  public FaultScheduler faultScheduler() {
     return scheduler;
   }
 
@@ -56,7 +56,7 @@ public final class SimulationEnvironment {
     return kubernetes;
   }
 
-  public SimulatedAerospike fabric() {
+  public SimulatedAerospike aerospike() {
     return aerospike;
   }
 
@@ -68,11 +68,11 @@ public final class SimulationEnvironment {
     return user;
   }
 
-  public ScriptedWriteRejections refusals() {
-    return refusals;
+  public ScriptedWriteRejections writeRejections() {
+    return writeRejections;
   }
 
-  void joined(ClientLoad load) {
+  void register(ClientLoad load) {
     loads.add(load);
   }
 

@@ -15,51 +15,51 @@ import java.util.stream.Collectors;
 /**
  * The result of one simulation run.
  *
- * @param decided the random choices that took effect, in order
+ * @param firedChoices the random choices that took effect, in order
  * @param writes the operator's API server writes, including events
- * @param passes the number of reconciles
- * @param picture the end state, one line per object
- * @param tally how often each situation of interest occurred
- * @param turnover how often the operator created and deleted each object
+ * @param reconciles the number of reconciles
+ * @param endState the end state, one line per object
+ * @param coverage how often each situation of interest occurred
+ * @param writeCounts how often the operator created and deleted each object
  * @param lost acknowledged keys that were missing at the end, whatever the cause
  */
 public record SimulationResult(
     long seed,
     Profile profile,
-    List<OracleViolation> findings,
-    List<FiredChoice> decided,
+    List<OracleViolation> violations,
+    List<FiredChoice> firedChoices,
     long traceHash,
     Duration elapsed,
     long writes,
-    long passes,
-    List<String> picture,
-    SortedMap<String, Integer> tally,
-    SortedMap<String, Integer> turnover,
+    long reconciles,
+    List<String> endState,
+    SortedMap<String, Integer> coverage,
+    SortedMap<String, Integer> writeCounts,
     List<String> lost,
-    List<Trace.Entry> latest) {
+    List<Trace.Entry> traceTail) {
   public SimulationResult {
     lost = List.copyOf(lost);
-    picture = List.copyOf(picture);
-    findings = List.copyOf(findings);
-    decided = List.copyOf(decided);
-    tally = Collections.unmodifiableSortedMap(new TreeMap<>(tally));
-    turnover = Collections.unmodifiableSortedMap(new TreeMap<>(turnover));
-    latest = List.copyOf(latest);
+    endState = List.copyOf(endState);
+    violations = List.copyOf(violations);
+    firedChoices = List.copyOf(firedChoices);
+    coverage = Collections.unmodifiableSortedMap(new TreeMap<>(coverage));
+    writeCounts = Collections.unmodifiableSortedMap(new TreeMap<>(writeCounts));
+    traceTail = List.copyOf(traceTail);
   }
 
-  public boolean holds() {
-    return findings.isEmpty();
+  public boolean passed() {
+    return violations.isEmpty();
   }
 
   /** Returns the choices that reproduce this run. */
-  public ChoiceScript decisions() {
-    return ChoiceScript.of(decided);
+  public ChoiceScript choices() {
+    return ChoiceScript.of(firedChoices);
   }
 
   /** Returns the violations, how to replay the run, and the end of the trace. */
   public String text() {
-    return findings.stream().map(OracleViolation::toString).collect(Collectors.joining("\n"))
+    return violations.stream().map(OracleViolation::toString).collect(Collectors.joining("\n"))
         + String.format("%nreplay with Scenario.of(Profile.%s, %d)%n", profile.name(), seed)
-        + latest.stream().map(Trace.Entry::toString).collect(Collectors.joining("\n"));
+        + traceTail.stream().map(Trace.Entry::toString).collect(Collectors.joining("\n"));
   }
 }

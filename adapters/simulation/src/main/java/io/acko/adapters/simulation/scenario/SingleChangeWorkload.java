@@ -18,23 +18,23 @@ final class SingleChangeWorkload {
 
   private SingleChangeWorkload() {}
 
-  static void play(SimulationEnvironment env, ClientLoad load, Profile change) {
-    SpecBuilder specBuilder = env.user().sheet();
+  static void run(SimulationEnvironment env, ClientLoad load, Profile change) {
+    SpecBuilder specBuilder = env.user().spec();
     begin(specBuilder, change);
     env.operator().start();
-    env.user().applySheet();
-    env.world().runUntil(() -> isCompleted(env), TIMEOUT);
+    env.user().applySpec();
+    env.engine().runUntil(() -> isCompleted(env), TIMEOUT);
     load.begin();
-    env.world().run(AT_LEAST);
+    env.engine().run(AT_LEAST);
     applyChange(specBuilder, change);
-    env.user().applySheet();
-    env.world().run(AT_LEAST);
+    env.user().applySpec();
+    env.engine().run(AT_LEAST);
     if (REVERTED.contains(change)) {
-      specBuilder.enterprise(false).paused(false).asleep(false);
-      env.user().applySheet();
-      env.world().run(AT_LEAST);
+      specBuilder.enterprise(false).paused(false).hibernated(false);
+      env.user().applySpec();
+      env.engine().run(AT_LEAST);
     }
-    env.world().runUntil(() -> isCompleted(env), TIMEOUT);
+    env.engine().runUntil(() -> isCompleted(env), TIMEOUT);
   }
 
   private static void begin(SpecBuilder specBuilder, Profile change) {
@@ -43,8 +43,8 @@ final class SingleChangeWorkload {
     } else if (change == Profile.RACK_ADDITION) {
       specBuilder.racks(1);
     }
-    specBuilder.claims(change == Profile.ROLL_WITH_PVCS || change == Profile.HIBERNATION);
-    specBuilder.live(change == Profile.DYNAMIC_CONFIG_CHANGE);
+    specBuilder.pvcs(change == Profile.ROLL_WITH_PVCS || change == Profile.HIBERNATION);
+    specBuilder.dynamicConfig(change == Profile.DYNAMIC_CONFIG_CHANGE);
   }
 
   private static void applyChange(SpecBuilder specBuilder, Profile change) {
@@ -54,12 +54,12 @@ final class SingleChangeWorkload {
       case SHRINK -> specBuilder.size(specBuilder.size() - 1);
       case RACK_ADDITION -> specBuilder.racks(2);
       case RACK_REMOVAL -> specBuilder.racks(1);
-      case REPLICATION_FACTOR_CHANGE -> specBuilder.copies(3);
-      case DYNAMIC_CONFIG_CHANGE -> specBuilder.files(16_000);
+      case REPLICATION_FACTOR_CHANGE -> specBuilder.replicationFactor(3);
+      case DYNAMIC_CONFIG_CHANGE -> specBuilder.protoFdMax(16_000);
       case RESTART_ON_DEMAND -> specBuilder.operation("PodRestart", "all");
       case INVALID_SPEC_REVERTED -> specBuilder.enterprise(true);
       case PAUSED_CHANGE -> specBuilder.paused(true).image("aerospike:ce-8.1.2.0");
-      case HIBERNATION -> specBuilder.asleep(true);
+      case HIBERNATION -> specBuilder.hibernated(true);
       case BASIC, SWARM, SHORT, CHAOS, SPEC_FUZZ, DURABILITY ->
           throw new IllegalArgumentException(change.name());
     }

@@ -13,23 +13,23 @@ import java.util.stream.IntStream;
 public final class SpecBuilder {
   private int size = 3;
   private int racks;
-  private int copies = 2;
+  private int replicationFactor = 2;
   private boolean batches;
   private List<String> namespaces = List.of("test");
   private String image = "aerospike:ce-8.1.1.1";
-  private int files = 15_000;
+  private int protoFdMax = 15_000;
   private int port = 3000;
   private boolean enterprise;
   private boolean paused;
-  private boolean claims;
-  private boolean asleep;
-  private boolean live;
+  private boolean pvcs;
+  private boolean hibernated;
+  private boolean dynamicConfig;
   private String podManagement = "Parallel";
   private final Map<String, String> labels = new TreeMap<>();
   private JsonObject breaker = JsonObject.EMPTY;
   private JsonObject access = JsonObject.EMPTY;
   private JsonArray operations = JsonArray.EMPTY;
-  private JsonObject whole = JsonObject.EMPTY;
+  private JsonObject override = JsonObject.EMPTY;
 
   public SpecBuilder size(int pods) {
     size = pods;
@@ -41,13 +41,13 @@ public final class SpecBuilder {
   }
 
   /** Sets the replication factor, which is capped at the cluster size. */
-  public SpecBuilder copies(int count) {
-    copies = count;
+  public SpecBuilder replicationFactor(int count) {
+    replicationFactor = count;
     return this;
   }
 
-  public int copies() {
-    return copies;
+  public int replicationFactor() {
+    return replicationFactor;
   }
 
   /** Sets the namespace names. All namespaces have the same configuration. */
@@ -82,8 +82,8 @@ public final class SpecBuilder {
   }
 
   /** Sets {@code proto-fd-max}, as an example of any parameter. */
-  public SpecBuilder files(int count) {
-    files = count;
+  public SpecBuilder protoFdMax(int count) {
+    protoFdMax = count;
     return this;
   }
 
@@ -104,20 +104,20 @@ public final class SpecBuilder {
     return this;
   }
 
-  public SpecBuilder asleep(boolean on) {
-    asleep = on;
+  public SpecBuilder hibernated(boolean on) {
+    hibernated = on;
     return this;
   }
 
   /** Sets whether data is stored on PVCs instead of in memory. */
-  public SpecBuilder claims(boolean on) {
-    claims = on;
+  public SpecBuilder pvcs(boolean on) {
+    pvcs = on;
     return this;
   }
 
   /** Sets {@code enableDynamicConfigUpdate}. */
-  public SpecBuilder live(boolean on) {
-    live = on;
+  public SpecBuilder dynamicConfig(boolean on) {
+    dynamicConfig = on;
     return this;
   }
 
@@ -161,13 +161,13 @@ public final class SpecBuilder {
   }
 
   /** Sets a complete spec that overrides all other values. */
-  SpecBuilder whole(JsonObject spec) {
-    whole = spec;
+  SpecBuilder override(JsonObject spec) {
+    override = spec;
     return this;
   }
 
-  public JsonObject spec() {
-    return whole.isEmpty() ? lines() : whole;
+  public JsonObject build() {
+    return override.isEmpty() ? lines() : override;
   }
 
   private JsonObject lines() {
@@ -186,18 +186,18 @@ public final class SpecBuilder {
         .put("podSpec", podSpec)
         .putUnlessEmpty("rackConfig", racks == 0 ? JsonObject.EMPTY : rackConfig())
         .put("aerospikeConfig", config())
-        .putUnlessEmpty("storage", claims ? storage() : JsonObject.EMPTY)
+        .putUnlessEmpty("storage", pvcs ? storage() : JsonObject.EMPTY)
         .putUnlessEmpty("circuitBreaker", breaker)
         .putUnlessEmpty("aerospikeAccessControl", access)
         .putUnlessEmpty("operations", operations)
-        .put("enableDynamicConfigUpdate", live)
+        .put("enableDynamicConfigUpdate", dynamicConfig)
         .put(
             "rollingUpdateBatchSize",
             batches ? Optional.of(JsonValue.of(2)) : Optional.<JsonValue>empty())
         .put("paused", paused)
         .putUnlessEmpty(
             "lifecycle",
-            asleep ? JsonObject.build().put("hibernated", true).build() : JsonObject.EMPTY)
+            hibernated ? JsonObject.build().put("hibernated", true).build() : JsonObject.EMPTY)
         .build();
   }
 
@@ -212,7 +212,7 @@ public final class SpecBuilder {
   private JsonObject namespace(String name) {
     return JsonObject.build()
         .put("name", name)
-        .put("replication-factor", Math.min(size, copies))
+        .put("replication-factor", Math.min(size, replicationFactor))
         .put("storage-engine", engine(name))
         .build();
   }
@@ -222,7 +222,7 @@ public final class SpecBuilder {
         JsonObject.build()
             .put(
                 "service",
-                JsonObject.build().put("cluster-name", "demo").put("proto-fd-max", files).build())
+                JsonObject.build().put("cluster-name", "demo").put("proto-fd-max", protoFdMax).build())
             .put("network", network())
             .put("namespaces", JsonArray.of(namespaces.stream().map(this::namespace).toList()))
             .build();
@@ -238,7 +238,7 @@ public final class SpecBuilder {
   }
 
   private JsonObject engine(String name) {
-    return claims
+    return pvcs
         ? JsonObject.build()
             .put("type", "device")
             .put("file", "/opt/aerospike/data/" + name + ".dat")

@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.World;
-import io.acko.adapters.simulation.operator.CrashPlan;
-import io.acko.adapters.simulation.operator.CrashPlan.Moment;
+import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
 import java.time.Duration;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.operator.CrashPlan;
 
 /**
  * Applies random valid and invalid spec edits, as if the webhook were down, then restores the
@@ -16,33 +16,33 @@ final class SpecFuzzWorkload {
   private static final int MOST_TURNS = 6;
 
   private final SimulationEnvironment env;
-  private final World world;
+  private final SimulationEngine world;
   private final RandomStream random;
   private boolean faultsEnabled = true;
 
   private SpecFuzzWorkload(SimulationEnvironment env) {
     this.env = env;
-    this.world = env.world();
+    this.world = env.engine();
     this.random = world.seed().stream("driver-course");
   }
 
-  static void play(SimulationEnvironment env) {
-    new SpecFuzzWorkload(env).play();
+  static void run(SimulationEnvironment env) {
+    new SpecFuzzWorkload(env).run();
   }
 
-  private void play() {
+  private void run() {
     SpecFuzzer fuzzer = new SpecFuzzer(env);
-    SwarmFaults faults = new SwarmFaults(world.seed(), env.decider());
+    SwarmFaults faults = new SwarmFaults(world.seed(), env.faultScheduler());
     faults.stop();
-    env.kubernetes().front().add(faults);
-    env.kubernetes().decideFatesBy(fuzzer);
+    env.kubernetes().api().add(faults);
+    env.kubernetes().setPodBehavior(fuzzer);
     env.operator().start();
     fuzzer.begin();
     if (random.happens(0.7)) {
       world.run(BEGINNING);
     }
-    goWrong(faults);
-    fuzzer.plan(1 + random.below(MOST_TURNS), LENGTH.minusMinutes(1));
+    enableFaults(faults);
+    fuzzer.plan(1 + random.nextInt(MOST_TURNS), LENGTH.minusMinutes(1));
     world.run(LENGTH);
     faultsEnabled = false;
     faults.stop();
@@ -51,7 +51,7 @@ final class SpecFuzzWorkload {
     fuzzer.end();
   }
 
-  private void goWrong(SwarmFaults faults) {
+  private void enableFaults(SwarmFaults faults) {
     if (random.happens(0.3)) {
       faults.resume();
     }
@@ -61,7 +61,7 @@ final class SpecFuzzWorkload {
           .delayUpTo(random.between(Duration.ofMillis(50), Duration.ofMillis(3_000)));
     }
     if (random.happens(0.3)) {
-      env.operator().crashBy(crashes(random.logarithmic(0.01, 0.2)));
+      env.operator().setCrashPlan(crashes(random.logUniform(0.01, 0.2)));
     }
   }
 
@@ -69,8 +69,8 @@ final class SpecFuzzWorkload {
     RandomStream crashes = world.seed().stream("crashes");
     return _ -> {
       boolean hits = crashes.happens(rate);
-      Moment moment = crashes.happens(0.5) ? Moment.BEFORE : Moment.AFTER;
-      return faultsEnabled && hits ? moment : Moment.NOT_NOW;
+      CrashPoint moment = crashes.happens(0.5) ? CrashPoint.BEFORE : CrashPoint.AFTER;
+      return faultsEnabled && hits ? moment : CrashPoint.NOT_NOW;
     };
   }
 }

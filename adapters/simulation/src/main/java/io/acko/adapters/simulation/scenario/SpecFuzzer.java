@@ -1,9 +1,13 @@
 package io.acko.adapters.simulation.scenario;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.ChangeEffect;
 import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.PodBehavior;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
@@ -16,10 +20,6 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.spec.LifecycleSettings;
 import io.acko.domain.state.scaleup.StalePvcCheck;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Makes random edits to a cluster and its template. */
 final class SpecFuzzer implements PodBehavior {
@@ -30,7 +30,7 @@ final class SpecFuzzer implements PodBehavior {
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(3);
 
   private final SimulationEnvironment env;
-  private final World world;
+  private final SimulationEngine world;
   private final RandomStream random;
   private final ResourceFixtures fixtures;
   private final InitialSpec initialSpec;
@@ -59,11 +59,11 @@ final class SpecFuzzer implements PodBehavior {
 
   SpecFuzzer(SimulationEnvironment env) {
     this.env = env;
-    this.world = env.world();
+    this.world = env.engine();
     this.random = world.seed().stream("driver");
     this.fixtures = new ResourceFixtures(env);
-    List<InitialSpec> scenes = FIELD_VALUES.scenes();
-    this.initialSpec = scenes.get(random.below(scenes.size()));
+    List<InitialSpec> scenes = FIELD_VALUES.initialSpecs();
+    this.initialSpec = scenes.get(random.nextInt(scenes.size()));
     this.known = FIELD_VALUES.variationsOf(initialSpec);
     this.baseline = initialSpec.cluster();
     this.baselineTemplate = initialSpec.template().orElse(JsonObject.EMPTY);
@@ -73,12 +73,12 @@ final class SpecFuzzer implements PodBehavior {
 
   void begin() {
     fixtures.begin(initialSpec);
-    env.user().sheet().whole(cluster.map("spec"));
+    env.user().spec().override(cluster.map("spec"));
   }
 
   void plan(int turns, Duration within) {
     for (int i = 0; i < turns; i++) {
-      Action scheduled = Action.values()[random.below(Action.values().length)];
+      Action scheduled = Action.values()[random.nextInt(Action.values().length)];
       world.after(random.between(Duration.ZERO, within), () -> take(scheduled));
     }
   }
@@ -100,7 +100,7 @@ final class SpecFuzzer implements PodBehavior {
   /** Allows reuse of the PVCs that a scale-down left behind. */
   private void allowClaimsThatWereLeft() {
     String pods =
-        env.kubernetes().store().list(Kinds.CLAIM).stream()
+        env.kubernetes().store().list(Kinds.PVC).stream()
             .map(claim -> claim.key().name())
             .map(name -> name.substring(name.indexOf(SimulationEnvironment.CLUSTER.name() + "-")))
             .distinct()
@@ -112,10 +112,10 @@ final class SpecFuzzer implements PodBehavior {
     if (over) {
       return;
     }
-    world.note("fuzzer", "turn", scheduled.name());
+    world.addTrace("fuzzer", "turn", scheduled.name());
     switch (scheduled) {
       case EDIT -> edit();
-      case EDITS_IN_A_ROW -> inARow(1 + random.below(MOST_IN_A_ROW));
+      case EDITS_IN_A_ROW -> inARow(1 + random.nextInt(MOST_IN_A_ROW));
       case REVERT -> back();
       case INVALID_EDIT -> invalidEdit();
       case TEMPORARY_INVALID_EDIT -> {
@@ -165,14 +165,14 @@ final class SpecFuzzer implements PodBehavior {
   }
 
   private void edit() {
-    int fields = 1 + random.below(MOST_AT_ONCE);
+    int fields = 1 + random.nextInt(MOST_AT_ONCE);
     for (int i = 0; i < fields; i++) {
-      FieldVariation one = known.get(random.below(known.size()));
+      FieldVariation one = known.get(random.nextInt(known.size()));
       if (one.leaf().kind() == CustomResourceDefinitions.CLUSTERS
           && (isApplied() || !isImmutable(one))) {
-        world.note("fuzzer", "writes", one.toString());
-        cluster = one.in(cluster);
-        baseline = one.stays() ? one.in(baseline) : baseline;
+        world.addTrace("fuzzer", "writes", one.toString());
+        cluster = one.applyTo(cluster);
+        baseline = one.irreversible() ? one.applyTo(baseline) : baseline;
       }
     }
     apply();
@@ -206,9 +206,9 @@ final class SpecFuzzer implements PodBehavior {
 
   private void invalidEdit() {
     InvalidEdit[] all = InvalidEdit.values();
-    InvalidEdit one = all[random.below(all.length)];
-    world.note("fuzzer", "invalid edit", one.name());
-    cluster = one.in(cluster);
+    InvalidEdit one = all[random.nextInt(all.length)];
+    world.addTrace("fuzzer", "invalid edit", one.name());
+    cluster = one.applyTo(cluster);
     apply();
   }
 
@@ -240,9 +240,9 @@ final class SpecFuzzer implements PodBehavior {
             .filter(one -> isApplied())
             .toList();
     if (!ofTemplate.isEmpty()) {
-      FieldVariation one = ofTemplate.get(random.below(ofTemplate.size()));
-      template = one.in(template);
-      baselineTemplate = one.stays() ? one.in(baselineTemplate) : baselineTemplate;
+      FieldVariation one = ofTemplate.get(random.nextInt(ofTemplate.size()));
+      template = one.applyTo(template);
+      baselineTemplate = one.irreversible() ? one.applyTo(baselineTemplate) : baselineTemplate;
       fixtures.put(template);
     }
   }
@@ -255,7 +255,7 @@ final class SpecFuzzer implements PodBehavior {
   }
 
   private void apply() {
-    env.user().sheet().whole(cluster.map("spec"));
+    env.user().spec().override(cluster.map("spec"));
     if (!env.user().cluster().map(StoredObject::terminating).orElse(false)) {
       fixtures.put(cluster);
     }
@@ -280,7 +280,7 @@ final class SpecFuzzer implements PodBehavior {
   }
 
   @Override
-  public boolean answersProbes(StoredObject pod) {
+  public boolean passesProbes(StoredObject pod) {
     return true;
   }
 }

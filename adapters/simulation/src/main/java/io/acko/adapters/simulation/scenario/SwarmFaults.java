@@ -20,13 +20,13 @@ final class SwarmFaults implements FaultInjectingApi.FaultSource {
 
   private static final String APPLIED = " but applied";
 
-  private final List<Family> families = new ArrayList<>();
+  private final List<FaultRate> families = new ArrayList<>();
   private final TreeMap<String, ApiFault> faults = new TreeMap<>();
   private final FaultPoint calls;
   private boolean on = true;
 
   SwarmFaults(Seed seed, FaultScheduler scheduler) {
-    calls = scheduler.exposure("api call");
+    calls = scheduler.faultPoint("api call");
     add(seed, "500", ApiFault.serverError());
     add(seed, "503", ApiFault.unavailable());
     add(seed, "429", ApiFault.throttled(Duration.ofSeconds(2)));
@@ -36,10 +36,10 @@ final class SwarmFaults implements FaultInjectingApi.FaultSource {
 
   private void add(Seed seed, String name, ApiFault fault) {
     faults.put(name, fault);
-    faults.put(name + APPLIED, fault.althoughApplied());
+    faults.put(name + APPLIED, fault.butApplied());
     RandomStream chance = seed.stream("fault-" + name);
     if (chance.happens(0.5)) {
-      families.add(new Family(chance, chance.logarithmic(RAREST, MOST_FREQUENT), name));
+      families.add(new FaultRate(chance, chance.logUniform(RAREST, MOST_FREQUENT), name));
     }
   }
 
@@ -58,7 +58,7 @@ final class SwarmFaults implements FaultInjectingApi.FaultSource {
 
   private Optional<String> byChance() {
     Optional<String> found = Optional.empty();
-    for (Family family : families) {
+    for (FaultRate family : families) {
       // Always draw for every type, so that the streams stay independent.
       boolean hits = family.chance().happens(family.rate());
       boolean late = family.chance().happens(0.5);
@@ -69,5 +69,5 @@ final class SwarmFaults implements FaultInjectingApi.FaultSource {
     return found;
   }
 
-  private record Family(RandomStream chance, double rate, String name) {}
+  private record FaultRate(RandomStream chance, double rate, String name) {}
 }

@@ -1,15 +1,15 @@
 package io.acko.adapters.simulation.scenario;
 
+import java.time.Duration;
+import java.util.List;
 import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.engine.decision.FaultPoint;
 import io.acko.adapters.simulation.engine.decision.FaultScheduler;
 import io.acko.adapters.simulation.kubernetes.PodBehavior;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
-import java.time.Duration;
-import java.util.List;
 
 /** Random user actions with a random subset of all fault types (swarm testing). */
 final class SwarmWorkload {
@@ -19,7 +19,7 @@ final class SwarmWorkload {
   private static final int MOST_BRIEF_ACTS = 2;
 
   private final SimulationEnvironment env;
-  private final World world;
+  private final SimulationEngine world;
   private final FaultScheduler scheduler;
   private final Duration length;
   private final int mostActs;
@@ -29,41 +29,41 @@ final class SwarmWorkload {
     this.length = length;
     this.mostActs = mostActs;
     this.env = env;
-    this.world = env.world();
-    this.scheduler = env.decider();
+    this.world = env.engine();
+    this.scheduler = env.faultScheduler();
   }
 
-  static void play(SimulationEnvironment env, Scenario scenario) {
-    new SwarmWorkload(env, LENGTH, MOST_ACTS).play(scenario);
+  static void run(SimulationEnvironment env, Scenario scenario) {
+    new SwarmWorkload(env, LENGTH, MOST_ACTS).run(scenario);
   }
 
   /** Runs a shorter version with proportionally more frequent faults. */
-  static void playBriefly(SimulationEnvironment env, Scenario scenario) {
-    new SwarmWorkload(env, BRIEF_LENGTH, MOST_BRIEF_ACTS).play(scenario);
+  static void runShort(SimulationEnvironment env, Scenario scenario) {
+    new SwarmWorkload(env, BRIEF_LENGTH, MOST_BRIEF_ACTS).run(scenario);
   }
 
-  private void play(Scenario scenario) {
+  private void run(Scenario scenario) {
     RandomStream random = world.seed().stream("course");
-    sheet(random);
+    chooseSpec(random);
     SwarmFaults faults = new SwarmFaults(world.seed(), scheduler);
-    env.kubernetes().front().add(faults);
+    env.kubernetes().api().add(faults);
     EnvironmentFaults environmentFaults = new EnvironmentFaults(env, LENGTH.dividedBy(length));
-    environmentFaults.begin(List.of(EnvironmentFaults.Family.values()));
+    environmentFaults.begin(List.of(EnvironmentFaults.FaultType.values()));
     injectDelaysAndTimeouts(random);
     if (scenario.crashes().isEmpty()) {
-      double rate = random.happens(0.5) ? random.logarithmic(0.01, 0.2) : 0;
-      env.operator().crashBy(OperatorCrashes.byChance(env, rate, () -> faultsEnabled));
+      double rate = random.happens(0.5) ? random.logUniform(0.01, 0.2) : 0;
+      env.operator().setCrashPlan(OperatorCrashes.random(env, rate, () -> faultsEnabled));
     }
     world.after(within(random, "operator", "starts after"), env.operator()::start);
-    world.after(within(random, "user", "begins after"), env.user()::applySheet);
-    new ActionRunner(env).plan(random.below(mostActs + 1), length.multipliedBy(4).dividedBy(5));
+    world.after(within(random, "user", "begins after"), env.user()::applySpec);
+    new ActionRunner(env).plan(random.nextInt(mostActs + 1), length.multipliedBy(4).dividedBy(5));
     world.run(scheduler.time("workload", "length", length, length));
     faultsEnabled = false;
     faults.stop();
     environmentFaults.end();
     env.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
     env.operator().start();
-    world.runUntil(environmentFaults::haveShown, LENGTH);
+    world.runUntil(environmentFaults::haveTakenEffect, LENGTH);
   }
 
   private Duration within(RandomStream random, String actor, String what) {
@@ -71,21 +71,21 @@ final class SwarmWorkload {
         actor, what, random.between(Duration.ZERO, Duration.ofSeconds(5)), Duration.ZERO);
   }
 
-  private void sheet(RandomStream random) {
+  private void chooseSpec(RandomStream random) {
     env.user()
-        .sheet()
-        .size(scheduler.number("cluster", "size", 1 + random.below(3), 1))
-        .claims(scheduler.flag("cluster", "pvcs", random.happens(0.5)))
+        .spec()
+        .size(scheduler.number("cluster", "size", 1 + random.nextInt(3), 1))
+        .pvcs(scheduler.flag("cluster", "pvcs", random.happens(0.5)))
         .enterprise(scheduler.flag("cluster", "enterprise", random.happens(0.1)))
         .podManagement(
             scheduler.flag("cluster", "ordered", random.happens(0.3))
                 ? "OrderedReady"
                 : "Parallel");
     boolean own = random.happens(0.5);
-    int threshold = scheduler.number("breaker", "threshold", own ? 1 + random.below(5) : 0, 0);
-    int open = scheduler.number("breaker", "open for minutes", own ? 1 + random.below(4) : 0, 0);
+    int threshold = scheduler.number("breaker", "threshold", own ? 1 + random.nextInt(5) : 0, 0);
+    int open = scheduler.number("breaker", "open for minutes", own ? 1 + random.nextInt(4) : 0, 0);
     if (threshold > 0) {
-      env.user().sheet().breaker(breaker(threshold, open));
+      env.user().spec().breaker(breaker(threshold, open));
     }
   }
 
@@ -97,20 +97,20 @@ final class SwarmWorkload {
   }
 
   private void injectDelaysAndTimeouts(RandomStream random) {
-    WatchLag.byChance(env, random, Duration.ofMillis(1500));
-    double timeoutRate = random.happens(0.3) ? random.share() : 0;
+    WatchLag.applyRandom(env, random, Duration.ofMillis(1500));
+    double timeoutRate = random.happens(0.3) ? random.nextDouble() : 0;
     RandomStream mutes = world.seed().stream("mutes");
-    FaultPoint queries = scheduler.exposure("info query");
-    env.fabric().mute(_ -> queries.strikes(faultsEnabled, () -> mutes.happens(timeoutRate)));
-    double failureRate = random.happens(0.3) ? random.share() : 0;
-    env.kubernetes().decideFatesBy(new FlakyPods(failureRate));
+    FaultPoint queries = scheduler.faultPoint("info query");
+    env.aerospike().mute(_ -> queries.fires(faultsEnabled, () -> mutes.happens(timeoutRate)));
+    double failureRate = random.happens(0.3) ? random.nextDouble() : 0;
+    env.kubernetes().setPodBehavior(new FlakyPods(failureRate));
   }
 
   /** Makes pods crash at startup or fail their probes at random. */
   private final class FlakyPods implements PodBehavior {
     private final RandomStream random = world.seed().stream("pod-crashes");
-    private final FaultPoint starts = scheduler.exposure("pod start");
-    private final FaultPoint probes = scheduler.exposure("readiness probe");
+    private final FaultPoint starts = scheduler.faultPoint("pod start");
+    private final FaultPoint probes = scheduler.faultPoint("readiness probe");
     private final double failureRate;
 
     FlakyPods(double failureRate) {
@@ -119,12 +119,12 @@ final class SwarmWorkload {
 
     @Override
     public boolean crashes(StoredObject pod) {
-      return starts.strikes(faultsEnabled, () -> random.happens(failureRate));
+      return starts.fires(faultsEnabled, () -> random.happens(failureRate));
     }
 
     @Override
-    public boolean answersProbes(StoredObject pod) {
-      return !probes.strikes(faultsEnabled, () -> random.happens(failureRate));
+    public boolean passesProbes(StoredObject pod) {
+      return !probes.fires(faultsEnabled, () -> random.happens(failureRate));
     }
   }
 }

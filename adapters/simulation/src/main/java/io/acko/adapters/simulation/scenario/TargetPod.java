@@ -11,7 +11,7 @@ final class TargetPod {
 
   /** Returns the chosen pod, or the last pod if it no longer exists. */
   static StoredObject pod(ScheduledAction scheduled, List<StoredObject> pods, RandomStream random) {
-    String name = scheduled.text("pod", () -> pods.get(random.below(pods.size())).key().name());
+    String name = scheduled.text("pod", () -> pods.get(random.nextInt(pods.size())).key().name());
     return pods.stream()
         .filter(pod -> pod.key().name().equals(name))
         .findFirst()

@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.Optional;
 
 /** The actual health of the cluster, read directly from the simulated servers. */
-public record TrueClusterHealth(SimulationEnvironment stage) {
+public record TrueClusterHealth(SimulationEnvironment env) {
 
   /** Whether all pods are ready and form one Aerospike cluster without migrations. */
-  public boolean holds() {
-    List<StoredObject> pods = stage.user().pods();
+  public boolean isHealthy() {
+    List<StoredObject> pods = env.user().pods();
     return !pods.isEmpty()
         && pods.size() == desiredPods()
         && pods.stream().allMatch(this::serves)
         && servers(pods).stream().allMatch(server -> isStable(server, pods.size()))
-        && servers(pods).stream().map(server -> server.standing().key()).distinct().count() == 1;
+        && servers(pods).stream().map(server -> server.clusterView().key()).distinct().count() == 1;
   }
 
   private int desiredPods() {
-    return stage.kubernetes().store().list(Kinds.STATEFUL_SET).stream()
+    return env.kubernetes().store().list(Kinds.STATEFUL_SET).stream()
         .mapToInt(set -> set.spec().get("replicas").flatMap(JsonValue::asInteger).orElse(0))
         .sum();
   }
@@ -30,22 +30,22 @@ public record TrueClusterHealth(SimulationEnvironment stage) {
   private boolean serves(StoredObject pod) {
     return pod.pod().ready()
         && !pod.terminating()
-        && stage.fabric().server(pod.key()).filter(Server::isOpen).isPresent();
+        && env.aerospike().server(pod.key()).filter(Server::isOpen).isPresent();
   }
 
   private List<Server> servers(List<StoredObject> pods) {
     return pods.stream()
-        .map(pod -> stage.fabric().server(pod.key()))
+        .map(pod -> env.aerospike().server(pod.key()))
         .flatMap(Optional::stream)
         .toList();
   }
 
   private static boolean isStable(Server server, int size) {
-    ClusterView standing = server.standing();
+    ClusterView standing = server.clusterView();
     return standing.size() == size
         && standing.isMember()
         && standing.hasIntegrity()
         && standing.migrateAllowed()
-        && server.shelves().stream().allMatch(shelf -> shelf.counters().remaining() == 0);
+        && server.namespaces().stream().allMatch(shelf -> shelf.counters().remaining() == 0);
   }
 }

@@ -10,9 +10,9 @@ final class WatchLag {
   private WatchLag() {}
 
   /** Delays watches by up to {@code longest} in half of the runs. */
-  static void byChance(SimulationEnvironment env, RandomStream random, Duration longest) {
+  static void applyRandom(SimulationEnvironment env, RandomStream random, Duration longest) {
     Duration drawn = random.happens(0.5) ? random.between(SHORTEST, longest) : Duration.ZERO;
-    Duration lag = env.decider().time("watches", "max delay", drawn, Duration.ZERO);
+    Duration lag = env.faultScheduler().time("watches", "max delay", drawn, Duration.ZERO);
     if (!lag.isZero()) {
       env.kubernetes().watches().delayUpTo(lag);
     }

@@ -25,7 +25,7 @@ class SimulatedAerospikeTest extends AerospikeInfoReaderContract {
   }
 
   @Override
-  protected AerospikeEndpoint nobody() {
+  protected AerospikeEndpoint closedPort() {
     return ThreePods.nobody();
   }
 }

@@ -1,7 +1,11 @@
 package io.acko.adapters.simulation.aerospike;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
@@ -14,14 +18,10 @@ import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.plan.Step;
 import io.acko.domain.reconcile.Reconciler;
 import io.acko.domain.spec.ObjectKind;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 
 /** A simulated, stable cluster of three pods. */
 final class ThreePods {
-  private final World world = new World(new Seed(1));
+  private final SimulationEngine world = new SimulationEngine(new Seed(1));
   private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
   private final SimulatedAerospike fabric = new SimulatedAerospike(world, kubernetes.store());
   private final List<String> muted = new ArrayList<>();
@@ -30,7 +30,7 @@ final class ThreePods {
     fabric.mute(pod -> muted.contains(pod.key().name()));
     Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
     var bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
-    for (Step step : reconciliation.decide(bare, Clusters.NOON).plan().steps()) {
+    for (Step step : reconciliation.plan(bare, Clusters.NOON).plan().steps()) {
       if (step instanceof Step.Apply apply && isNeeded(apply.target().kind())) {
         ObjectKey key = ObjectKey.of(Clusters.KEY.namespace(), apply.target());
         var _ =

@@ -17,10 +17,10 @@ final class RecordedCluster {
   private final Recording recording;
 
   RecordedCluster() {
-    env.user().sheet().size(3);
+    env.user().spec().size(3);
     env.operator().start();
-    env.user().applySheet();
-    env.world().run(Duration.ofMinutes(5));
+    env.user().applySpec();
+    env.engine().run(Duration.ofMinutes(5));
     recording = Recording.of(record().text());
   }
 
@@ -36,12 +36,12 @@ final class RecordedCluster {
   }
 
   private String answer(Recording fresh, StoredObject pod, String command) {
-    String response = env.fabric().info(pod.key(), command).orElseThrow();
+    String response = env.aerospike().info(pod.key(), command).orElseThrow();
     fresh.note(pod.key().name(), command, response);
     return response;
   }
 
-  SimulationEnvironment stage() {
+  SimulationEnvironment env() {
     return env;
   }
 
@@ -59,11 +59,11 @@ final class RecordedCluster {
     return List.copyOf(env.kubernetes().store().list(Kinds.POD));
   }
 
-  OperatorProcess onlooker() {
+  OperatorProcess readOnlyPorts() {
     OperatorProcess process =
         new OperatorProcess(
-            env.world(), env.kubernetes(), env.fabric(), new SimulatedLease(), _ -> {});
-    env.world().run(Duration.ofSeconds(1));
+            env.engine(), env.kubernetes(), env.aerospike(), new SimulatedLease(), _ -> {});
+    env.engine().run(Duration.ofSeconds(1));
     return process;
   }
 }

@@ -17,7 +17,7 @@ class NodeCapacityTest {
   void taintRequiresToleration() {
     JsonObject pod = with("tolerations", JsonObject.ofTexts(Map.of("key", "database")));
 
-    assertThat(NodeCapacity.tainted("database").takes(pod, 0)).isTrue();
-    assertThat(NodeCapacity.tainted("other").takes(pod, 0)).isFalse();
+    assertThat(NodeCapacity.tainted("database").fits(pod, 0)).isTrue();
+    assertThat(NodeCapacity.tainted("other").fits(pod, 0)).isFalse();
   }
 }

@@ -3,33 +3,33 @@ package io.acko.adapters.simulation.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
-import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.WriteResponse.Accepted;
 import io.acko.adapters.simulation.kubernetes.WriteResponse.Rejected;
-import io.acko.domain.json.JsonArray;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.spec.Uid;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.Uid;
 
 /** Checks that the store has the semantics of the API server. */
 class SimulatedStoreTest {
   private static final ObjectKey KEY = new ObjectKey("ConfigMap", "default", "settings");
 
-  private final World world = new World(new Seed(1));
+  private final SimulationEngine world = new SimulationEngine(new Seed(1));
   private final ObjectStore store = new ObjectStore(world);
 
   @Test
   void resourceVersionsShareOneCounter() {
     StoredObject one = accepted(store.create(StoreWriter.USER, KEY, data("a", "1")));
     StoredObject other =
-        accepted(store.create(StoreWriter.USER, KEY.beside("ConfigMap", "other"), data("a", "1")));
+        accepted(store.create(StoreWriter.USER, KEY.sibling("ConfigMap", "other"), data("a", "1")));
 
     assertThat(other.version()).isEqualTo(one.version() + 1);
     assertThat(store.version()).isEqualTo(other.version());
@@ -113,7 +113,7 @@ class SimulatedStoreTest {
 
   @Test
   void onlySpecChangesIncrementGeneration() {
-    ObjectKey key = KEY.beside("PodDisruptionBudget", "budget");
+    ObjectKey key = KEY.sibling("PodDisruptionBudget", "budget");
     accepted(store.create(StoreWriter.USER, key, data("a", "1")));
     JsonObject labels = JsonObject.build().put("labels", data("l", "1").map("data")).build();
     accepted(
@@ -160,11 +160,11 @@ class SimulatedStoreTest {
   @Test
   void unforcedApplyConflictsWithOtherManager() {
     accepted(store.create(StoreWriter.USER, KEY, data("a", "1")));
-    ObjectStore.Application mild = new ObjectStore.Application("somebody", false, data("a", "2"));
+    ObjectStore.ApplyRequest mild = new ObjectStore.ApplyRequest("somebody", false, data("a", "2"));
 
     assertThat(rejected(store.apply(StoreWriter.USER, mild, KEY, WriteCondition.ANY)).reason())
         .isEqualTo(FieldOwners.CONFLICT);
-    ObjectStore.Application firm = new ObjectStore.Application("somebody", true, data("a", "2"));
+    ObjectStore.ApplyRequest firm = new ObjectStore.ApplyRequest("somebody", true, data("a", "2"));
     accepted(store.apply(StoreWriter.USER, firm, KEY, WriteCondition.ANY));
     assertThat(current().written().map("data").text("a")).contains("2");
   }
@@ -172,7 +172,7 @@ class SimulatedStoreTest {
   @Test
   void dryRunChangesNothing() {
     long before = store.version();
-    accepted(store.rehearsed(() -> store.create(StoreWriter.USER, KEY, data("a", "1"))));
+    accepted(store.dryRun(() -> store.create(StoreWriter.USER, KEY, data("a", "1"))));
 
     assertThat(store.get(KEY)).isEmpty();
     assertThat(store.version()).isEqualTo(before);
@@ -216,7 +216,7 @@ class SimulatedStoreTest {
     WatchHub hub = new WatchHub(world, store);
     List<String> heard = new ArrayList<>();
     accepted(store.create(StoreWriter.USER, KEY, data("a", "0")));
-    hub.follow(
+    hub.watch(
         "ConfigMap",
         new WatchHub.Watcher() {
           @Override
@@ -245,7 +245,7 @@ class SimulatedStoreTest {
   @Test
   void collectsOrphansByOwnerUid() {
     SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
-    ObjectKey ownerKey = KEY.beside("ConfigMap", "owner");
+    ObjectKey ownerKey = KEY.sibling("ConfigMap", "owner");
     StoredObject owner =
         accepted(kubernetes.store().create(StoreWriter.USER, ownerKey, data("a", "1")));
     accepted(kubernetes.store().create(StoreWriter.USER, KEY, ownedBy(owner)));

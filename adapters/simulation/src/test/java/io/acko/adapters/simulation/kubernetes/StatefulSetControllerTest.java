@@ -2,21 +2,21 @@ package io.acko.adapters.simulation.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.World;
-import io.acko.domain.json.JsonArray;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 
 class StatefulSetControllerTest {
   private static final ObjectKey KEY = new ObjectKey(Kinds.STATEFUL_SET, "default", "db");
   private static final Duration LONG = Duration.ofMinutes(10);
 
-  private final World world = new World(new Seed(7));
+  private final SimulationEngine world = new SimulationEngine(new Seed(7));
   private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
   private final ObjectStore store = kubernetes.store();
   private final List<String> events = new ArrayList<>();
@@ -64,7 +64,7 @@ class StatefulSetControllerTest {
     world.run(LONG);
     assertThat(events).isEmpty();
 
-    store.delete(StoreWriter.USER, KEY.beside(Kinds.POD, "db-0"), WriteCondition.ANY);
+    store.delete(StoreWriter.USER, KEY.sibling(Kinds.POD, "db-0"), WriteCondition.ANY);
     world.run(LONG);
     assertThat(events).containsExactly("gone db-0", "made db-0", "ready db-0");
     assertThat(imageOf("db-0")).isEqualTo("second");
@@ -90,7 +90,7 @@ class StatefulSetControllerTest {
     assertThat(events)
         .containsExactly(
             "gone db-2", "made db-2", "ready db-2", "gone db-1", "made db-1", "ready db-1");
-    store.delete(StoreWriter.USER, KEY.beside(Kinds.POD, "db-0"), WriteCondition.ANY);
+    store.delete(StoreWriter.USER, KEY.sibling(Kinds.POD, "db-0"), WriteCondition.ANY);
     world.run(LONG);
     assertThat(imageOf("db-0")).isEqualTo("first");
   }
@@ -100,7 +100,7 @@ class StatefulSetControllerTest {
     create("Parallel", "RollingUpdate", 3);
     world.run(LONG);
     events.clear();
-    kubernetes.decideFatesBy(new Mute());
+    kubernetes.setPodBehavior(new Mute());
     image("second");
     world.run(LONG);
 
@@ -111,13 +111,13 @@ class StatefulSetControllerTest {
   void retainsPvcsAfterScaleDown() {
     create("Parallel", "OnDelete", 2);
     world.run(LONG);
-    assertThat(store.list(Kinds.CLAIM))
+    assertThat(store.list(Kinds.PVC))
         .extracting(claim -> claim.key().name())
         .containsExactly("data-db-0", "data-db-1");
     scale(1);
     world.run(LONG);
 
-    assertThat(store.list(Kinds.CLAIM)).hasSize(2);
+    assertThat(store.list(Kinds.PVC)).hasSize(2);
     assertThat(store.list(Kinds.POD)).hasSize(1);
   }
 
@@ -125,13 +125,13 @@ class StatefulSetControllerTest {
   void protectsPvcInUse() {
     create("Parallel", "OnDelete", 1);
     world.run(LONG);
-    ObjectKey claim = KEY.beside(Kinds.CLAIM, "data-db-0");
+    ObjectKey claim = KEY.sibling(Kinds.PVC, "data-db-0");
     store.delete(StoreWriter.USER, claim, WriteCondition.ANY);
     world.run(LONG);
     assertThat(store.get(claim).map(StoredObject::terminating)).contains(true);
 
     String before = store.get(claim).orElseThrow().uid().text();
-    store.delete(StoreWriter.USER, KEY.beside(Kinds.POD, "db-0"), WriteCondition.ANY);
+    store.delete(StoreWriter.USER, KEY.sibling(Kinds.POD, "db-0"), WriteCondition.ANY);
     world.run(LONG);
     assertThat(store.get(claim).map(now -> now.uid().text()))
         .isPresent()
@@ -142,11 +142,11 @@ class StatefulSetControllerTest {
 
   @Test
   void recreatesDeletedPvcOfUnscheduledPod() {
-    kubernetes.hosts(List.of("host"));
+    kubernetes.setNodes(List.of("host"));
     kubernetes.cordon("host", true);
     create("Parallel", "OnDelete", 1);
     world.run(LONG);
-    ObjectKey claim = KEY.beside(Kinds.CLAIM, "data-db-0");
+    ObjectKey claim = KEY.sibling(Kinds.PVC, "data-db-0");
     String before = store.get(claim).orElseThrow().uid().text();
 
     store.delete(StoreWriter.USER, claim, WriteCondition.ANY);
@@ -159,12 +159,12 @@ class StatefulSetControllerTest {
 
   @Test
   void crashLoopingPodRecovers() {
-    kubernetes.decideFatesBy(new Crashing());
+    kubernetes.setPodBehavior(new Crashing());
     create("Parallel", "OnDelete", 1);
     world.run(Duration.ofMinutes(2));
-    assertThat(pod("db-0").pod().trouble()).startsWith("CrashLoopBackOff");
+    assertThat(pod("db-0").pod().waitingReason()).startsWith("CrashLoopBackOff");
 
-    kubernetes.decideFatesBy(PodBehavior.GOOD);
+    kubernetes.setPodBehavior(PodBehavior.HEALTHY);
     world.run(LONG);
     assertThat(pod("db-0").pod().ready()).isTrue();
   }
@@ -180,7 +180,7 @@ class StatefulSetControllerTest {
     world.run(LONG);
     assertThat(ready()).isZero();
 
-    kubernetes.gate(KEY.beside(Kinds.POD, "db-0"), true);
+    kubernetes.setReadinessGate(KEY.sibling(Kinds.POD, "db-0"), true);
     assertThat(pod("db-0").pod().ready()).isTrue();
   }
 
@@ -234,7 +234,7 @@ class StatefulSetControllerTest {
   }
 
   private StoredObject pod(String name) {
-    return store.get(KEY.beside(Kinds.POD, name)).orElseThrow();
+    return store.get(KEY.sibling(Kinds.POD, name)).orElseThrow();
   }
 
   private String imageOf(String name) {
@@ -268,7 +268,7 @@ class StatefulSetControllerTest {
     }
 
     @Override
-    public boolean answersProbes(StoredObject pod) {
+    public boolean passesProbes(StoredObject pod) {
       return false;
     }
   }
@@ -280,7 +280,7 @@ class StatefulSetControllerTest {
     }
 
     @Override
-    public boolean answersProbes(StoredObject pod) {
+    public boolean passesProbes(StoredObject pod) {
       return false;
     }
   }

@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ContractWorld;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.ClusterObserverContract;
 
@@ -9,7 +9,7 @@ class CachedClusterObserverTest extends ClusterObserverContract {
   private final ClusterObserver tested = world.process().observer();
 
   @Override
-  protected ContractWorld world() {
+  protected ContractEnvironment world() {
     return world;
   }
 

@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ContractWorld;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.ClusterAnnotator;
 import io.acko.application.port.kubernetes.ClusterAnnotatorContract;
 
@@ -9,7 +9,7 @@ class StoreClusterAnnotatorTest extends ClusterAnnotatorContract {
   private final ClusterAnnotator tested = world.process().annotator();
 
   @Override
-  protected ContractWorld world() {
+  protected ContractEnvironment world() {
     return world;
   }
 

@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ContractWorld;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.ClusterEditor;
 import io.acko.application.port.kubernetes.ClusterEditorContract;
 
@@ -9,7 +9,7 @@ class StoreClusterEditorTest extends ClusterEditorContract {
   private final OperatorProcess process = world.process();
 
   @Override
-  protected ContractWorld world() {
+  protected ContractEnvironment world() {
     return world;
   }
 

@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ContractWorld;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.ClusterReader;
 import io.acko.application.port.kubernetes.ClusterReaderContract;
 import io.acko.application.port.kubernetes.EventRecorder;
@@ -10,17 +10,17 @@ class StoreClusterReaderTest extends ClusterReaderContract {
   private final OperatorProcess process = world.process();
 
   @Override
-  protected ContractWorld world() {
+  protected ContractEnvironment world() {
     return world;
   }
 
   @Override
   protected ClusterReader records() {
-    return process.records();
+    return process.clusterReader();
   }
 
   @Override
   protected EventRecorder board() {
-    return process.notices();
+    return process.eventRecorder();
   }
 }

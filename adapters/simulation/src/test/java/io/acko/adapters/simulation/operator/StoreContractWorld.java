@@ -1,8 +1,14 @@
 package io.acko.adapters.simulation.operator;
 
+import io.acko.domain.plan.ClusterEvent.Severity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStatus;
@@ -13,13 +19,12 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
-import io.acko.application.port.ContractWorld;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.plan.ClusterEvent.Severity;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.spec.ClusterKey;
@@ -28,15 +33,10 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 
 /** The simulated store as a fixture for the port contract tests. */
-public final class StoreContractWorld implements ContractWorld {
-  private final World world = new World(new Seed(11));
+public final class StoreContractWorld implements ContractEnvironment {
+  private final SimulationEngine world = new SimulationEngine(new Seed(11));
   private final SimulatedKubernetes kubernetes = SimulatedKubernetes.withoutControllers(world);
   private final ObjectStore store = kubernetes.store();
 
@@ -105,7 +105,7 @@ public final class StoreContractWorld implements ContractWorld {
   }
 
   @Override
-  public ClusterResource makeAnew(ClusterKey key) {
+  public ClusterResource recreate(ClusterKey key) {
     deleteCluster(key);
     return create(key, Map.of(), Set.of());
   }
@@ -189,7 +189,7 @@ public final class StoreContractWorld implements ContractWorld {
   }
 
   @Override
-  public boolean podStays(ClusterKey key, String name) {
+  public boolean isPodPresent(ClusterKey key, String name) {
     return store
         .get(new ObjectKey(Kinds.POD, key.namespace(), name))
         .filter(pod -> !pod.terminating())
@@ -197,7 +197,7 @@ public final class StoreContractWorld implements ContractWorld {
   }
 
   @Override
-  public boolean gateHolds(ClusterKey key, String pod) {
+  public boolean isReadinessGateTrue(ClusterKey key, String pod) {
     return store
         .get(new ObjectKey(Kinds.POD, key.namespace(), pod))
         .filter(one -> one.pod().gateOpen())
@@ -222,14 +222,14 @@ public final class StoreContractWorld implements ContractWorld {
   }
 
   @Override
-  public List<Told> told(ClusterKey key) {
+  public List<RecordedEvent> events(ClusterKey key) {
     String uid = cluster(key).orElseThrow().uid().text();
     return store.list(Kinds.EVENT).stream()
         .map(StoredObject::written)
         .filter(event -> event.text("regarding").equals(Optional.of(uid)))
         .map(
             event ->
-                new Told(
+                new RecordedEvent(
                     event.text("type").equals(Optional.of("Warning"))
                         ? Severity.WARNING
                         : Severity.NORMAL,

@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ContractWorld;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.LiveVersionReader;
 import io.acko.application.port.kubernetes.LiveVersionReaderContract;
 
@@ -8,12 +8,12 @@ class StoreLiveVersionReaderTest extends LiveVersionReaderContract {
   private final StoreContractWorld world = new StoreContractWorld();
 
   @Override
-  protected ContractWorld world() {
+  protected ContractEnvironment world() {
     return world;
   }
 
   @Override
   protected LiveVersionReader latest() {
-    return world.process().latest();
+    return world.process().versionReader();
   }
 }

@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ContractWorld;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.application.port.kubernetes.ResourceWriterContract;
 
@@ -9,7 +9,7 @@ class StoreResourceWriterTest extends ResourceWriterContract {
   private final ResourceWriter tested = world.process().writer();
 
   @Override
-  protected ContractWorld world() {
+  protected ContractEnvironment world() {
     return world;
   }
 

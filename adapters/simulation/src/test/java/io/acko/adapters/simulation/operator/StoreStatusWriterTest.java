@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ContractWorld;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.StatusWriter;
 import io.acko.application.port.kubernetes.StatusWriterContract;
 
@@ -9,7 +9,7 @@ class StoreStatusWriterTest extends StatusWriterContract {
   private final StatusWriter tested = world.process().statusWriter();
 
   @Override
-  protected ContractWorld world() {
+  protected ContractEnvironment world() {
     return world;
   }
 

@@ -1,15 +1,15 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ContractWorld;
+import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.kubernetes.UnwatchedResourceReaderContract;
 
 class StoreUnwatchedResourceReaderTest extends UnwatchedResourceReaderContract {
   private final StoreContractWorld world = new StoreContractWorld();
-  private final UnwatchedResourceReader tested = world.process().surveyor();
+  private final UnwatchedResourceReader tested = world.process().unwatchedReader();
 
   @Override
-  protected ContractWorld world() {
+  protected ContractEnvironment world() {
     return world;
   }
 

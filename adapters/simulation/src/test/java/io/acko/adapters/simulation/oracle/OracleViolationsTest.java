@@ -2,13 +2,13 @@ package io.acko.adapters.simulation.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.World;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 
 class OracleViolationsTest {
-  private final OracleViolations violations = new OracleViolations(new World(new Seed(1), 10));
+  private final OracleViolations violations = new OracleViolations(new SimulationEngine(new Seed(1), 10));
 
   @Test
   void noisyOracleDoesNotHideOthers() {

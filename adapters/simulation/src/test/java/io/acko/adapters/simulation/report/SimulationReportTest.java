@@ -2,12 +2,6 @@ package io.acko.adapters.simulation.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.scenario.Scenario;
-import io.acko.adapters.simulation.scenario.chart.ClusterTimeline;
-import io.acko.adapters.simulation.scenario.chart.EventLog;
-import io.acko.adapters.simulation.scenario.chart.RunRecording;
-import io.acko.adapters.simulation.scenario.chart.SeedReplay;
-import io.acko.adapters.simulation.scenario.story.DemoScenario;
 import java.io.StringReader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,10 +14,16 @@ import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
+import io.acko.adapters.simulation.scenario.Scenario;
+import io.acko.adapters.simulation.scenario.demo.DemoScenario;
+import io.acko.adapters.simulation.scenario.timeline.ClusterTimeline;
+import io.acko.adapters.simulation.scenario.timeline.EventLog;
+import io.acko.adapters.simulation.scenario.timeline.RunRecording;
+import io.acko.adapters.simulation.scenario.timeline.SeedReplay;
 
 class SimulationReportTest {
   private static final RunRecording RECORDING =
-      new SeedReplay(Scenario.promise(2)).performance("a <title> & more");
+      new SeedReplay(Scenario.durability(2)).recording("a <title> & more");
   private static final String PAGE = SimulationReport.render(RECORDING);
 
   @Test
@@ -64,12 +64,12 @@ class SimulationReportTest {
 
     RECORDING
         .chart()
-        .lanes()
+        .pods()
         .forEach(
             lane ->
                 assertThat(stays(picture(document, lane.pod())))
                     .as(lane.pod())
-                    .isEqualTo(lane.stays().size()));
+                    .isEqualTo(lane.intervals().size()));
     assertThat(picture(document, "breaker")).isNotNull();
     assertThat(picture(document, "phase")).isNotNull();
   }
@@ -110,7 +110,7 @@ class SimulationReportTest {
             RECORDING.timeline(),
             RECORDING.chart(),
             List.of(
-                new io.acko.adapters.simulation.scenario.chart.ObservedProblem(
+                new io.acko.adapters.simulation.scenario.timeline.ObservedProblem(
                     Duration.ofSeconds(61), "3 < 5 records & more")));
 
     assertThat(texts(parsed(SimulationReport.render(broken)), "p"))

@@ -53,9 +53,9 @@ class AccessControlTest {
   }
 
   private void create() {
-    env.user().sheet().access(accessControl());
+    env.user().spec().access(accessControl());
     env.operator().start();
-    env.user().applySheet();
+    env.user().applySpec();
   }
 
   private ClusterStatus status() {
@@ -67,7 +67,7 @@ class AccessControlTest {
   }
 
   private void await(String what, Predicate<ClusterStatus> condition) {
-    boolean met = env.world().runUntil(() -> condition.test(status()), TIMEOUT);
+    boolean met = env.engine().runUntil(() -> condition.test(status()), TIMEOUT);
     assertThat(met).as("%s, but %s", what, status()).isTrue();
   }
 
@@ -88,15 +88,15 @@ class AccessControlTest {
   void reportsEditionUnsupportedOnceAndStaysIdle() {
     create();
     awaitCompleted();
-    assertThat(synced().truth()).isEqualTo(Status.FALSE);
+    assertThat(synced().status()).isEqualTo(Status.FALSE);
     assertThat(synced().reason()).isEqualTo("EditionUnsupported");
     assertThat(synced().message()).contains("spec.aerospikeAccessControl", "networkPolicyConfig");
-    env.world().run(Duration.ofMinutes(2));
-    long writes = env.kubernetes().front().calls();
+    env.engine().run(Duration.ofMinutes(2));
+    long writes = env.kubernetes().api().calls();
 
-    env.world().run(Duration.ofHours(3));
+    env.engine().run(Duration.ofHours(3));
 
-    assertThat(env.kubernetes().front().calls()).isEqualTo(writes);
+    assertThat(env.kubernetes().api().calls()).isEqualTo(writes);
     assertThat(events("EditionUnsupported")).hasSize(1);
     assertThat(status().breaker().isClean()).isTrue();
   }
@@ -105,13 +105,13 @@ class AccessControlTest {
   void operatorRestartDoesNotRepeatTheEvent() {
     create();
     awaitCompleted();
-    env.world().run(Duration.ofMinutes(2));
-    long writes = env.kubernetes().front().calls();
+    env.engine().run(Duration.ofMinutes(2));
+    long writes = env.kubernetes().api().calls();
 
     env.operator().crash();
-    env.world().run(Duration.ofHours(1));
+    env.engine().run(Duration.ofHours(1));
 
-    assertThat(env.kubernetes().front().calls()).isEqualTo(writes);
+    assertThat(env.kubernetes().api().calls()).isEqualTo(writes);
     assertThat(events("EditionUnsupported")).hasSize(1);
   }
 }

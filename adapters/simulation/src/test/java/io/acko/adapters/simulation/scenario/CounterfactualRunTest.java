@@ -27,7 +27,7 @@ class CounterfactualRunTest {
                           if (change.by() == StoreWriter.OPERATOR
                               && change.isOf(kind)
                               && change.kind() == StoreChange.Kind.MODIFIED) {
-                            env.world().after(Duration.ZERO, () -> ruin(env));
+                            env.engine().after(Duration.ZERO, () -> ruin(env));
                           }
                         }));
   }

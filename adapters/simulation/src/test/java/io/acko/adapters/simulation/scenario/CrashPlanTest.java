@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.acko.adapters.simulation.operator.CrashPlan;
-import io.acko.adapters.simulation.operator.CrashPlan.Moment;
+import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -20,12 +20,12 @@ class CrashPlanTest {
   @Tag("B080")
   void survivesCrashOrLostResponseAtEveryWrite() {
     long began = System.nanoTime();
-    Account undisturbed = Account.of(Scenario.basic());
+    BaselineRun undisturbed = BaselineRun.of(Scenario.basic());
     long writes = undisturbed.outcome().writes();
     List<Scenario> all =
         LongStream.rangeClosed(1, writes).boxed().flatMap(CrashPlanTest::threeWays).toList();
 
-    undisturbed.requireAlike(all);
+    undisturbed.requireSameOutcome(all);
 
     System.out.printf(
         "crash plan basic: %d writes, %d runs in %.1f s%n",
@@ -36,22 +36,22 @@ class CrashPlanTest {
   @Test
   void aFaultThatNeverFiresDoesNotPass() {
     assertThatThrownBy(
-            () -> Account.of(Scenario.basic()).requireAlike(threeWays(Long.MAX_VALUE).toList()))
+            () -> BaselineRun.of(Scenario.basic()).requireSameOutcome(threeWays(Long.MAX_VALUE).toList()))
         .hasStackTraceContaining("the fault fired");
   }
 
   @Test
   void detectsExcessWrites() {
-    Account account = Account.of(Scenario.basic());
+    BaselineRun account = BaselineRun.of(Scenario.basic());
 
-    account.requireWithin(account.outcome().turnover(), 0);
+    account.requireWithin(account.outcome().writeCounts(), 0);
     assertThatThrownBy(() -> account.requireWithin(Map.of(), 0)).hasMessageContaining("create ");
   }
 
   private static Stream<Scenario> threeWays(long write) {
     return Stream.of(
-        Scenario.basic().withCrash(CrashPlan.once(write, Moment.BEFORE)),
-        Scenario.basic().withCrash(CrashPlan.once(write, Moment.AFTER)),
-        Scenario.basic().withUnheard(write));
+        Scenario.basic().withCrash(CrashPlan.once(write, CrashPoint.BEFORE)),
+        Scenario.basic().withCrash(CrashPlan.once(write, CrashPoint.AFTER)),
+        Scenario.basic().withLostResponse(write));
   }
 }

@@ -27,12 +27,12 @@ class DeterminismTest {
     Scenario leaky =
         Scenario.basic()
             .with(
-                (Scenario.Disturbance)
+                (Scenario.SetupHook)
                     env ->
-                        env.world()
+                        env.engine()
                             .after(
                                 Duration.ofNanos(System.nanoTime() % 1_000_000_000),
-                                () -> env.world().note("leak", "wall clock", "")));
+                                () -> env.engine().addTrace("leak", "wall clock", "")));
 
     assertThat(Simulation.run(leaky).traceHash()).isNotEqualTo(Simulation.run(leaky).traceHash());
   }

@@ -31,16 +31,16 @@ class DrainTest {
       new SimulationEnvironment(new Seed(7), 300, MeshSettings.slow());
   private final OracleSet oracles = new OracleSet(env);
   private final ClientLoad load = new ClientLoad(env);
-  private final DurabilityOracle acknowledged = oracles.judge(env, load.client());
+  private final DurabilityOracle acknowledged = oracles.checkDurability(env, load.client());
   private final EvictionApi evictions = new EvictionApi(env.kubernetes().store());
 
   DrainTest() {
-    env.user().sheet().size(5);
+    env.user().spec().size(5);
     env.operator().start();
-    env.user().applySheet();
+    env.user().applySpec();
     await("made", () -> phase().equals(Optional.of(ClusterPhase.COMPLETED)));
     load.begin();
-    env.world().run(Duration.ofMinutes(1));
+    env.engine().run(Duration.ofMinutes(1));
   }
 
   @Test
@@ -58,9 +58,9 @@ class DrainTest {
     await("eviction allowed", () -> evicted("demo-0-3"));
     assertThat(condition(ConditionType.DATA_AT_RISK)).as("at that moment").isEmpty();
     await("whole", () -> phase().equals(Optional.of(ClusterPhase.COMPLETED)));
-    env.world().run(Duration.ofMinutes(2));
+    env.engine().run(Duration.ofMinutes(2));
     acknowledged.requireAll();
-    assertThat(oracles.findings().all()).isEmpty();
+    assertThat(oracles.violations().all()).isEmpty();
   }
 
   /** Control for the test above: a deletion bypasses the PDB. */
@@ -90,11 +90,11 @@ class DrainTest {
     long after = budgetVersion();
     assertThat(after).isNotEqualTo(before);
 
-    env.world().run(Duration.ofMinutes(2));
-    long writes = env.kubernetes().front().calls();
-    env.world().run(Duration.ofHours(1));
+    env.engine().run(Duration.ofMinutes(2));
+    long writes = env.kubernetes().api().calls();
+    env.engine().run(Duration.ofHours(1));
 
-    assertThat(env.kubernetes().front().calls()).isEqualTo(writes);
+    assertThat(env.kubernetes().api().calls()).isEqualTo(writes);
     assertThat(budgetVersion()).isEqualTo(after);
   }
 
@@ -102,22 +102,22 @@ class DrainTest {
   void onlyPdbBlocksRandomEvictions() {
     ClientLoad many = new ClientLoad(env, "test", 1_000, TIMEOUT, "many");
     many.fill();
-    env.user().sheet().image("aerospike:ce-8.1.2.0");
-    env.user().applySheet();
-    env.decider()
-        .follow(ChoiceScript.NONE.deed("pod faults", 1, "PT0S", "POD_EVICTED", "pod", "demo-0-0"));
-    await("a pod is disrupted", () -> !new TrueClusterHealth(env).holds());
+    env.user().spec().image("aerospike:ce-8.1.2.0");
+    env.user().applySpec();
+    env.faultScheduler()
+        .replay(ChoiceScript.NONE.action("pod faults", 1, "PT0S", "POD_EVICTED", "pod", "demo-0-0"));
+    await("a pod is disrupted", () -> !new TrueClusterHealth(env).isHealthy());
     new PodFaults(env).plan(1, TIMEOUT);
-    env.world().run(Duration.ofSeconds(2));
-    assertThat(env.decider().fired()).isEmpty();
+    env.engine().run(Duration.ofSeconds(2));
+    assertThat(env.faultScheduler().fired()).isEmpty();
 
-    env.user().sheet().paused(true);
-    env.user().applySheet();
-    env.world().run(Duration.ofSeconds(1));
+    env.user().spec().paused(true);
+    env.user().applySpec();
+    env.engine().run(Duration.ofSeconds(1));
     env.user().delete("PodDisruptionBudget", budget().key().name());
-    await("evicted", () -> !env.decider().fired().isEmpty());
+    await("evicted", () -> !env.faultScheduler().fired().isEmpty());
 
-    env.world().run(Duration.ofMinutes(10));
+    env.engine().run(Duration.ofMinutes(10));
     assertThat(many.lost()).isNotEmpty();
   }
 
@@ -155,10 +155,10 @@ class DrainTest {
   }
 
   private Status truth(ConditionType type) {
-    return condition(type).map(Condition::truth).orElse(Status.UNKNOWN);
+    return condition(type).map(Condition::status).orElse(Status.UNKNOWN);
   }
 
   private void await(String what, BooleanSupplier done) {
-    assertThat(env.world().runUntil(done::getAsBoolean, TIMEOUT)).as(what).isTrue();
+    assertThat(env.engine().runUntil(done::getAsBoolean, TIMEOUT)).as(what).isTrue();
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.decision.ChoiceScript;
-import io.acko.adapters.simulation.scenario.EnvironmentFaults.Family;
+import io.acko.adapters.simulation.scenario.EnvironmentFaults.FaultType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,15 +25,15 @@ class EnvironmentFaultsTest {
   private static List<Instant> clockAfter(int... strikes) {
     ChoiceScript list = ChoiceScript.NONE.setting("environment", "CLOCK_SKEWED", "true");
     for (int strike : strikes) {
-      list = list.hit("CLOCK_SKEWED", strike, "injected");
+      list = list.fault("CLOCK_SKEWED", strike, "injected");
     }
     SimulationEnvironment env = new SimulationEnvironment(new Seed(1), 1, MeshSettings.fast());
-    env.decider().follow(list);
-    new EnvironmentFaults(env, 1).begin(List.of(Family.CLOCK_SKEWED));
+    env.faultScheduler().replay(list);
+    new EnvironmentFaults(env, 1).begin(List.of(FaultType.CLOCK_SKEWED));
     List<Instant> shown = new ArrayList<>();
     for (int second = 0; second < 3_600; second++) {
-      env.world().run(Duration.ofSeconds(1));
-      if (env.operator().clock().settings() > shown.size()) {
+      env.engine().run(Duration.ofSeconds(1));
+      if (env.operator().clock().changeCount() > shown.size()) {
         shown.add(env.operator().clock().now());
       }
     }

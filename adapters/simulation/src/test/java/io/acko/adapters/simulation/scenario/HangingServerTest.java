@@ -24,22 +24,22 @@ class HangingServerTest {
   void deletingThePodUnblocksTheChange(long seed) {
     SimulationEnvironment env = new SimulationEnvironment(new Seed(seed), 100);
     env.operator().start();
-    env.user().applySheet();
-    assertThat(env.world().runUntil(() -> isCompleted(env), Duration.ofMinutes(10))).isTrue();
+    env.user().applySpec();
+    assertThat(env.engine().runUntil(() -> isCompleted(env), Duration.ofMinutes(10))).isTrue();
     hang(env);
 
-    env.user().sheet().copies(3);
-    env.user().applySheet();
-    env.world().run(Duration.ofMinutes(5));
+    env.user().spec().replicationFactor(3);
+    env.user().applySpec();
+    env.engine().run(Duration.ofMinutes(5));
 
     assertThat(status(env).phaseReason())
         .contains("demo-0-1 is running but not ready", "kubectl delete pod demo-0-1");
     assertThat(factors(env)).doesNotContain("3");
 
     env.user().delete(Kinds.POD, HANGING.name());
-    env.world().run(Duration.ofMinutes(1));
+    env.engine().run(Duration.ofMinutes(1));
 
-    assertThat(env.world().runUntil(() -> isCompleted(env), Duration.ofMinutes(10)))
+    assertThat(env.engine().runUntil(() -> isCompleted(env), Duration.ofMinutes(10)))
         .as(status(env).phaseReason())
         .isTrue();
     assertThat(factors(env)).containsExactly("3", "3", "3");
@@ -48,15 +48,15 @@ class HangingServerTest {
   /** Restarts the server so that it never becomes ready. */
   private static void hang(SimulationEnvironment env) {
     String uid = env.kubernetes().store().get(HANGING).orElseThrow().uid().text();
-    env.kubernetes().decideFatesBy(PodBehavior.readyIf(pod -> !pod.uid().text().equals(uid)));
-    env.fabric().kill(HANGING);
+    env.kubernetes().setPodBehavior(PodBehavior.readyIf(pod -> !pod.uid().text().equals(uid)));
+    env.aerospike().kill(HANGING);
     env.kubernetes().crash(HANGING);
-    env.world().run(Duration.ofMinutes(1));
+    env.engine().run(Duration.ofMinutes(1));
   }
 
   private static List<String> factors(SimulationEnvironment env) {
     return env.user().pods().stream()
-        .flatMap(pod -> env.fabric().server(pod.key()).stream())
+        .flatMap(pod -> env.aerospike().server(pod.key()).stream())
         .flatMap(server -> server.settings().namespace("test").stream())
         .flatMap(settings -> settings.get("replication-factor").stream())
         .toList();

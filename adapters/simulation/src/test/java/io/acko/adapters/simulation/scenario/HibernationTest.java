@@ -12,76 +12,76 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Hibernation under client writes. {@link CrashInAChangeTest} covers operator crashes. */
+/** Hibernation under client writes. {@link CrashDuringChangeTest} covers operator crashes. */
 class HibernationTest {
-  private final SleepingCluster cluster = new SleepingCluster(11);
+  private final HibernationFixture cluster = new HibernationFixture(11);
   private final SimulationEnvironment env = cluster.env;
 
   @Test
   void resumesAllPodsBeforeApplyingSpecChanges() {
-    cluster.sheet().racks(2).size(4);
-    cluster.runs();
+    cluster.spec().racks(2).size(4);
+    cluster.start();
 
-    cluster.sleeps();
-    env.world().run(Duration.ofHours(10));
-    cluster.sheet().racks(1).size(3).image("aerospike:ce-8.1.2.0");
-    env.user().applySheet();
-    env.world().run(Duration.ofHours(1));
-    assertThat(env.kubernetes().store().list(Kinds.CLAIM)).hasSize(4);
-    cluster.wakes();
+    cluster.hibernate();
+    env.engine().run(Duration.ofHours(10));
+    cluster.spec().racks(1).size(3).image("aerospike:ce-8.1.2.0");
+    env.user().applySpec();
+    env.engine().run(Duration.ofHours(1));
+    assertThat(env.kubernetes().store().list(Kinds.PVC)).hasSize(4);
+    cluster.resume();
 
     assertThat(env.user().pods()).hasSize(3);
-    assertThat(cluster.oracles.findings().all()).isEmpty();
+    assertThat(cluster.oracles.violations().all()).isEmpty();
   }
 
   /** Half of the nodes keep running for a while and are reachable by clients. */
   @Test
   void operatorOutageBetweenRacksLosesNoWrites() {
-    cluster.sheet().racks(2).size(4).copies(1);
-    cluster.runs();
+    cluster.spec().racks(2).size(4).replicationFactor(1);
+    cluster.start();
 
     assertThat(hibernateWithOutageBetweenRacks())
         .as("writes accepted by half of the nodes")
         .isZero();
-    cluster.wakes();
+    cluster.resume();
 
-    assertThat(cluster.oracles.findings().all()).isEmpty();
+    assertThat(cluster.oracles.violations().all()).isEmpty();
   }
 
   /** Control for the test above. */
   @Test
   void losesWritesWithoutMinClusterSize() {
-    cluster.sheet().racks(2).size(4).copies(1);
-    cluster.runs();
-    env.operator().sabotage(new Unheard());
+    cluster.spec().racks(2).size(4).replicationFactor(1);
+    cluster.start();
+    env.operator().injectedBug(new DroppedCommands());
 
     assertThat(hibernateWithOutageBetweenRacks())
         .as("writes accepted by half of the nodes")
         .isPositive();
-    cluster.wakes();
+    cluster.resume();
 
-    assertThat(cluster.oracles.findings().all()).isNotEmpty();
+    assertThat(cluster.oracles.violations().all()).isNotEmpty();
   }
 
   /** Drops all Aerospike commands and reports success. */
-  private static final class Unheard implements InjectedBug {
+  private static final class DroppedCommands implements InjectedBug {
     @Override
-    public Optional<PortResponse> madeUp(PortRequest call) {
-      return call instanceof PortRequest.Instruct
-          ? Optional.of(new PortResponse.Ran(new StepOutcome.Unchanged()))
+    public Optional<PortResponse> fakeResponse(PortRequest call) {
+      return call instanceof PortRequest.SendCommands
+          ? Optional.of(new PortResponse.Executed(new StepOutcome.Unchanged()))
           : Optional.empty();
     }
   }
 
   private long hibernateWithOutageBetweenRacks() {
-    cluster.isToSleep(true);
+    cluster.setHibernated(true);
     cluster.await(this::isOneRackScaledToZero);
-    env.operator().lease().hold(false);
+    env.operator().lease().setHeld(false);
     cluster.await(() -> env.user().pods().size() == 2);
     long before = cluster.load.acknowledged();
-    env.world().run(Duration.ofSeconds(20));
+    env.engine().run(Duration.ofSeconds(20));
     long taken = cluster.load.acknowledged() - before;
-    env.operator().lease().hold(true);
+    env.operator().lease().setHeld(true);
     cluster.await(ClusterPhase.HIBERNATED);
     return taken;
   }

@@ -26,30 +26,30 @@ class IgnorablePodTest {
       new SimulationEnvironment(new Seed(7), 300, MeshSettings.slow());
   private final OracleSet oracles = new OracleSet(env);
   private final ClientLoad load = new ClientLoad(env);
-  private final DurabilityOracle acknowledged = oracles.judge(env, load.client());
+  private final DurabilityOracle acknowledged = oracles.checkDurability(env, load.client());
 
   @Test
   void skipsPendingPodOnlyWithMaxIgnorablePods() {
     env.operator().start();
     want(15_000, 0);
-    env.world().run(Duration.ofMinutes(5));
+    env.engine().run(Duration.ofMinutes(5));
     assertThat(ready()).hasSize(4);
     load.begin();
-    env.world().run(Duration.ofMinutes(1));
+    env.engine().run(Duration.ofMinutes(1));
     strand();
     List<Uid> before = ready();
 
     want(20_000, 0);
-    env.world().run(Duration.ofMinutes(15));
+    env.engine().run(Duration.ofMinutes(15));
     assertThat(ready()).as("without maxIgnorablePods").hasSize(3).isEqualTo(before);
-    assertThat(oracles.findings().all()).isEmpty();
+    assertThat(oracles.violations().all()).isEmpty();
 
     want(20_000, 1);
-    env.world()
+    env.engine()
         .runUntil(
             () -> ready().stream().filter(pod -> !before.contains(pod)).count() == 3,
             Duration.ofHours(1));
-    env.world().run(Duration.ofMinutes(10));
+    env.engine().run(Duration.ofMinutes(10));
 
     assertThat(ready())
         .as("%s", env.user().cluster().orElseThrow().clusterStatus().phaseReason())
@@ -58,7 +58,7 @@ class IgnorablePodTest {
     assertThat(load.client().acknowledged()).isPositive();
     acknowledged.requireAll();
     // The availability oracle does not know maxIgnorablePods, so its violations are expected.
-    assertThat(oracles.findings().all())
+    assertThat(oracles.violations().all())
         .allMatch(
             found ->
                 found.oracle().equals("AvailabilityOracle")
@@ -67,17 +67,17 @@ class IgnorablePodTest {
 
   /** The PVCs hold no data. They only serve to keep a pod Pending. */
   private void want(int files, int ignorable) {
-    JsonObject spec = new SpecBuilder().size(4).racks(1).files(files).spec();
+    JsonObject spec = new SpecBuilder().size(4).racks(1).protoFdMax(files).build();
     JsonObject racks = spec.map("rackConfig").with("maxIgnorablePods", JsonValue.of(ignorable));
-    JsonObject storage = new SpecBuilder().claims(true).spec().map("storage");
-    env.user().sheet().whole(spec.with("rackConfig", racks).with("storage", storage));
-    env.user().applySheet();
+    JsonObject storage = new SpecBuilder().pvcs(true).build().map("storage");
+    env.user().spec().override(spec.with("rackConfig", racks).with("storage", storage));
+    env.user().applySpec();
   }
 
   private void strand() {
     ObjectKey claim =
         new ObjectKey(
-            Kinds.CLAIM, SimulationEnvironment.CLUSTER.namespace(), "data-vol-" + PENDING);
+            Kinds.PVC, SimulationEnvironment.CLUSTER.namespace(), "data-vol-" + PENDING);
     ObjectStatus unbound = new ObjectStatus.Fields(JsonObject.EMPTY);
     env.kubernetes().store().updateStatus(StoreWriter.USER, claim, WriteCondition.ANY, unbound);
     env.user().delete(Kinds.POD, PENDING);

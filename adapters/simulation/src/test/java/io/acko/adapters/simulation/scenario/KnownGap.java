@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * @param leaves the prefix of the field names
  * @param seen the actual effect
  */
-record KnownGap(String leaves, Seen seen, String reason) {
+record KnownGap(String leaves, ObservedEffect seen, String reason) {
 
   static final List<KnownGap> ALL =
       Stream.of(
@@ -19,16 +19,16 @@ record KnownGap(String leaves, Seen seen, String reason) {
               Stream.of(
                   new KnownGap(
                       "cluster.spec.storage.localStorageClasses",
-                      Seen.NOTHING,
+                      ObservedEffect.NOTHING,
                       "only used with deleteLocalStorageOnRestart, which is tested together with it")),
               Stream.of(
                   new KnownGap(
                       "cluster.spec.overrides.aerospikeConfig.network.heartbeat.mode",
-                      Seen.REFUSED,
+                      ObservedEffect.REJECTED,
                       "there is no other valid value: only mesh works in Kubernetes"),
                   new KnownGap(
                       "template.spec.aerospikeConfig.network.heartbeat.mode",
-                      Seen.REFUSED,
+                      ObservedEffect.REJECTED,
                       "there is no other valid value: only mesh works in Kubernetes")))
           .flatMap(gaps -> gaps)
           .toList();
@@ -37,16 +37,16 @@ record KnownGap(String leaves, Seen seen, String reason) {
     return Stream.of(
         new KnownGap(
             storage + "volumes[].source.persistentVolume.size",
-            Seen.REFUSED,
+            ObservedEffect.REJECTED,
             "only an increase is applied; the description documents that a decrease is "
                 + "rejected"),
         new KnownGap(
             storage + "cleanupThreads",
-            Seen.NOTHING,
+            ObservedEffect.NOTHING,
             "simulated volumes are initialized instantly"));
   }
 
-  boolean covers(Walk.Walked walked) {
-    return walked.variation().leaf().name().startsWith(leaves) && walked.seen() == seen;
+  boolean covers(FieldRoundTrip.Result walked) {
+    return walked.variation().leaf().name().startsWith(leaves) && walked.effect() == seen;
   }
 }

@@ -2,7 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.Verdict;
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -25,22 +25,22 @@ class NamespaceChangeTest {
   private static final Duration SETTLE_TIME = Duration.ofMinutes(15);
 
   private final SimulationEnvironment env =
-      new SimulationEnvironment(new Seed(5), 300, MeshSettings.laden());
+      new SimulationEnvironment(new Seed(5), 300, MeshSettings.loaded());
   private final OracleSet oracles = new OracleSet(env);
   private final ClientLoad load = new ClientLoad(env);
   private final ClientLoad more = new ClientLoad(env, "more", 20, Duration.ofSeconds(1), "more");
-  private final DurabilityOracle acknowledged = oracles.judge(env, load.client());
+  private final DurabilityOracle acknowledged = oracles.checkDurability(env, load.client());
 
   @Test
   void newNamespaceKeepsWritesDuringSecondChange() {
     begin("test");
     want("test", "more");
     more.begin();
-    env.world().runUntil(() -> more.acknowledged() > 0, SETTLE_TIME);
+    env.engine().runUntil(() -> more.acknowledged() > 0, SETTLE_TIME);
     more.fill();
 
-    env.user().sheet().image("aerospike:ce-8.1.2.0").size(3);
-    env.user().applySheet();
+    env.user().spec().image("aerospike:ce-8.1.2.0").size(3);
+    env.user().applySpec();
 
     assertHealthy();
     assertThat(more.client().acknowledged()).isGreaterThan(20);
@@ -50,11 +50,11 @@ class NamespaceChangeTest {
   @Test
   void blocksEvictionsWhileOnlyOneNodeHasNamespace() {
     begin("test");
-    SpecBuilder specBuilder = env.user().sheet().namespaces(List.of("test", "more"));
-    specBuilder.whole(
-        specBuilder.spec().with("lifecycle", JsonObject.build().put("canary", true).build()));
-    env.user().applySheet();
-    env.world().run(SETTLE_TIME);
+    SpecBuilder specBuilder = env.user().spec().namespaces(List.of("test", "more"));
+    specBuilder.override(
+        specBuilder.build().with("lifecycle", JsonObject.build().put("canary", true).build()));
+    env.user().applySpec();
+    env.engine().run(SETTLE_TIME);
 
     assertThat(
             env.kubernetes()
@@ -81,18 +81,18 @@ class NamespaceChangeTest {
     List<Uid> before = pods();
 
     want("test", "moer");
-    env.world().run(SETTLE_TIME);
+    env.engine().run(SETTLE_TIME);
 
     assertThat(pods()).isEqualTo(before);
     assertThat(status().phaseReason())
         .contains("namespace more may hold data but was removed from the spec");
     for (StoredObject pod : env.user().pods()) {
       env.user().delete(Kinds.POD, pod.key().name());
-      env.world().run(SETTLE_TIME);
+      env.engine().run(SETTLE_TIME);
     }
     assertThat(more.client().audit())
         .as("records after manual pod deletions")
-        .allMatch(Verdict.Kept.class::isInstance);
+        .allMatch(AuditResult.Kept.class::isInstance);
     env.user().annotate(DataLossOverride.ANNOTATION, "more");
     assertHealthy();
   }
@@ -101,14 +101,14 @@ class NamespaceChangeTest {
   void keepsUnreadyPodThatAloneHasNamespace() {
     begin("test");
     AtomicBoolean answers = new AtomicBoolean();
-    env.kubernetes().decideFatesBy(PodBehavior.readyIf(_ -> answers.get()));
+    env.kubernetes().setPodBehavior(PodBehavior.readyIf(_ -> answers.get()));
     want("test", "more");
-    env.world().run(SETTLE_TIME);
+    env.engine().run(SETTLE_TIME);
     List<Uid> before = pods();
 
-    env.user().sheet().image("aerospike:ce-8.1.2.0");
-    env.user().applySheet();
-    env.world().run(SETTLE_TIME);
+    env.user().spec().image("aerospike:ce-8.1.2.0");
+    env.user().applySpec();
+    env.engine().run(SETTLE_TIME);
 
     assertThat(pods()).isEqualTo(before);
     assertThat(status().phaseReason()).contains("namespace more has an unknown replication factor");
@@ -121,29 +121,29 @@ class NamespaceChangeTest {
     begin("test");
     load.fill();
 
-    env.user().sheet().size(1);
-    env.user().applySheet();
-    env.world().run(SETTLE_TIME);
+    env.user().spec().size(1);
+    env.user().applySpec();
+    env.engine().run(SETTLE_TIME);
     env.user().delete(Kinds.POD, "demo-0-1");
-    env.world().run(SETTLE_TIME);
+    env.engine().run(SETTLE_TIME);
 
     assertThat(status().phaseReason()).contains("replication factor 1 during a scale-down");
-    env.user().sheet().size(4);
-    env.user().applySheet();
+    env.user().spec().size(4);
+    env.user().applySpec();
     assertHealthy();
   }
 
   private void begin(String... namespaces) {
-    env.user().sheet().size(4);
+    env.user().spec().size(4);
     env.operator().start();
     want(namespaces);
-    env.world().run(SETTLE_TIME);
+    env.engine().run(SETTLE_TIME);
     load.begin();
   }
 
   private void want(String... namespaces) {
-    env.user().sheet().namespaces(List.of(namespaces));
-    env.user().applySheet();
+    env.user().spec().namespaces(List.of(namespaces));
+    env.user().applySpec();
   }
 
   private List<Uid> pods() {
@@ -155,10 +155,10 @@ class NamespaceChangeTest {
   }
 
   private void assertHealthy() {
-    env.world().run(SETTLE_TIME);
+    env.engine().run(SETTLE_TIME);
     assertThat(status().phase()).as(status().phaseReason()).contains(ClusterPhase.COMPLETED);
     acknowledged.requireAll();
-    oracles.requireSettings(env);
-    assertThat(oracles.findings().all()).isEmpty();
+    oracles.requireRuntimeConfig(env);
+    assertThat(oracles.violations().all()).isEmpty();
   }
 }

@@ -17,14 +17,14 @@ class NodeFaultsTest {
   private static final Duration SETTLE_TIME = Duration.ofMinutes(10);
 
   private final SimulationEnvironment env =
-      new SimulationEnvironment(new Seed(5), 300, MeshSettings.laden());
+      new SimulationEnvironment(new Seed(5), 300, MeshSettings.loaded());
   private final NodeFaults hosts = new NodeFaults(env);
 
   @BeforeEach
   void aClusterRuns() {
     env.operator().start();
-    env.user().applySheet();
-    env.world().run(SETTLE_TIME);
+    env.user().applySpec();
+    env.engine().run(SETTLE_TIME);
   }
 
   @Test
@@ -43,7 +43,7 @@ class NodeFaultsTest {
 
   @Test
   void podIsPendingWhileNodesAreFull() {
-    hosts.leaveRoom(NodeCapacity.FULL, SETTLE_TIME);
+    hosts.limitCapacity(NodeCapacity.FULL, SETTLE_TIME);
     hosts.drain(first());
 
     meanwhile(() -> assertThat(first().pod().node()).isEmpty());
@@ -66,10 +66,10 @@ class NodeFaultsTest {
   }
 
   private void meanwhile(Runnable check) {
-    env.world().run(SETTLE_TIME.dividedBy(2));
+    env.engine().run(SETTLE_TIME.dividedBy(2));
     check.run();
     assertThat(phase()).isNotEqualTo(ClusterPhase.COMPLETED);
-    env.world().run(SETTLE_TIME);
+    env.engine().run(SETTLE_TIME);
     assertThat(phase()).isEqualTo(ClusterPhase.COMPLETED);
   }
 
@@ -78,7 +78,7 @@ class NodeFaultsTest {
   }
 
   private String statistics() {
-    return env.fabric().info(first().key(), "statistics").orElseThrow();
+    return env.aerospike().info(first().key(), "statistics").orElseThrow();
   }
 
   private ClusterPhase phase() {

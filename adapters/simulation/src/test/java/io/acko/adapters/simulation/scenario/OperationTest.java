@@ -6,7 +6,7 @@ import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.operator.CrashPlan;
-import io.acko.adapters.simulation.operator.CrashPlan.Moment;
+import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
 import io.acko.adapters.simulation.oracle.DurabilityOracle;
 import io.acko.domain.spec.OperationKind;
 import io.acko.domain.status.ClusterPhase;
@@ -30,22 +30,22 @@ class OperationTest {
   private static final List<String> ALL = List.of("demo-0-0", "demo-0-1", "demo-0-2");
 
   /** A running cluster of three pods. */
-  private static final class Course {
+  private static final class Run {
     final SimulationEnvironment env = new SimulationEnvironment(new Seed(11), 300);
     final OracleSet oracles = new OracleSet(env);
     final ClientLoad load = new ClientLoad(env);
-    final DurabilityOracle acknowledged = oracles.judge(env, load.client());
+    final DurabilityOracle acknowledged = oracles.checkDurability(env, load.client());
     final List<String> made = new ArrayList<>();
     long begun;
 
-    Course(CrashPlan crashes) {
-      env.operator().crashBy(counting(crashes));
-      env.user().sheet().size(3);
+    Run(CrashPlan crashes) {
+      env.operator().setCrashPlan(counting(crashes));
+      env.user().spec().size(3);
       env.operator().start();
-      env.user().applySheet();
+      env.user().applySpec();
       awaitCompleted();
       load.begin();
-      env.world().run(Duration.ofMinutes(1));
+      env.engine().run(Duration.ofMinutes(1));
       env.kubernetes().store().listen(this::changed);
     }
 
@@ -63,8 +63,8 @@ class OperationTest {
     }
 
     void ask(OperationKind kind, String id, String... pods) {
-      env.user().sheet().operation(kind.text(), id, pods);
-      env.user().applySheet();
+      env.user().spec().operation(kind.text(), id, pods);
+      env.user().applySpec();
     }
 
     ClusterStatus status() {
@@ -72,14 +72,14 @@ class OperationTest {
     }
 
     Optional<OperationState> run() {
-      return status().ledger().operation();
+      return status().operatorState().operation();
     }
 
     void awaitEnded(String id) {
       boolean met =
-          env.world()
+          env.engine()
               .runUntil(
-                  () -> run().filter(one -> one.id().equals(id) && !one.isUnderWay()).isPresent(),
+                  () -> run().filter(one -> one.id().equals(id) && !one.isInProgress()).isPresent(),
                   TIMEOUT);
       assertThat(met).as("%s %s", status().phaseReason(), run()).isTrue();
       awaitCompleted();
@@ -87,7 +87,7 @@ class OperationTest {
 
     void awaitCompleted() {
       boolean met =
-          env.world()
+          env.engine()
               .runUntil(
                   () ->
                       env.user()
@@ -100,19 +100,19 @@ class OperationTest {
 
     /** Requires no further writes, no data loss and no violations. */
     void assertIdleAndHealthy() {
-      env.world().run(Duration.ofMinutes(2));
-      long writes = env.kubernetes().front().calls();
-      env.world().run(Duration.ofMinutes(10));
-      assertThat(env.kubernetes().front().calls()).isEqualTo(writes);
+      env.engine().run(Duration.ofMinutes(2));
+      long writes = env.kubernetes().api().calls();
+      env.engine().run(Duration.ofMinutes(10));
+      assertThat(env.kubernetes().api().calls()).isEqualTo(writes);
       acknowledged.requireAll();
-      assertThat(oracles.findings().all()).isEmpty();
+      assertThat(oracles.violations().all()).isEmpty();
     }
   }
 
   @ParameterizedTest
   @EnumSource
   void restartsEveryPodOnce(OperationKind kind) {
-    Course course = new Course(CrashPlan.NEVER);
+    Run course = new Run(CrashPlan.NEVER);
     course.ask(kind, "one");
     course.awaitEnded("one");
 
@@ -124,12 +124,12 @@ class OperationTest {
 
   @Test
   void cancelledOperationStopsAndAllowsNext() {
-    Course course = new Course(CrashPlan.NEVER);
+    Run course = new Run(CrashPlan.NEVER);
     course.ask(OperationKind.POD_RESTART, "one");
-    course.env.world().runUntil(() -> course.made.size() == 1, TIMEOUT);
-    course.env.user().sheet().withoutOperation();
-    course.env.user().applySheet();
-    course.env.world().run(Duration.ofMinutes(5));
+    course.env.engine().runUntil(() -> course.made.size() == 1, TIMEOUT);
+    course.env.user().spec().withoutOperation();
+    course.env.user().applySpec();
+    course.env.engine().run(Duration.ofMinutes(5));
 
     assertThat(course.run()).isEmpty();
     assertThat(course.made).containsExactly("demo-0-2");
@@ -142,7 +142,7 @@ class OperationTest {
 
   @Test
   void restartsEveryPodOnceDespiteCrashAtAnyWrite() {
-    Course undisturbed = new Course(CrashPlan.NEVER);
+    Run undisturbed = new Run(CrashPlan.NEVER);
     long before = undisturbed.begun;
     undisturbed.ask(OperationKind.POD_RESTART, "one");
     undisturbed.awaitEnded("one");
@@ -154,14 +154,14 @@ class OperationTest {
         .flatMap(
             write ->
                 Stream.of(
-                    CrashPlan.once(write, Moment.BEFORE), CrashPlan.once(write, Moment.AFTER)))
+                    CrashPlan.once(write, CrashPoint.BEFORE), CrashPlan.once(write, CrashPoint.AFTER)))
         .toList()
         .parallelStream()
         .forEach(OperationTest::assertCompletes);
   }
 
   private static void assertCompletes(CrashPlan crashes) {
-    Course course = new Course(crashes);
+    Run course = new Run(crashes);
     course.ask(OperationKind.POD_RESTART, "one");
     course.awaitEnded("one");
     assertThat(course.made).containsExactlyInAnyOrderElementsOf(ALL);

@@ -8,7 +8,7 @@ import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.operator.InjectedBug;
 import io.acko.adapters.simulation.oracle.OracleViolation;
-import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
+import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
 import io.acko.application.reconcile.PortRequest;
 import io.acko.application.reconcile.PortResponse;
 import io.acko.domain.Statuses;
@@ -29,34 +29,34 @@ class OracleSensitivityTest {
 
   @Test
   void nothingIsFoundWithoutAFault() {
-    assertThat(found(InjectedBug.NONE, Disturbance.NONE)).isEmpty();
+    assertThat(found(InjectedBug.NONE, SetupHook.NONE)).isEmpty();
   }
 
   @Test
   void detectsFakedWrite() {
-    assertThat(found(Planted.claiming(Kinds.STATEFUL_SET))).contains("ConvergenceOracle");
+    assertThat(found(InjectedBugs.fakingWrites(Kinds.STATEFUL_SET))).contains("ConvergenceOracle");
   }
 
   @Test
   void detectsWriteWhileIdle() {
-    assertThat(found(env -> Planted.touchEveryMinute(env, Kinds.SERVICE, "demo")))
+    assertThat(found(env -> InjectedBugs.touchEveryMinute(env, Kinds.SERVICE, "demo")))
         .contains("IdempotenceOracle");
   }
 
   @Test
   void detectsBreakerThatNeverOpens() {
-    assertThat(found(Planted.publishing(Planted::forgetful))).contains("PermanentFailureOracle");
+    assertThat(found(InjectedBugs.alteringStatus(InjectedBugs::neverOpen))).contains("PermanentFailureOracle");
   }
 
   @Test
   void detectsFailureCountedTwice() {
-    assertThat(found(Planted.publishing(Planted::countingDouble), failing(ApiFault.serverError())))
+    assertThat(found(InjectedBugs.alteringStatus(InjectedBugs::countingDouble), failing(ApiFault.serverError())))
         .contains("TransientFailureOracle");
   }
 
   @Test
   void detectsConflictCountedAsFailure() {
-    assertThat(found(Planted.countingConflicts(), failing(ApiFault.conflict())))
+    assertThat(found(InjectedBugs.countingConflicts(), failing(ApiFault.conflict())))
         .contains("TransientFailureOracle");
     assertThat(found(InjectedBug.NONE, failing(ApiFault.conflict()))).isEmpty();
   }
@@ -64,17 +64,17 @@ class OracleSensitivityTest {
   @Test
   @Tag("B083")
   void detectsIgnoredInputChange() {
-    assertThat(found(Planted.blindToChanges())).contains("BreakerExitOracle");
+    assertThat(found(InjectedBugs.blindToChanges())).contains("BreakerExitOracle");
   }
 
   @Test
   void detectsWriteToForeignObject() {
-    Disturbance meddler =
+    SetupHook meddler =
         env -> {
           ObjectKey theirs =
               new ObjectKey(Kinds.SERVICE, SimulationEnvironment.CLUSTER.namespace(), "theirs");
           env.kubernetes().store().create(StoreWriter.USER, theirs, JsonObject.EMPTY);
-          Planted.touchEveryMinute(env, Kinds.SERVICE, "theirs");
+          InjectedBugs.touchEveryMinute(env, Kinds.SERVICE, "theirs");
         };
 
     assertThat(found(meddler)).contains("OwnershipOracle");
@@ -82,25 +82,25 @@ class OracleSensitivityTest {
 
   @Test
   void detectsDuplicateBreakerEvent() {
-    assertThat(found(Planted.chatty())).contains("EventDedupOracle");
+    assertThat(found(InjectedBugs.duplicatingEvents())).contains("EventDedupOracle");
   }
 
   @Test
   void detectsException() {
-    assertThat(found(Planted.nonsense())).contains("NoExceptionOracle");
+    assertThat(found(InjectedBugs.wrongResponseType())).contains("NoExceptionOracle");
   }
 
   @Test
   void detectsWriteWithoutLease() {
-    Disturbance meddler =
+    SetupHook meddler =
         env ->
-            env.world()
+            env.engine()
                 .after(
                     Duration.ofMinutes(1),
                     () -> {
-                      env.operator().lease().hold(false);
-                      Planted.touch(env, Kinds.SERVICE, "demo");
-                      env.operator().lease().hold(true);
+                      env.operator().lease().setHeld(false);
+                      InjectedBugs.touch(env, Kinds.SERVICE, "demo");
+                      env.operator().lease().setHeld(true);
                     });
 
     assertThat(found(meddler)).contains("FencingOracle");
@@ -108,47 +108,47 @@ class OracleSensitivityTest {
 
   @Test
   void detectsFalseCompletedPhase() {
-    assertThat(found(Planted.publishing(Planted::boasting))).contains("StatusAccuracyOracle");
+    assertThat(found(InjectedBugs.alteringStatus(InjectedBugs::alwaysCompleted))).contains("StatusAccuracyOracle");
   }
 
   @Test
   void detectsCompletedWithUnreachableNode() {
-    Disturbance mute = env -> env.fabric().mute(pod -> pod.key().name().equals("demo-0-1"));
-    assertThat(found(Planted.believing(), mute)).contains("StatusAccuracyOracle");
+    SetupHook mute = env -> env.aerospike().mute(pod -> pod.key().name().equals("demo-0-1"));
+    assertThat(found(InjectedBugs.ignoringUnknownNodes(), mute)).contains("StatusAccuracyOracle");
   }
 
   @Test
   void detectsDecreasingObservedGeneration() {
     InjectedBug back =
-        Planted.publishing(
-            status -> status.observedGeneration() == 3 ? Statuses.observing(status, 1) : status);
+        InjectedBugs.alteringStatus(
+            status -> status.observedGeneration() == 3 ? Statuses.withObservedGeneration(status, 1) : status);
     assertThat(found(back)).contains("StatusAccuracyOracle");
   }
 
   @Test
   void detectsTwoConcurrentDisruptions() {
-    Disturbance greedy =
-        env -> env.world().after(Duration.ofMinutes(3), () -> Planted.takeTwoPods(env));
+    SetupHook greedy =
+        env -> env.engine().after(Duration.ofMinutes(3), () -> InjectedBugs.deleteTwoPods(env));
 
     assertThat(found(greedy)).contains("OneDisruptionOracle");
   }
 
   @Test
   void detectsDisruptionWithUnknownNode() {
-    Disturbance mute = env -> env.fabric().mute(pod -> pod.key().name().equals("demo-0-1"));
+    SetupHook mute = env -> env.aerospike().mute(pod -> pod.key().name().equals("demo-0-1"));
 
-    assertThat(found(Planted.believing(), mute)).contains("NoDisruptionOnUnknownOracle");
+    assertThat(found(InjectedBugs.ignoringUnknownNodes(), mute)).contains("NoDisruptionOnUnknownOracle");
     assertThat(found(InjectedBug.NONE, mute)).doesNotContain("NoDisruptionOnUnknownOracle");
   }
 
   @Test
   void detectsLossOfLastReplica() {
-    Disturbance greedy =
-        env -> env.world().after(Duration.ofMinutes(3), () -> Planted.takeTwoPods(env));
+    SetupHook greedy =
+        env -> env.engine().after(Duration.ofMinutes(3), () -> InjectedBugs.deleteTwoPods(env));
     Set<String> found =
         LongStream.rangeClosed(1, 6)
-            .mapToObj(seed -> Simulation.run(Scenario.promise(seed).with(greedy)))
-            .flatMap(outcome -> outcome.findings().stream())
+            .mapToObj(seed -> Simulation.run(Scenario.durability(seed).with(greedy)))
+            .flatMap(outcome -> outcome.violations().stream())
             .map(OracleViolation::oracle)
             .collect(Collectors.toSet());
 
@@ -157,15 +157,15 @@ class OracleSensitivityTest {
 
   @Test
   void detectsExcessiveWrites() {
-    Disturbance flood =
+    SetupHook flood =
         env ->
             IntStream.range(0, 1_000)
                 .forEach(
                     i ->
-                        env.world()
+                        env.engine()
                             .after(
                                 Duration.ofMillis(60_000 + i),
-                                () -> Planted.touch(env, Kinds.SERVICE, "demo")));
+                                () -> InjectedBugs.touch(env, Kinds.SERVICE, "demo")));
 
     assertThat(found(flood)).contains("ApiBudgetOracle");
   }
@@ -175,9 +175,9 @@ class OracleSensitivityTest {
     InjectedBug untold =
         new InjectedBug() {
           @Override
-          public Optional<PortResponse> madeUp(PortRequest call) {
-            return call instanceof PortRequest.Instruct
-                ? Optional.of(new PortResponse.Ran(new StepOutcome.Unchanged()))
+          public Optional<PortResponse> fakeResponse(PortRequest call) {
+            return call instanceof PortRequest.SendCommands
+                ? Optional.of(new PortResponse.Executed(new StepOutcome.Unchanged()))
                 : Optional.empty();
           }
         };
@@ -185,7 +185,7 @@ class OracleSensitivityTest {
     assertThat(
             Simulation.run(
                     Scenario.change(1, Scenario.Profile.REPLICATION_FACTOR_CHANGE).with(untold))
-                .findings())
+                .violations())
         .extracting(OracleViolation::oracle)
         .contains("RuntimeConfigOracle");
   }
@@ -193,30 +193,30 @@ class OracleSensitivityTest {
   /** Only one run in five includes the revert check. */
   @Test
   void detectsDifferenceAfterRevert() {
-    Disturbance restless = env -> Planted.touchEveryMinute(env, Kinds.SERVICE, "demo");
+    SetupHook restless = env -> InjectedBugs.touchEveryMinute(env, Kinds.SERVICE, "demo");
 
     assertThat(
             LongStream.rangeClosed(1, 30)
                 .mapToObj(seed -> Simulation.run(Scenario.basic(seed).with(restless)))
-                .flatMap(outcome -> outcome.findings().stream())
+                .flatMap(outcome -> outcome.violations().stream())
                 .anyMatch(found -> found.oracle().equals("RevertOracle")))
         .isTrue();
   }
 
-  private static Disturbance failing(ApiFault how) {
-    return env -> env.refusals().refuse(Kinds.STATEFUL_SET, how, 3);
+  private static SetupHook failing(ApiFault how) {
+    return env -> env.writeRejections().reject(Kinds.STATEFUL_SET, how, 3);
   }
 
   private static Set<String> found(InjectedBug injected) {
-    return found(injected, Disturbance.NONE);
+    return found(injected, SetupHook.NONE);
   }
 
-  private static Set<String> found(Disturbance odd) {
+  private static Set<String> found(SetupHook odd) {
     return found(InjectedBug.NONE, odd);
   }
 
-  private static Set<String> found(InjectedBug injected, Disturbance odd) {
-    return Simulation.run(Scenario.basic().with(injected).with(odd)).findings().stream()
+  private static Set<String> found(InjectedBug injected, SetupHook odd) {
+    return Simulation.run(Scenario.basic().with(injected).with(odd)).violations().stream()
         .map(OracleViolation::oracle)
         .collect(Collectors.toSet());
   }

@@ -25,14 +25,14 @@ class ReadinessDelayTest {
   private static final Duration STEP = Duration.ofMillis(50);
   private static final Duration BOUND = Duration.ofSeconds(2).plus(STEP);
 
-  private static final class Seen {
+  private static final class ProbedPod {
     private final Instant first;
     private boolean started;
     private Optional<Instant> usable = Optional.empty();
     private Optional<Instant> ready = Optional.empty();
     private long probes;
 
-    Seen(Instant first) {
+    ProbedPod(Instant first) {
       this.first = first;
     }
 
@@ -42,19 +42,19 @@ class ReadinessDelayTest {
     }
   }
 
-  private final TreeMap<String, Seen> pods = new TreeMap<>();
+  private final TreeMap<String, ProbedPod> pods = new TreeMap<>();
 
   @ParameterizedTest
   @ValueSource(ints = {0, 300, 600, 900, 1_200, 1_500, 1_800})
   void readyWithinTwoSecondsAfterFirstWrite(int firstProbe) {
     SimulationEnvironment env =
         new SimulationEnvironment(new Seed(firstProbe + 1), 100, MeshSettings.measured());
-    env.user().sheet().size(3);
+    env.user().spec().size(3);
     env.operator().start();
-    env.user().applySheet();
+    env.user().applySpec();
 
     for (int i = 0; i < 12_000 && !isOver(); i++) {
-      env.world().run(STEP);
+      env.engine().run(STEP);
       env.user().pods().forEach(pod -> look(env, pod, Duration.ofMillis(firstProbe)));
     }
 
@@ -75,11 +75,11 @@ class ReadinessDelayTest {
   }
 
   private void look(SimulationEnvironment env, StoredObject pod, Duration firstProbe) {
-    Instant now = env.world().now();
+    Instant now = env.engine().now();
     if (!pod.pod().running()) {
       return;
     }
-    Seen seen = pods.computeIfAbsent(pod.key().name(), _ -> new Seen(now.plus(firstProbe)));
+    ProbedPod seen = pods.computeIfAbsent(pod.key().name(), _ -> new ProbedPod(now.plus(firstProbe)));
     if (seen.usable.isEmpty() && takesAWrite(env, pod)) {
       seen.usable = Optional.of(now);
     }
@@ -97,7 +97,7 @@ class ReadinessDelayTest {
   }
 
   private static boolean takesAWrite(SimulationEnvironment env, StoredObject pod) {
-    return env.fabric()
+    return env.aerospike()
         .through(pod.key(), "test")
         .map(path -> path.write("probe-" + pod.key().name(), "1", 1))
         .filter(DataPath.Write.Acked.class::isInstance)
@@ -106,7 +106,7 @@ class ReadinessDelayTest {
 
   private static Optional<String> answer(
       SimulationEnvironment env, StoredObject pod, String command) {
-    return env.fabric().info(pod.key(), command).filter(told -> !told.startsWith("ERROR"));
+    return env.aerospike().info(pod.key(), command).filter(told -> !told.startsWith("ERROR"));
   }
 
   private static Duration period(SimulationEnvironment env, String probe) {

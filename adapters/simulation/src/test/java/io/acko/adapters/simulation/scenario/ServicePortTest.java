@@ -16,13 +16,13 @@ class ServicePortTest {
   private final SimulationEnvironment env = new SimulationEnvironment(new Seed(5), 300);
   private final OracleSet oracles = new OracleSet(env);
   private final ClientLoad load = new ClientLoad(env);
-  private final DurabilityOracle acknowledged = oracles.judge(env, load.client());
+  private final DurabilityOracle acknowledged = oracles.checkDurability(env, load.client());
 
   @Test
   void upgradesClusterWithCustomPort() {
     begin(4000);
-    env.user().sheet().image("aerospike:ce-8.1.2.0");
-    env.user().applySheet();
+    env.user().spec().image("aerospike:ce-8.1.2.0");
+    env.user().applySpec();
 
     awaitCompleted();
     assertHealthy();
@@ -31,26 +31,26 @@ class ServicePortTest {
   @Test
   void changesPortWithRollingRestart() {
     begin(3000);
-    env.user().sheet().port(4000);
-    env.user().applySheet();
+    env.user().spec().port(4000);
+    env.user().applySpec();
 
     awaitCompleted();
     assertHealthy();
   }
 
   private void begin(int port) {
-    env.user().sheet().size(3).port(port);
+    env.user().spec().size(3).port(port);
     env.operator().start();
-    env.user().applySheet();
+    env.user().applySpec();
     awaitCompleted();
     load.begin();
-    env.world().run(Duration.ofMinutes(1));
+    env.engine().run(Duration.ofMinutes(1));
   }
 
   private void awaitCompleted() {
-    env.world().run(Duration.ofSeconds(1));
+    env.engine().run(Duration.ofSeconds(1));
     boolean met =
-        env.world()
+        env.engine()
             .runUntil(
                 () ->
                     env.user()
@@ -62,8 +62,8 @@ class ServicePortTest {
   }
 
   private void assertHealthy() {
-    env.world().run(Duration.ofMinutes(2));
+    env.engine().run(Duration.ofMinutes(2));
     acknowledged.requireAll();
-    assertThat(oracles.findings().all()).isEmpty();
+    assertThat(oracles.violations().all()).isEmpty();
   }
 }

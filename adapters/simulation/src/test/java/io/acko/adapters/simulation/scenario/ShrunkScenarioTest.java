@@ -35,7 +35,7 @@ class ShrunkScenarioTest {
   private static ShrinkResult small;
 
   private static Scenario faulty() {
-    return Scenario.of(NOISY).with(Planted.countingConflicts());
+    return Scenario.of(NOISY).with(InjectedBugs.countingConflicts());
   }
 
   @BeforeAll
@@ -50,29 +50,29 @@ class ShrunkScenarioTest {
   @Test
   void shrinksToAtMostTenChoices() {
     assertThat(small.before()).isGreaterThan(3 * FEW);
-    assertThat(small.decisions().size()).isBetween(1, FEW);
-    assertThat(small.finding().oracle()).isEqualTo("TransientFailureOracle");
+    assertThat(small.choices().size()).isBetween(1, FEW);
+    assertThat(small.violation().oracle()).isEqualTo("TransientFailureOracle");
     assertThat(small.exhausted()).isFalse();
     assertThat(ShrinkReport.of(small)).contains("VIOLATION TransientFailureOracle", "conflict");
   }
 
   @Test
   void resultIsMinimal() {
-    for (int i = 0; i < small.decisions().size(); i++) {
-      if (small.decisions().all().get(i).family().equals("workload length")) {
+    for (int i = 0; i < small.choices().size(); i++) {
+      if (small.choices().all().get(i).family().equals("workload length")) {
         continue; // Added by the shrinker; not needed for the failure.
       }
-      List<RandomChoice> fewer = new ArrayList<>(small.decisions().all());
+      List<RandomChoice> fewer = new ArrayList<>(small.choices().all());
       fewer.remove(i);
-      SimulationResult outcome = Simulation.run(faulty().deciding(new ChoiceScript(fewer)));
-      assertThat(outcome.findings())
-          .noneMatch(found -> found.oracle().equals(small.finding().oracle()));
+      SimulationResult outcome = Simulation.run(faulty().withChoices(new ChoiceScript(fewer)));
+      assertThat(outcome.violations())
+          .noneMatch(found -> found.oracle().equals(small.violation().oracle()));
     }
   }
 
   @Test
   void shrinkingIsDeterministic() {
-    assertThat(shrunk().decisions()).isEqualTo(small.decisions());
+    assertThat(shrunk().choices()).isEqualTo(small.choices());
   }
 
   @Test
@@ -90,12 +90,12 @@ class ShrunkScenarioTest {
 
     assertThat(told).containsExactly(1, 2, 3);
     assertThat(some.exhausted()).isTrue();
-    assertThat(some.finding().oracle()).isEqualTo("TransientFailureOracle");
+    assertThat(some.violation().oracle()).isEqualTo("TransientFailureOracle");
   }
 
   @Test
   void thePrintedTestCompilesAndFailsByTheSameOracle() throws Throwable {
-    ScenarioSource source = new ScenarioSource(small, "Planted.countingConflicts()");
+    ScenarioSource source = new ScenarioSource(small, "InjectedBugs.countingConflicts()");
 
     MethodHandle test = compiled(source);
 

@@ -35,35 +35,35 @@ class SpecFuzzerTest {
     List<SimulationResult> outcomes =
         LongStream.range(FIRST, FIRST + SEEDS)
             .parallel()
-            .mapToObj(seed -> Simulation.run(Scenario.driver(seed)))
+            .mapToObj(seed -> Simulation.run(Scenario.specFuzz(seed)))
             .toList();
 
     assertThat(
             outcomes.stream()
-                .flatMap(outcome -> outcome.findings().stream().map(f -> outcome.seed() + " " + f)))
+                .flatMap(outcome -> outcome.violations().stream().map(f -> outcome.seed() + " " + f)))
         .isEmpty();
     assertThat(met(outcomes).keySet()).containsAll(REQUIRED_COVERAGE);
   }
 
   @Test
   void isDeterministic() {
-    assertThat(Simulation.run(Scenario.driver(3)).traceHash())
-        .isEqualTo(Simulation.run(Scenario.driver(3)).traceHash());
+    assertThat(Simulation.run(Scenario.specFuzz(3)).traceHash())
+        .isEqualTo(Simulation.run(Scenario.specFuzz(3)).traceHash());
   }
 
   @Test
   @EnabledIfSystemProperty(named = "drive", matches = ".+")
   void replaysOneSeed() {
-    SimulationResult outcome = Simulation.run(Scenario.driver(Long.getLong("drive")), WHOLE_TRACE);
+    SimulationResult outcome = Simulation.run(Scenario.specFuzz(Long.getLong("drive")), WHOLE_TRACE);
 
     System.out.println(outcome.text());
-    assertThat(outcome.holds()).isTrue();
+    assertThat(outcome.passed()).isTrue();
   }
 
   private static SortedMap<String, Integer> met(List<SimulationResult> outcomes) {
     TreeMap<String, Integer> seeds = new TreeMap<>();
     outcomes.forEach(
-        outcome -> outcome.tally().keySet().forEach(what -> seeds.merge(what, 1, Integer::sum)));
+        outcome -> outcome.coverage().keySet().forEach(what -> seeds.merge(what, 1, Integer::sum)));
     return seeds;
   }
 }

@@ -2,9 +2,16 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
@@ -20,13 +27,6 @@ import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Predicate;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** Scenarios with cluster templates. */
 class TemplateTest {
@@ -34,14 +34,14 @@ class TemplateTest {
   private static final ObjectKey SMALL = new ObjectKey(Kinds.TEMPLATE, "", "small");
   private static final JsonObject VALUES = Doc.of("{size: 3, image: \"aerospike:ce-8.1.1.1\"}");
 
-  private final World world = new World(new Seed(7));
+  private final SimulationEngine world = new SimulationEngine(new Seed(7));
   private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
   private long writes;
 
   @BeforeEach
   void begin() {
     SimulatedAerospike aerospike = new SimulatedAerospike(world, kubernetes.store());
-    kubernetes.askBeforeStart(aerospike::refusal);
+    kubernetes.setStartupCheck(aerospike::startupFailure);
     kubernetes.store().listen(change -> writes += change.by() == StoreWriter.OPERATOR ? 1 : 0);
     new SimulatedOperator(world, kubernetes, aerospike).start();
   }

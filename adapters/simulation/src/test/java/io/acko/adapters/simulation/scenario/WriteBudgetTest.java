@@ -30,15 +30,15 @@ class WriteBudgetTest {
 
   private static int writes(int seed) {
     SimulationEnvironment env = new SimulationEnvironment(new Seed(seed), 100);
-    env.user().sheet().claims(true);
+    env.user().spec().pvcs(true);
     env.operator().start();
-    env.user().applySheet();
-    boolean completed = env.world().runUntil(() -> isCompleted(env), Duration.ofMinutes(10));
+    env.user().applySpec();
+    boolean completed = env.engine().runUntil(() -> isCompleted(env), Duration.ofMinutes(10));
     assertThat(completed).isTrue();
-    env.world().run(Duration.ofMinutes(1));
-    int writes = (int) env.kubernetes().front().calls();
-    env.world().run(Duration.ofMinutes(10));
-    assertThat(env.kubernetes().front().calls()).isEqualTo(writes);
+    env.engine().run(Duration.ofMinutes(1));
+    int writes = (int) env.kubernetes().api().calls();
+    env.engine().run(Duration.ofMinutes(10));
+    assertThat(env.kubernetes().api().calls()).isEqualTo(writes);
     return writes;
   }
 

@@ -1,22 +1,22 @@
 package io.acko.adapters.statuspage.page;
 
-import static io.acko.domain.status.ConditionType.CONFIG_DEGRADED;
+import static io.acko.domain.status.ConditionType.DYNAMIC_CONFIG_DEGRADED;
 import static io.acko.domain.status.ConditionType.DATA_AT_RISK;
-import static io.acko.domain.status.ConditionType.DISRUPTION_HELD;
+import static io.acko.domain.status.ConditionType.DISRUPTION_BLOCKED;
 import static io.acko.domain.status.ConditionType.DISRUPTION_OVERDUE;
 import static io.acko.domain.status.ConditionType.STALLED;
 
-import io.acko.domain.breaker.Closed;
-import io.acko.domain.disruption.SafetyCheck;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition.Status;
-import io.acko.domain.status.ConditionType;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import io.acko.domain.breaker.ClosedState;
+import io.acko.domain.disruption.SafetyCheck;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.ConditionType;
 
 /** How much attention a cluster needs from the user, most urgent first. */
 enum Attention {
@@ -28,7 +28,7 @@ enum Attention {
 
   /** Conditions that stay true until the user acts. */
   private static final Set<ConditionType> NEEDS_USER =
-      Set.of(STALLED, DISRUPTION_OVERDUE, CONFIG_DEGRADED);
+      Set.of(STALLED, DISRUPTION_OVERDUE, DYNAMIC_CONFIG_DEGRADED);
 
   /** Reasons for a blocked disruption that only the user can resolve. */
   private static final Set<String> REASONS_NEEDING_USER =
@@ -65,16 +65,16 @@ enum Attention {
   }
 
   private static boolean needsUser(ClusterStatus status) {
-    return !(status.breaker().state() instanceof Closed)
+    return !(status.breaker().state() instanceof ClosedState)
         || status.phase().equals(Optional.of(ClusterPhase.ERROR))
         || NEEDS_USER.stream().anyMatch(type -> isTrue(status, type))
-        || Stream.of(DISRUPTION_HELD, DATA_AT_RISK)
+        || Stream.of(DISRUPTION_BLOCKED, DATA_AT_RISK)
             .flatMap(type -> status.condition(type).stream())
             .anyMatch(condition -> REASONS_NEEDING_USER.contains(condition.reason()));
   }
 
   private static boolean isTrue(ClusterStatus status, ConditionType type) {
-    return status.condition(type).filter(condition -> condition.truth() == Status.TRUE).isPresent();
+    return status.condition(type).filter(condition -> condition.status() == Status.TRUE).isPresent();
   }
 
   String text() {

@@ -1,22 +1,6 @@
 package io.acko.adapters.statuspage.page;
 
-import io.acko.adapters.ui.text.Redaction;
-import io.acko.adapters.ui.text.RelativeTime;
-import io.acko.domain.breaker.Closed;
-import io.acko.domain.breaker.HalfOpen;
-import io.acko.domain.breaker.Open;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
-import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.LastRestart;
-import io.acko.domain.status.MigrationStatus;
-import io.acko.domain.status.OperationState;
-import io.acko.domain.status.PodStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,6 +11,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import io.acko.adapters.ui.text.Redaction;
+import io.acko.adapters.ui.text.RelativeTime;
+import io.acko.domain.breaker.ClosedState;
+import io.acko.domain.breaker.HalfOpenState;
+import io.acko.domain.breaker.OpenState;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.LastRestart;
+import io.acko.domain.status.MigrationStatus;
+import io.acko.domain.status.OperationState;
+import io.acko.domain.status.PodStatus;
 
 /**
  * The values that {@code overview.mustache} shows for one cluster. The template calls the
@@ -40,8 +40,8 @@ final class ClusterView {
       List.of(
           Map.entry(ConditionType.STALLED, "stalled"),
           Map.entry(ConditionType.DISRUPTION_OVERDUE, "overdue"),
-          Map.entry(ConditionType.CONFIG_DEGRADED, "config drift"),
-          Map.entry(ConditionType.DISRUPTION_HELD, "blocked"),
+          Map.entry(ConditionType.DYNAMIC_CONFIG_DEGRADED, "config drift"),
+          Map.entry(ConditionType.DISRUPTION_BLOCKED, "blocked"),
           Map.entry(ConditionType.RECONCILING, "progressing"),
           Map.entry(ConditionType.RECONCILIATION_PAUSED, "paused"),
           Map.entry(ConditionType.DATA_AT_RISK, "data at risk"),
@@ -110,9 +110,9 @@ final class ClusterView {
 
   BreakerView breaker() {
     return switch (status.breaker().state()) {
-      case Closed closed when closed.failures() == 0 ->
+      case ClosedState closed when closed.failures() == 0 ->
           new BreakerView("closed", true, "closed", "");
-      case Closed closed ->
+      case ClosedState closed ->
           new BreakerView(
               "failing",
               true,
@@ -123,9 +123,9 @@ final class ClusterView {
                       .nextAttempt()
                       .map(at -> ", next retry " + RelativeTime.of(at, now))
                       .orElse(""));
-      case HalfOpen _ ->
+      case HalfOpenState _ ->
           new BreakerView("half-open", false, "half open", "trial reconcile in progress");
-      case Open open ->
+      case OpenState open ->
           new BreakerView(
               "open",
               false,
@@ -147,7 +147,7 @@ final class ClusterView {
     for (Map.Entry<ConditionType, String> entry : HIGHLIGHTED) {
       ifTrue(entry.getKey())
           .filter(condition -> !isRedundant(condition))
-          .map(c -> new Highlight(entry.getValue(), Redaction.of(c.message()), age(c.since())))
+          .map(c -> new Highlight(entry.getValue(), Redaction.of(c.message()), age(c.lastTransitionTime())))
           .ifPresent(highlights::add);
     }
     return highlights;
@@ -156,8 +156,8 @@ final class ClusterView {
   /** Whether another highlight says the same, or the condition is normal during a restart. */
   private boolean isRedundant(Condition condition) {
     ConditionType type = condition.type();
-    return (type == ConditionType.RECONCILING && ifTrue(ConditionType.DISRUPTION_HELD).isPresent())
-        || (type == ConditionType.DISRUPTION_HELD
+    return (type == ConditionType.RECONCILING && ifTrue(ConditionType.DISRUPTION_BLOCKED).isPresent())
+        || (type == ConditionType.DISRUPTION_BLOCKED
             && ifTrue(ConditionType.DISRUPTION_OVERDUE).isPresent())
         || (type == ConditionType.DATA_AT_RISK && condition.reason().equals("NodesLost"));
   }
@@ -218,11 +218,11 @@ final class ClusterView {
         .filter(remaining -> remaining > 0)
         .ifPresent(remaining -> parts.add(count(remaining, "partition") + " to migrate"));
     status
-        .ledger()
+        .operatorState()
         .operation()
-        .filter(OperationState::isUnderWay)
+        .filter(OperationState::isInProgress)
         .ifPresent(
-            run -> parts.add(run.id() + ": " + count(run.due().size(), "pod") + " remaining"));
+            run -> parts.add(run.id() + ": " + count(run.pendingPods().size(), "pod") + " remaining"));
     parts.add(
         status.pods().entrySet().stream()
             .flatMap(
@@ -239,8 +239,8 @@ final class ClusterView {
             condition ->
                 new ConditionView(
                     condition.type().text(),
-                    condition.truth().text(),
-                    age(condition.since()),
+                    condition.status().text(),
+                    age(condition.lastTransitionTime()),
                     Redaction.of(condition.reason() + ": " + condition.message())))
         .toList();
   }
@@ -250,7 +250,7 @@ final class ClusterView {
   }
 
   private Optional<Condition> ifTrue(ConditionType type) {
-    return status.condition(type).filter(condition -> condition.truth() == Status.TRUE);
+    return status.condition(type).filter(condition -> condition.status() == Status.TRUE);
   }
 
   private String describe(LastRestart restart) {

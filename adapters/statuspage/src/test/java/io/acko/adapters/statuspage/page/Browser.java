@@ -1,12 +1,5 @@
 package io.acko.adapters.statuspage.page;
 
-import io.acko.adapters.crd.yaml.PrettyJson;
-import io.acko.adapters.crd.yaml.UnreadableTextException;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.adapters.testkit.cluster.Programs;
-import io.acko.domain.json.JsonArray;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -21,6 +14,13 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.PrettyJson;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.testkit.cluster.RequiredPrograms;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 
 /**
  * Drives Chromium through WebDriver. If it is missing, tests are skipped unless the build requires
@@ -52,7 +52,7 @@ final class Browser implements AutoCloseable {
   }
 
   static Browser open() throws IOException, InterruptedException {
-    Programs.need("the browser tests ARE SKIPPED", "chromium", "chromedriver");
+    RequiredPrograms.need("the browser tests ARE SKIPPED", "chromium", "chromedriver");
     int port;
     try (ServerSocket free = new ServerSocket(0)) {
       port = free.getLocalPort();
@@ -99,7 +99,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Emulates a screen width and a color scheme. */
-  void look(int width, boolean dark) throws IOException, InterruptedException {
+  void emulate(int width, boolean dark) throws IOException, InterruptedException {
     command(
         "Emulation.setDeviceMetricsOverride",
         JsonObject.build()
@@ -134,7 +134,7 @@ final class Browser implements AutoCloseable {
   /**
    * Returns the console errors since the last call, including content security policy violations.
    */
-  List<String> complaints() throws IOException, InterruptedException {
+  List<String> consoleErrors() throws IOException, InterruptedException {
     return send(session + "/se/log", JsonObject.build().put("type", "browser").build())
         .asList()
         .maps()
@@ -144,7 +144,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Saves a screenshot. */
-  void picture(Path file) throws IOException, InterruptedException {
+  void screenshot(Path file) throws IOException, InterruptedException {
     JsonValue shot =
         command(
             "Page.captureScreenshot",
@@ -172,7 +172,7 @@ final class Browser implements AutoCloseable {
     }
     try {
       return YamlCodec.read("answer", answer.body()).getFirst().object().get("value").orElseThrow();
-    } catch (UnreadableTextException unreadable) {
+    } catch (InvalidYamlException unreadable) {
       throw new AssertionError(unreadable);
     }
   }

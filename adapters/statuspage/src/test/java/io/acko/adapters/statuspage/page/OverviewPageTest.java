@@ -21,7 +21,7 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
 class OverviewPageTest {
-  private static final Overview OVERVIEW = PlayedClusters.ofEverySort().overview();
+  private static final Overview OVERVIEW = SimulatedClusters.inEveryState().overview();
   private static final String PAGE = OverviewPage.render(OVERVIEW);
 
   @Test

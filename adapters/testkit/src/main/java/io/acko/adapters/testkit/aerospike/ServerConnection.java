@@ -18,12 +18,12 @@ final class ServerConnection implements Runnable, Closeable {
       "HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n".getBytes(ISO_8859_1);
 
   private final Socket socket;
-  private final InfoAnswers answers;
+  private final InfoResponder answers;
   private final Supplier<ServerBehaviour> behaviour;
-  private final Traffic traffic;
+  private final ConnectionCounters traffic;
 
   ServerConnection(
-      Socket socket, InfoAnswers answers, Supplier<ServerBehaviour> behaviour, Traffic traffic) {
+      Socket socket, InfoResponder answers, Supplier<ServerBehaviour> behaviour, ConnectionCounters traffic) {
     this.socket = socket;
     this.answers = answers;
     this.behaviour = behaviour;
@@ -84,8 +84,8 @@ final class ServerConnection implements Runnable, Closeable {
     return true;
   }
 
-  private void write(byte[] body, InfoAnswers answers, OutputStream out) throws IOException {
-    String response = InfoBody.respond(new String(body, ISO_8859_1), answers);
+  private void write(byte[] body, InfoResponder answers, OutputStream out) throws IOException {
+    String response = InfoResponseBody.respond(new String(body, ISO_8859_1), answers);
     InfoFrame.write(out, response.getBytes(ISO_8859_1));
   }
 

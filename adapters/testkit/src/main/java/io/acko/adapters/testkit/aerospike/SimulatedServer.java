@@ -14,15 +14,15 @@ public final class SimulatedServer implements AutoCloseable {
   private static final int BACKLOG = 128;
 
   private final InetSocketAddress address;
-  private final InfoAnswers answers;
-  private final Traffic traffic;
+  private final InfoResponder answers;
+  private final ConnectionCounters traffic;
   private final Set<ServerConnection> connections = ConcurrentHashMap.newKeySet();
   private volatile ServerBehaviour behaviour = new ServerBehaviour.Normal();
   private @Nullable ServerSocket listener;
   private @Nullable Thread acceptor;
   private boolean closed;
 
-  private SimulatedServer(InetSocketAddress address, InfoAnswers answers, Traffic traffic) {
+  private SimulatedServer(InetSocketAddress address, InfoResponder answers, ConnectionCounters traffic) {
     this.address = address;
     this.answers = answers;
     this.traffic = traffic;
@@ -33,14 +33,14 @@ public final class SimulatedServer implements AutoCloseable {
    *
    * @throws IOException if the address cannot be bound
    */
-  public static SimulatedServer start(InetSocketAddress address, InfoAnswers answers)
+  public static SimulatedServer start(InetSocketAddress address, InfoResponder answers)
       throws IOException {
-    return start(address, answers, new Traffic());
+    return start(address, answers, new ConnectionCounters());
   }
 
   /** Starts listening, and counts connections and requests in {@code traffic}. */
   public static SimulatedServer start(
-      InetSocketAddress address, InfoAnswers answers, Traffic traffic) throws IOException {
+      InetSocketAddress address, InfoResponder answers, ConnectionCounters traffic) throws IOException {
     SimulatedServer server = new SimulatedServer(address, answers, traffic);
     server.listen();
     return server;
@@ -50,7 +50,7 @@ public final class SimulatedServer implements AutoCloseable {
     return address;
   }
 
-  public Traffic traffic() {
+  public ConnectionCounters traffic() {
     return traffic;
   }
 

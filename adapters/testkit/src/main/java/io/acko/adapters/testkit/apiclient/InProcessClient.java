@@ -58,24 +58,24 @@ final class InProcessClient
     // Discovery probes use limit=1 and are repeated only after a long real-time delay.
     boolean list = !asked.query().getOrDefault("limit", "1").equals("1");
     if (list) {
-      way.asked(asked);
+      way.onRequest(asked);
     }
-    Optional<Weather.Trouble> trouble = way.weather().met(asked);
+    Optional<TransportFaults.Fault> trouble = way.setFaults().faultFor(asked);
     if (trouble.isPresent()) {
       if (list) {
-        way.owes(asked);
+        way.expectRetry(asked);
       }
       return switch (trouble.get()) {
-        case Weather.Trouble.Answer(Response response) ->
-            CompletableFuture.completedFuture(new Reply(request, response, consumer));
-        case Weather.Trouble.Loss(String message) ->
+        case TransportFaults.Fault.Answer(Response response) ->
+            CompletableFuture.completedFuture(new InProcessHttpResponse(request, response, consumer));
+        case TransportFaults.Fault.Loss(String message) ->
             CompletableFuture.failedFuture(new IOException(message));
       };
     }
     return way.desk()
         .answer(asked)
         .<CompletableFuture<HttpResponse<AsyncBody>>>map(
-            response -> CompletableFuture.completedFuture(new Reply(request, response, consumer)))
+            response -> CompletableFuture.completedFuture(new InProcessHttpResponse(request, response, consumer)))
         .orElseGet(
             () -> CompletableFuture.failedFuture(new InterruptedIOException("request timed out")));
   }
@@ -85,17 +85,17 @@ final class InProcessClient
       StandardWebSocketBuilder builder, WebSocket.Listener listener) {
     StandardHttpRequest request = builder.asHttpRequest();
     Request asked = read(request);
-    way.asked(asked);
-    Optional<Weather.Trouble> trouble = way.weather().met(asked);
+    way.onRequest(asked);
+    Optional<TransportFaults.Fault> trouble = way.setFaults().faultFor(asked);
     if (trouble.isPresent()) {
-      way.owes(asked);
+      way.expectRetry(asked);
       return switch (trouble.get()) {
-        case Weather.Trouble.Answer(Response response) ->
+        case TransportFaults.Fault.Answer(Response response) ->
             CompletableFuture.completedFuture(
                 new WebSocketResponse(
-                    new WebSocketUpgradeResponse(request, response.code(), Reply.headers(response)),
+                    new WebSocketUpgradeResponse(request, response.code(), InProcessHttpResponse.headers(response)),
                     new IOException("WebSocket upgrade failed: " + response.code())));
-        case Weather.Trouble.Loss(String message) ->
+        case TransportFaults.Fault.Loss(String message) ->
             CompletableFuture.failedFuture(new IOException(message));
       };
     }
@@ -139,7 +139,7 @@ final class InProcessClient
     public void event(JsonObject event) {
       // After a 410 the client relists on a real timer, while hours of virtual time could pass.
       if (!isClosed() && event.get("type").equals(Optional.of(JsonValue.of("ERROR")))) {
-        way.owes(asked);
+        way.expectRetry(asked);
       }
       listener.onMessage(this, JsonPrinter.print(event));
     }
@@ -147,7 +147,7 @@ final class InProcessClient
     @Override
     public void ended() {
       if (!isClosed()) {
-        way.owes(asked);
+        way.expectRetry(asked);
       }
       over = true;
       listener.onClose(this, CUT_OFF, "connection lost");

@@ -1,8 +1,5 @@
 package io.acko.adapters.testkit.apiclient;
 
-import io.acko.adapters.testkit.apiserver.Desk;
-import io.acko.adapters.testkit.apiserver.Request;
-import io.acko.adapters.testkit.apiserver.WatchStreams;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -13,26 +10,29 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import io.acko.adapters.testkit.apiserver.ApiRequestHandler;
+import io.acko.adapters.testkit.apiserver.Request;
+import io.acko.adapters.testkit.apiserver.WatchStreams;
 
 /** Connects a fabric8 client to the simulated API server. */
 public final class SimulatedHttp implements HttpClient.Factory {
   private static final int RECONNECT_MILLIS = 1;
 
-  private final Desk desk;
+  private final ApiRequestHandler desk;
   private final WatchStreams streams;
-  private final Strand strand;
-  private Weather weather = Weather.CLEAR;
+  private final QueuedExecutor strand;
+  private TransportFaults setFaults = TransportFaults.NONE;
   private final Set<List<String>> owed = new HashSet<>();
 
-  public SimulatedHttp(Desk desk, WatchStreams streams, Strand strand) {
+  public SimulatedHttp(ApiRequestHandler desk, WatchStreams streams, QueuedExecutor strand) {
     this.desk = desk;
     this.streams = streams;
     this.strand = strand;
   }
 
   /** Sets the faults for subsequent requests. */
-  public void weather(Weather now) {
-    weather = now;
+  public void setFaults(TransportFaults now) {
+    setFaults = now;
   }
 
   /** Creates a client with retries disabled, like the operator's. */
@@ -55,7 +55,7 @@ public final class SimulatedHttp implements HttpClient.Factory {
     strand.runUntil(owed::isEmpty);
   }
 
-  Desk desk() {
+  ApiRequestHandler desk() {
     return desk;
   }
 
@@ -63,17 +63,17 @@ public final class SimulatedHttp implements HttpClient.Factory {
     return streams;
   }
 
-  Weather weather() {
-    return weather;
+  TransportFaults setFaults() {
+    return setFaults;
   }
 
   /** Records that the client will retry a failed list or watch. */
-  void owes(Request request) {
+  void expectRetry(Request request) {
     owed.add(request.path());
   }
 
   /** Records that the client sent a request. */
-  void asked(Request request) {
+  void onRequest(Request request) {
     owed.remove(request.path());
   }
 

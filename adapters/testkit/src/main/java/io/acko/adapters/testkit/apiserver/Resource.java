@@ -24,7 +24,7 @@ enum Resource {
   PODS(ObjectKind.POD, Flag.RETURNED),
   SERVICE_MONITORS(ObjectKind.SERVICE_MONITOR, Flag.VERSIONED_PUT),
   PROMETHEUS_RULES(ObjectKind.PROMETHEUS_RULE, Flag.VERSIONED_PUT),
-  CLAIMS("v1", Kinds.CLAIM, "persistentvolumeclaims", Flag.RETURNED),
+  CLAIMS("v1", Kinds.PVC, "persistentvolumeclaims", Flag.RETURNED),
   SECRETS("v1", Kinds.SECRET, "secrets"),
   EVENTS("v1", Kinds.EVENT, "events"),
   LEASES("coordination.k8s.io/v1", "Lease", "leases", Flag.VERSIONED_PUT, Flag.MADE_BY_PUT),

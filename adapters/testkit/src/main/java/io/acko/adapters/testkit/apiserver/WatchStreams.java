@@ -1,36 +1,36 @@
 package io.acko.adapters.testkit.apiserver;
 
-import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.World;
-import io.acko.adapters.simulation.kubernetes.ObjectStore;
-import io.acko.adapters.simulation.kubernetes.StoreChange;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 
 /** Delivers watch events in order and with a delay. A watch from a compacted version gets a 410. */
 public final class WatchStreams implements StoreChange.Listener {
   private static final Duration BOOKMARKS_EVERY = Duration.ofMinutes(1);
   private static final int KEPT = 400;
 
-  private final World world;
+  private final SimulationEngine world;
   private final ObjectStore store;
-  private final Printed printed;
+  private final ObjectSerializer printed;
   private final RandomStream chance;
   private final Deque<StoreChange> history = new ArrayDeque<>();
   private final List<Stream> open = new ArrayList<>();
   private long forgotten;
   private Duration longestDelay = Duration.ofMillis(80);
 
-  public WatchStreams(World world, ObjectStore store) {
+  public WatchStreams(SimulationEngine world, ObjectStore store) {
     this.world = world;
     this.store = store;
-    this.printed = new Printed(store);
+    this.printed = new ObjectSerializer(store);
     this.chance = world.seed().stream("wire-watches");
     this.forgotten = store.version();
     store.listen(this);
@@ -50,7 +50,7 @@ public final class WatchStreams implements StoreChange.Listener {
   }
 
   public Stream open(Request request, Sink sink) {
-    Target target = Target.of(request.path()).orElseThrow();
+    RequestTarget target = RequestTarget.of(request.path()).orElseThrow();
     Stream stream = new Stream(target, Selector.of(request), sink);
     long from = request.parameter("resourceVersion").map(Long::parseLong).orElse(0L);
     if (from == 0) {
@@ -96,13 +96,13 @@ public final class WatchStreams implements StoreChange.Listener {
 
   /** An open watch. */
   public final class Stream {
-    private final Target target;
+    private final RequestTarget target;
     private final Selector selector;
     private final Sink sink;
     private Instant last = Instant.MIN;
     private boolean over;
 
-    Stream(Target target, Selector selector, Sink sink) {
+    Stream(RequestTarget target, Selector selector, Sink sink) {
       this.target = target;
       this.selector = selector;
       this.sink = sink;
@@ -133,7 +133,7 @@ public final class WatchStreams implements StoreChange.Listener {
 
     /** An object that no longer matches the selector is reported as deleted. */
     void changed(StoreChange change) {
-      if (!change.isOf(target.resource().kind()) || !Desk.isIn(target, change.after())) {
+      if (!change.isOf(target.resource().kind()) || !ApiRequestHandler.isIn(target, change.after())) {
         return;
       }
       JsonObject after = printed.of(change.after());

@@ -54,46 +54,46 @@ public final class Benchmark {
    *
    * @throws IllegalStateException if the Kubernetes cluster has real nodes, or a step times out
    */
-  public BenchmarkPage measure() {
-    try (ProvingGround ground = ProvingGround.open(kubeconfig)) {
-      Figures.Start start =
+  public BenchmarkReport measure() {
+    try (BenchmarkEnvironment ground = BenchmarkEnvironment.open(kubeconfig)) {
+      BenchmarkResults.Start start =
           IntStream.range(0, STARTS)
               .mapToObj(number -> start(ground, "first-" + number))
-              .sorted(Comparator.comparing(Figures.Start::firstPass))
+              .sorted(Comparator.comparing(BenchmarkResults.Start::firstReconcile))
               .toList()
               .get(STARTS / 2);
       try (MeasuredOperator operator = operator(ground)) {
         operator.awaitMetrics();
-        List<Job> jobs = jobs(ground, operator);
-        List<Fleet> large = new ArrayList<>();
+        List<OperationMeasurement> jobs = jobs(ground, operator);
+        List<FleetMeasurement> large = new ArrayList<>();
         for (int clusters : fleets) {
           large.add(fleet(ground, operator, clusters));
         }
-        return new BenchmarkPage(new Figures(start, jobs, large), options);
+        return new BenchmarkReport(new BenchmarkResults(start, jobs, large), options);
       }
     }
   }
 
-  private MeasuredOperator operator(ProvingGround ground) {
+  private MeasuredOperator operator(BenchmarkEnvironment ground) {
     return MeasuredOperator.start(kubeconfig, ground.namespace(), options);
   }
 
   /** Measures a start with an existing cluster, as after the operator's pod was rescheduled. */
-  private Figures.Start start(ProvingGround ground, String cluster) {
+  private BenchmarkResults.Start start(BenchmarkEnvironment ground, String cluster) {
     ground.apply(Specs.memory(cluster, 1, "a"));
     try (MeasuredOperator operator = operator(ground)) {
-      ProvingGround.await("the first status", PATIENCE, () -> ground.isReported(cluster));
+      BenchmarkEnvironment.await("the first status", PATIENCE, () -> ground.isReported(cluster));
       Duration start = operator.age();
       progress.accept("the operator started in " + start.toMillis() + " ms");
       // If a second reconcile has already run, only the time to the first status is reliable.
-      Cost first = operator.cost();
+      ResourceUsage first = operator.cost();
       ground.removeAll(PATIENCE);
-      return new Figures.Start(first.passes() == 1 ? start.minus(first.passTime()) : start, start);
+      return new BenchmarkResults.Start(first.reconciles() == 1 ? start.minus(first.reconcileTime()) : start, start);
     }
   }
 
-  private List<Job> jobs(ProvingGround ground, MeasuredOperator operator) {
-    List<Job> jobs = new ArrayList<>();
+  private List<OperationMeasurement> jobs(BenchmarkEnvironment ground, MeasuredOperator operator) {
+    List<OperationMeasurement> jobs = new ArrayList<>();
     jobs.add(job(ground, operator, "create three nodes", one(SIZE, "a")));
     jobs.add(job(ground, operator, "restart three nodes", one(SIZE, "b")));
     jobs.add(job(ground, operator, "scale from three to four", one(SIZE + 1, "b")));
@@ -108,50 +108,50 @@ public final class Benchmark {
   }
 
   /** Measures from applying the first spec until all clusters are Completed. */
-  private Job job(
-      ProvingGround ground, MeasuredOperator operator, String name, List<String> specs) {
+  private OperationMeasurement job(
+      BenchmarkEnvironment ground, MeasuredOperator operator, String name, List<String> specs) {
     progress.accept(name);
-    Cost before = operator.cost();
+    ResourceUsage before = operator.cost();
     long began = System.nanoTime();
     specs.forEach(ground::apply);
     ground.awaitComplete(specs.size(), PATIENCE);
     Duration took = Duration.ofNanos(System.nanoTime() - began);
     rest(SETTLING);
-    return told(new Job(name, took, operator.cost().since(before)));
+    return told(new OperationMeasurement(name, took, operator.cost().since(before)));
   }
 
-  private Job idle(MeasuredOperator operator) {
+  private OperationMeasurement idle(MeasuredOperator operator) {
     String name = "idle for " + quiet.toSeconds() + " s";
     progress.accept(name);
-    Cost before = operator.cost();
+    ResourceUsage before = operator.cost();
     rest(quiet);
-    return told(new Job(name, quiet, operator.cost().since(before)));
+    return told(new OperationMeasurement(name, quiet, operator.cost().since(before)));
   }
 
-  private Job told(Job job) {
-    progress.accept(BenchmarkPage.sentence(job));
+  private OperationMeasurement told(OperationMeasurement job) {
+    progress.accept(BenchmarkReport.sentence(job));
     return job;
   }
 
-  private Fleet fleet(ProvingGround ground, MeasuredOperator operator, int clusters) {
+  private FleetMeasurement fleet(BenchmarkEnvironment ground, MeasuredOperator operator, int clusters) {
     String name =
         "create " + clusters + (clusters == 1 ? " cluster" : " clusters") + " of one node";
     List<String> specs =
         IntStream.range(0, clusters)
             .mapToObj(number -> Specs.memory(NAME + "-" + number, 1, "a"))
             .toList();
-    Job creation = job(ground, operator, name, specs);
-    Job idle = idle(operator);
-    Fleet fleet = new Fleet(clusters, creation, idle, operator.residentBytes());
+    OperationMeasurement creation = job(ground, operator, name, specs);
+    OperationMeasurement idle = idle(operator);
+    FleetMeasurement fleet = new FleetMeasurement(clusters, creation, idle, operator.residentBytes());
     clear(ground, operator);
     return fleet;
   }
 
   /** Also waits for the per-cluster metrics to be removed, since they count the reconciles. */
-  private static void clear(ProvingGround ground, MeasuredOperator operator) {
+  private static void clear(BenchmarkEnvironment ground, MeasuredOperator operator) {
     ground.removeAll(PATIENCE);
-    ProvingGround.await(
-        "removal of the cluster metrics", PATIENCE, () -> operator.cost().passes() == 0);
+    BenchmarkEnvironment.await(
+        "removal of the cluster metrics", PATIENCE, () -> operator.cost().reconciles() == 0);
   }
 
   private static void rest(Duration time) {

@@ -72,7 +72,7 @@ final class MeasuredOperator implements AutoCloseable {
   }
 
   void awaitMetrics() {
-    ProvingGround.await("the operator's metrics", PATIENCE, this::answers);
+    BenchmarkEnvironment.await("the operator's metrics", PATIENCE, this::answers);
   }
 
   private boolean answers() {
@@ -94,8 +94,8 @@ final class MeasuredOperator implements AutoCloseable {
     }
   }
 
-  Cost cost() {
-    return Cost.of(scrape(), process.info().totalCpuDuration().orElse(Duration.ZERO));
+  ResourceUsage cost() {
+    return ResourceUsage.of(scrape(), process.info().totalCpuDuration().orElse(Duration.ZERO));
   }
 
   /** Returns the resident memory in bytes, or empty if the system is not Linux. */

@@ -28,7 +28,7 @@ public record AuditEntry(
   }
 
   /** Returns whether the request evicted or deleted a pod. */
-  public boolean takesAPod() {
+  public boolean isPodRemoval() {
     boolean evicts = subresource.equals("eviction");
     boolean deletes = resource.equals("pods") && subresource.isEmpty() && verb.equals("delete");
     return (evicts || deletes) && responseCode < 300;

@@ -108,7 +108,7 @@ final class BuiltControlPlane implements ControlPlane {
 
   @Override
   public synchronized void restore() {
-    apiServer().ifPresent(Program::resume);
+    apiServer().ifPresent(ChildProcess::resume);
     startApiServer();
   }
 
@@ -123,8 +123,8 @@ final class BuiltControlPlane implements ControlPlane {
 
   private void remove() {
     release();
-    AskedVerbs.note(files.auditLog());
-    if (!Settings.keep()) {
+    UsedVerbs.note(files.auditLog());
+    if (!ControlPlaneSettings.keep()) {
       files.delete();
     }
   }
@@ -135,7 +135,7 @@ final class BuiltControlPlane implements ControlPlane {
     reviewer.close();
   }
 
-  private Optional<Program> apiServer() {
+  private Optional<ChildProcess> apiServer() {
     return processes.find(API_SERVER);
   }
 }

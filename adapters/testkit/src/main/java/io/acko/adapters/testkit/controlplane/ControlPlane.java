@@ -19,12 +19,12 @@ public interface ControlPlane extends AutoCloseable {
 
   /** Returns a kubeconfig for an existing service account. */
   default Path kubeconfigForAccount(String namespace, String account) {
-    return AccountAccess.kubeconfig(this, namespace, account);
+    return ServiceAccountKubeconfig.kubeconfig(this, namespace, account);
   }
 
   /** Returns a kubeconfig for a user who has only the permissions of its RBAC bindings. */
   default Path kubeconfigFor(String user, String... groups) {
-    throw Missing.feature("custom users", this);
+    throw MissingPrerequisite.feature("custom users", this);
   }
 
   /** Returns the path of kubectl, if available. */
@@ -32,30 +32,30 @@ public interface ControlPlane extends AutoCloseable {
 
   /** Starts a separate control plane for a destructive test. The caller must close it. */
   default ControlPlane another() {
-    throw Missing.feature("a second control plane", this);
+    throw MissingPrerequisite.feature("a second control plane", this);
   }
 
   default AuditLog auditLog() {
-    throw Missing.feature("an audit log", this);
+    throw MissingPrerequisite.feature("an audit log", this);
   }
 
   /** Stops the API server and waits for it to exit. */
   default void stopApiServer() {
-    throw Missing.feature("stopping the API server", this);
+    throw MissingPrerequisite.feature("stopping the API server", this);
   }
 
   /** Restarts the API server on the same address and waits until it is ready. */
   default void startApiServer() {
-    throw Missing.feature("starting the API server", this);
+    throw MissingPrerequisite.feature("starting the API server", this);
   }
 
   /** Suspends the API server. Connections stay open but get no response. */
   default void pauseApiServer() {
-    throw Missing.feature("pausing the API server", this);
+    throw MissingPrerequisite.feature("pausing the API server", this);
   }
 
   default void resumeApiServer() {
-    throw Missing.feature("resuming the API server", this);
+    throw MissingPrerequisite.feature("resuming the API server", this);
   }
 
   /** Restarts or resumes the API server if a test left it stopped or paused. */

@@ -33,7 +33,7 @@ final class K3sControlPlane implements ControlPlane {
   static K3sControlPlane start() {
     int port = FreePort.next();
     @SuppressWarnings("resource") // Closed by close(), or by the Testcontainers reaper.
-    K3sContainer container = new K3sContainer(DockerImageName.parse(Settings.k3sImage()));
+    K3sContainer container = new K3sContainer(DockerImageName.parse(ControlPlaneSettings.k3sImage()));
     List<String> command = new ArrayList<>(List.of(container.getCommandParts()));
     command.add("--kube-apiserver-arg=audit-policy-file=" + POLICY);
     command.add("--kube-apiserver-arg=audit-log-path=" + LOG);
@@ -65,7 +65,7 @@ final class K3sControlPlane implements ControlPlane {
 
   @Override
   public Optional<Path> kubectl() {
-    return Settings.onPath("kubectl");
+    return ControlPlaneSettings.onPath("kubectl");
   }
 
   @Override

@@ -17,7 +17,7 @@ final class Processes {
   private static final Duration STEP = Duration.ofMillis(50);
 
   private final Path folder;
-  private final SequencedMap<String, Program> running = new LinkedHashMap<>();
+  private final SequencedMap<String, ChildProcess> running = new LinkedHashMap<>();
   private boolean over;
 
   Processes(Path folder) {
@@ -28,23 +28,23 @@ final class Processes {
     if (over) {
       throw new IllegalStateException("This control plane has been closed");
     }
-    Program program = Program.start(executable, flags, folder);
+    ChildProcess program = ChildProcess.start(executable, flags, folder);
     running.put(executable.getFileName().toString(), program);
   }
 
-  synchronized Optional<Program> find(String name) {
+  synchronized Optional<ChildProcess> find(String name) {
     return Optional.ofNullable(running.get(name));
   }
 
   void stop(String name) {
-    find(name).ifPresent(Program::stop);
+    find(name).ifPresent(ChildProcess::stop);
     forget(name);
   }
 
   /** Kills all processes in reverse start order and prevents further starts. */
   synchronized void killAll() {
     over = true;
-    running.sequencedValues().reversed().forEach(Program::kill);
+    running.sequencedValues().reversed().forEach(ChildProcess::kill);
     running.clear();
   }
 

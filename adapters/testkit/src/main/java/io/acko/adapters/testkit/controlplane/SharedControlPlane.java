@@ -4,24 +4,24 @@ import org.jspecify.annotations.Nullable;
 
 /** The control plane shared by all tests in this JVM. Startup is attempted only once. */
 final class SharedControlPlane implements AutoCloseable {
-  private Sources.@Nullable Outcome outcome;
+  private ControlPlaneSelector.@Nullable Outcome outcome;
   private @Nullable RuntimeException failure;
 
   /** Returns the control plane, or skips or fails the test if there is none. */
   synchronized ControlPlane require() {
     return switch (outcome()) {
-      case Sources.Outcome.Running(ControlPlane controlPlane) -> controlPlane;
-      case Sources.Outcome.Absent(String reason) -> throw Missing.controlPlane(reason);
+      case ControlPlaneSelector.Outcome.Running(ControlPlane controlPlane) -> controlPlane;
+      case ControlPlaneSelector.Outcome.Absent(String reason) -> throw MissingPrerequisite.controlPlane(reason);
     };
   }
 
   synchronized void restore() {
-    if (outcome instanceof Sources.Outcome.Running(ControlPlane controlPlane)) {
+    if (outcome instanceof ControlPlaneSelector.Outcome.Running(ControlPlane controlPlane)) {
       controlPlane.restore();
     }
   }
 
-  private Sources.Outcome outcome() {
+  private ControlPlaneSelector.Outcome outcome() {
     if (failure != null) {
       throw new IllegalStateException(
           "The control plane failed to start in an earlier test", failure);
@@ -32,10 +32,10 @@ final class SharedControlPlane implements AutoCloseable {
     return outcome;
   }
 
-  private Sources.Outcome tryToStart() {
+  private ControlPlaneSelector.Outcome tryToStart() {
     long start = System.nanoTime();
     try {
-      Sources.Outcome tried = Sources.start();
+      ControlPlaneSelector.Outcome tried = ControlPlaneSelector.start();
       announce(tried, (System.nanoTime() - start) / 1_000_000);
       return tried;
     } catch (RuntimeException problem) {
@@ -44,17 +44,17 @@ final class SharedControlPlane implements AutoCloseable {
     }
   }
 
-  private static void announce(Sources.Outcome tried, long millis) {
+  private static void announce(ControlPlaneSelector.Outcome tried, long millis) {
     switch (tried) {
-      case Sources.Outcome.Running(ControlPlane controlPlane) ->
+      case ControlPlaneSelector.Outcome.Running(ControlPlane controlPlane) ->
           System.err.println(
               "control plane: " + controlPlane.description() + ", ready after " + millis + " ms");
-      case Sources.Outcome.Absent(String reason) -> System.err.println(boxed(reason));
+      case ControlPlaneSelector.Outcome.Absent(String reason) -> System.err.println(boxed(reason));
     }
   }
 
   private static String boxed(String reason) {
-    String what = Settings.required() ? "FAIL" : "ARE SKIPPED";
+    String what = ControlPlaneSettings.required() ? "FAIL" : "ARE SKIPPED";
     String text = "NO CONTROL PLANE, tests that need one " + what + ": " + reason;
     String edge = "+" + "-".repeat(text.length() + 2) + "+";
     return "%n%s%n| %s |%n%s%n".formatted(edge, text, edge);
@@ -62,7 +62,7 @@ final class SharedControlPlane implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    if (outcome instanceof Sources.Outcome.Running(ControlPlane controlPlane)) {
+    if (outcome instanceof ControlPlaneSelector.Outcome.Running(ControlPlane controlPlane)) {
       controlPlane.close();
     }
   }

@@ -22,11 +22,11 @@ final class Conditions {
    * A pod is ready if its containers are ready, its readiness gates are true and its node is
    * reachable.
    */
-  static List<PodCondition> of(Pod pod, Progress progress, List<String> unready) {
+  static List<PodCondition> of(Pod pod, PodSnapshot progress, List<String> unready) {
     Conditions list = new Conditions(pod);
     list.put(
         "Initialized",
-        !(progress.stage() instanceof Stage.Creating),
+        !(progress.stage() instanceof ContainerPhase.Creating),
         "ContainersNotInitialized",
         "");
     String message = "containers with unready status: " + unready;

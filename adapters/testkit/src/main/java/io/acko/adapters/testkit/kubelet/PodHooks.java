@@ -34,7 +34,7 @@ public record PodHooks(
     return new PodHooks(_ -> new ServerBehaviour.Normal(), _ -> Optional.empty(), _ -> true);
   }
 
-  public PodHooks withMachines(Function<String, HostEnvironment> byNode) {
+  public PodHooks withHosts(Function<String, HostEnvironment> byNode) {
     return new PodHooks(behaviour, refusal, pullable, byNode);
   }
 }

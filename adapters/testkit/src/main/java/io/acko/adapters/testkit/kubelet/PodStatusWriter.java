@@ -20,8 +20,8 @@ final class PodStatusWriter {
     this.client = client;
   }
 
-  void write(Pod pod, Progress progress) {
-    PodStatus status = PodReport.of(pod, progress);
+  void write(Pod pod, PodSnapshot progress) {
+    PodStatus status = PodStatusFactory.of(pod, progress);
     // Otherwise a lagging watch causes more writes, which increase the lag.
     boolean unseen = !version(pod).isAtLeast(writtenIn);
     if (status.equals(written) && (unseen || stillThere(pod, status))) {

@@ -1,7 +1,5 @@
 package io.acko.adapters.testkit.kubelet;
 
-import io.acko.adapters.testkit.aerospike.Membership;
-import io.acko.adapters.testkit.aerospike.SimulatedServer;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
@@ -16,6 +14,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import io.acko.adapters.testkit.aerospike.AerospikeNodeHandle;
+import io.acko.adapters.testkit.aerospike.SimulatedServer;
 
 /**
  * Runs one pod on its own thread, from binding to deletion. It is level-triggered, so it tolerates
@@ -28,8 +28,8 @@ final class PodWorker implements Runnable {
   private static final Duration PAUSE_AFTER_ERROR = Duration.ofMillis(500);
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  private final NodeWorld world;
-  private final PodLife life;
+  private final KubeletContext world;
+  private final PodLifecycle life;
   private final PodStatusWriter writer;
   private final Semaphore signals = new Semaphore(0);
   private final AtomicBoolean crashAsked = new AtomicBoolean();
@@ -40,10 +40,10 @@ final class PodWorker implements Runnable {
   private volatile @Nullable ServerProcess process;
   private @Nullable Instant stopAt;
 
-  PodWorker(NodeWorld world, Pod pod) {
+  PodWorker(KubeletContext world, Pod pod) {
     this.world = world;
     this.pod = pod;
-    this.life = new PodLife(world, pod, Instant.now());
+    this.life = new PodLifecycle(world, pod, Instant.now());
     this.writer = new PodStatusWriter(world.client());
   }
 
@@ -91,7 +91,7 @@ final class PodWorker implements Runnable {
   }
 
   /** Returns the pod name and its Aerospike node, if the server is running. */
-  Optional<Map.Entry<String, Membership>> membership(String namespace) {
+  Optional<Map.Entry<String, AerospikeNodeHandle>> membership(String namespace) {
     ServerProcess running = process;
     return running == null || !pod.getMetadata().getNamespace().equals(namespace)
         ? Optional.empty()

@@ -1,24 +1,24 @@
 package io.acko.adapters.testkit.kubelet;
 
-import io.acko.adapters.testkit.aerospike.Membership;
-import io.acko.adapters.testkit.aerospike.ServerAnswers;
-import io.acko.adapters.testkit.aerospike.ServerBehaviour;
-import io.acko.adapters.testkit.aerospike.ServerProfile;
-import io.acko.adapters.testkit.aerospike.SimulatedFabric;
-import io.acko.adapters.testkit.aerospike.SimulatedServer;
-import io.acko.adapters.testkit.aerospike.Traffic;
 import java.io.IOException;
+import io.acko.adapters.testkit.aerospike.AerospikeNodeHandle;
+import io.acko.adapters.testkit.aerospike.ConnectionCounters;
+import io.acko.adapters.testkit.aerospike.ModelInfoResponder;
+import io.acko.adapters.testkit.aerospike.ServerBehaviour;
+import io.acko.adapters.testkit.aerospike.ServerLaunchSettings;
+import io.acko.adapters.testkit.aerospike.SharedClusterModel;
+import io.acko.adapters.testkit.aerospike.SimulatedServer;
 
 /** A pod's running Aerospike server: the TCP listener and the simulated node. */
-record ServerProcess(SimulatedServer server, Membership membership) {
+record ServerProcess(SimulatedServer server, AerospikeNodeHandle membership) {
 
   /** Opens the port and then joins the cluster. */
-  static ServerProcess start(ServerProfile profile, SimulatedFabric fabric) throws IOException {
-    Membership membership = fabric.join(profile);
-    Traffic traffic = new Traffic();
+  static ServerProcess start(ServerLaunchSettings profile, SharedClusterModel fabric) throws IOException {
+    AerospikeNodeHandle membership = fabric.join(profile);
+    ConnectionCounters traffic = new ConnectionCounters();
     try {
       return new ServerProcess(
-          SimulatedServer.start(profile.address(), new ServerAnswers(membership, traffic), traffic),
+          SimulatedServer.start(profile.address(), new ModelInfoResponder(membership, traffic), traffic),
           membership);
     } catch (IOException e) {
       membership.close();

@@ -1,8 +1,5 @@
 package io.acko.adapters.testkit.kubelet;
 
-import io.acko.adapters.testkit.aerospike.Membership;
-import io.acko.adapters.testkit.aerospike.SimulatedFabric;
-import io.acko.adapters.testkit.aerospike.SimulatedServer;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -17,22 +14,25 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import io.acko.adapters.testkit.aerospike.AerospikeNodeHandle;
+import io.acko.adapters.testkit.aerospike.SharedClusterModel;
+import io.acko.adapters.testkit.aerospike.SimulatedServer;
 
 /** Simulates the kubelets of all nodes, and runs the pods that the scheduler binds to them. */
 public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandler<Pod> {
 
   private static final Logger LOG = LoggerFactory.getLogger(SimulatedKubelet.class);
 
-  private final NodeWorld world;
+  private final KubeletContext world;
   private final VolumeProvisioner volumes;
   private final Map<String, PodWorker> workers = new ConcurrentHashMap<>();
   private @Nullable SharedIndexInformer<Pod> informer;
 
   public SimulatedKubelet(
-      KubernetesClient client, KubeletSettings settings, SimulatedFabric fabric) {
-    Addresses addresses = new Addresses(settings.addressBlock());
+      KubernetesClient client, KubeletSettings settings, SharedClusterModel fabric) {
+    PodIpAllocator addresses = new PodIpAllocator(settings.addressBlock());
     SimulatedNodes nodes = new SimulatedNodes(client, settings, addresses);
-    this.world = new NodeWorld(client, settings, nodes, addresses, fabric);
+    this.world = new KubeletContext(client, settings, nodes, addresses, fabric);
     this.volumes = new VolumeProvisioner(client, settings.storageClass());
   }
 
@@ -68,8 +68,8 @@ public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandl
   }
 
   /** Restores a failed node and restarts its pods. */
-  public void giveBackNode(String name) {
-    world.nodes().giveBack(name);
+  public void restoreNode(String name) {
+    world.nodes().restore(name);
   }
 
   /** Returns a pod's server, if it is running. */
@@ -78,8 +78,8 @@ public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandl
   }
 
   /** Returns the running Aerospike nodes in a Kubernetes namespace, by pod name. */
-  public SortedMap<String, Membership> memberships(String namespace) {
-    SortedMap<String, Membership> found = new TreeMap<>();
+  public SortedMap<String, AerospikeNodeHandle> memberships(String namespace) {
+    SortedMap<String, AerospikeNodeHandle> found = new TreeMap<>();
     for (PodWorker worker : workers.values()) {
       worker.membership(namespace).ifPresent(one -> found.put(one.getKey(), one.getValue()));
     }

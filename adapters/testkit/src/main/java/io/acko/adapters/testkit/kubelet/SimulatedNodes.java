@@ -34,7 +34,7 @@ final class SimulatedNodes {
   private final Map<String, String> addresses = new LinkedHashMap<>();
   private final Set<String> lost = ConcurrentHashMap.newKeySet();
 
-  SimulatedNodes(KubernetesClient client, KubeletSettings settings, Addresses free) {
+  SimulatedNodes(KubernetesClient client, KubeletSettings settings, PodIpAllocator free) {
     this.client = client;
     this.zones = settings.zones();
     for (int index = 0; index < settings.nodes(); index++) {
@@ -70,7 +70,7 @@ final class SimulatedNodes {
     show(name, List.of(taint("NoSchedule"), taint("NoExecute")), "Unknown", "NodeStatusUnknown");
   }
 
-  void giveBack(String name) {
+  void restore(String name) {
     lost.remove(name);
     show(name, List.of(), "True", "KubeletReady");
   }

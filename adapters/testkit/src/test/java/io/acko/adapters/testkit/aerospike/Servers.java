@@ -44,7 +44,7 @@ final class Servers implements AutoCloseable {
       }
       """;
 
-  record Running(SimulatedServer server, Membership membership) {
+  record Running(SimulatedServer server, AerospikeNodeHandle membership) {
     InetSocketAddress address() {
       return server.address();
     }
@@ -57,10 +57,10 @@ final class Servers implements AutoCloseable {
   /** Differs per process, so that concurrent builds do not collide. */
   private static final long BLOCK = 8 + ProcessHandle.current().pid() % 90;
 
-  private final SimulatedFabric fabric;
+  private final SharedClusterModel fabric;
   private final List<Running> running = new ArrayList<>();
 
-  Servers(SimulatedFabric fabric) {
+  Servers(SharedClusterModel fabric) {
     this.fabric = fabric;
   }
 
@@ -72,13 +72,13 @@ final class Servers implements AutoCloseable {
     int number = NEXT.getAndIncrement();
     InetSocketAddress address =
         new InetSocketAddress("127." + BLOCK + "." + number / 250 + "." + (number % 250 + 1), 3000);
-    ServerProfile profile =
-        new ServerProfile(
-            nodeId, ServerProfile.MEASURED_BUILD, address, "mesh", ServerConf.unchecked(conf));
-    Membership membership = fabric.join(profile);
-    Traffic traffic = new Traffic();
+    ServerLaunchSettings profile =
+        new ServerLaunchSettings(
+            nodeId, ServerLaunchSettings.MEASURED_BUILD, address, "mesh", ServerConf.unchecked(conf));
+    AerospikeNodeHandle membership = fabric.join(profile);
+    ConnectionCounters traffic = new ConnectionCounters();
     SimulatedServer server =
-        SimulatedServer.start(address, new ServerAnswers(membership, traffic), traffic);
+        SimulatedServer.start(address, new ModelInfoResponder(membership, traffic), traffic);
     Running started = new Running(server, membership);
     running.add(started);
     return started;

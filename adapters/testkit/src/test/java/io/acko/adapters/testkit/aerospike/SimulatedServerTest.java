@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SimulatedServerTest {
 
   private final Servers servers =
-      new Servers(new SimulatedFabric(FabricTiming.immediate(), InstantSource.system(), 1));
+      new Servers(new SharedClusterModel(ClusterTiming.immediate(), InstantSource.system(), 1));
   private Servers.Running one;
 
   @BeforeEach

@@ -2,7 +2,7 @@ package io.acko.adapters.testkit.body;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.Verdict;
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
 import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
@@ -20,7 +20,7 @@ class AckedWritesTest {
   private static final List<String> FOUR = List.of("A1", "A2", "A3", "A4");
   private static final int KEYS = 400;
 
-  private final VirtualBody body = new VirtualBody(41);
+  private final VirtualClusterDriver body = new VirtualClusterDriver(41);
   private final TreeSet<String> up = new TreeSet<>();
   private final SimulatedClient client = new SimulatedClient(this::connection);
 
@@ -29,7 +29,7 @@ class AckedWritesTest {
   }
 
   private void start(String id, boolean onFile) {
-    body.start(id, Body.conf(id, 2, onFile));
+    body.start(id, ClusterDriver.conf(id, 2, onFile));
     up.add(id);
   }
 
@@ -47,7 +47,7 @@ class AckedWritesTest {
   /** Waits until all nodes report the same stable cluster key. */
   private void untilStable() {
     for (int i = 0; i < 600 && !isStable(); i++) {
-      body.pass(200);
+      body.advance(200);
     }
     assertThat(isStable()).isTrue();
   }
@@ -60,7 +60,7 @@ class AckedWritesTest {
 
   private void four(boolean onFile) {
     FOUR.forEach(id -> start(id, onFile));
-    body.pass(3_000);
+    body.advance(3_000);
     untilStable();
     writeAll("first");
     assertThat(client.acknowledged()).isEqualTo(KEYS);
@@ -71,10 +71,10 @@ class AckedWritesTest {
     four(false);
     for (String id : FOUR) {
       stop(id);
-      body.pass(3_500);
+      body.advance(3_500);
       untilStable();
       start(id, false);
-      body.pass(3_500);
+      body.advance(3_500);
       untilStable();
     }
     assertThat(client.lost()).isEmpty();
@@ -85,15 +85,15 @@ class AckedWritesTest {
     four(false);
     for (String id : FOUR) {
       stop(id);
-      body.pass(500);
+      body.advance(500);
       start(id, false);
-      body.pass(1_000);
+      body.advance(1_000);
     }
-    body.pass(3_000);
+    body.advance(3_000);
     untilStable();
 
     assertThat(client.lost()).isNotEmpty().hasSizeLessThan(KEYS + 1);
-    assertThat(client.audit()).hasSize(KEYS).noneMatch(Verdict.Unknown.class::isInstance);
+    assertThat(client.audit()).hasSize(KEYS).noneMatch(AuditResult.Unknown.class::isInstance);
     for (String id : FOUR) {
       assertThat(body.ask(id, "namespace/test"))
           .contains("dead_partitions=0;unavailable_partitions=0;");
@@ -104,10 +104,10 @@ class AckedWritesTest {
   void fileStorageSurvivesFullShutdown() {
     four(true);
     FOUR.forEach(this::stop);
-    assertThat(client.audit()).hasSize(KEYS).allMatch(Verdict.Unknown.class::isInstance);
-    body.pass(5_000);
+    assertThat(client.audit()).hasSize(KEYS).allMatch(AuditResult.Unknown.class::isInstance);
+    body.advance(5_000);
     FOUR.forEach(id -> start(id, true));
-    body.pass(4_000);
+    body.advance(4_000);
     untilStable();
     assertThat(client.lost()).isEmpty();
   }
@@ -116,13 +116,13 @@ class AckedWritesTest {
   void writesToUndetectedDeadNodeAreInDoubt() {
     four(false);
     stop("A2");
-    body.pass(400);
+    body.advance(400);
     long acknowledged = 0;
     for (int i = 0; i < KEYS; i++) {
       acknowledged += client.write("key-" + i, "second", body.now()) instanceof Write.Acked ? 1 : 0;
     }
     assertThat(acknowledged).isBetween(100L, 300L);
-    body.pass(3_000);
+    body.advance(3_000);
     untilStable();
     assertThat(client.lost()).isEmpty();
   }
@@ -133,17 +133,17 @@ class AckedWritesTest {
     RandomStream chance = new Seed(seed).stream("losses");
     four(chance.happens(0.5));
     for (int round = 0; round < 6; round++) {
-      String id = FOUR.get(chance.below(FOUR.size()));
+      String id = FOUR.get(chance.nextInt(FOUR.size()));
       boolean onFile = chance.happens(0.5);
       stop(id);
-      body.pass(chance.below(4_000));
+      body.advance(chance.nextInt(4_000));
       writeAll("round-" + round);
-      body.pass(3_000);
+      body.advance(3_000);
       untilStable();
       start(id, onFile);
-      body.pass(chance.below(3_000));
+      body.advance(chance.nextInt(3_000));
       writeAll("again-" + round);
-      body.pass(3_500);
+      body.advance(3_500);
       untilStable();
       assertThat(client.lost()).isEmpty();
     }

@@ -27,9 +27,9 @@ abstract class ReportContract {
 
   private static final String ADMIN = "  admin {\n    port 3003\n  }\n  fabric {";
 
-  private Body body;
+  private ClusterDriver body;
 
-  abstract Body body(long seed);
+  abstract ClusterDriver body(long seed);
 
   @BeforeEach
   void begin() {
@@ -47,10 +47,10 @@ abstract class ReportContract {
 
   @Test
   void listsFailedBestPractices() {
-    body.start("A2", Body.conf("A2", 2, false).replace("  fabric {", ADMIN));
+    body.start("A2", ClusterDriver.conf("A2", 2, false).replace("  fabric {", ADMIN));
     body.machine(SMALL);
-    body.start("A1", Body.conf("A1", 2, false).replace("  fabric {", ADMIN));
-    body.pass(300);
+    body.start("A1", ClusterDriver.conf("A1", 2, false).replace("  fabric {", ADMIN));
+    body.advance(300);
     assertThat(body.ask("A1", "best-practices"))
         .isEqualTo("failed_best_practices=max-map-count,min-free-kbytes,swappiness");
     assertThat(body.ask("A1", "statistics")).contains("failed_best_practices=true;");
@@ -61,10 +61,10 @@ abstract class ReportContract {
   @Test
   void threadCountDefaultsFromCpuCount() {
     body.machine(SMALL);
-    body.start("A1", Body.conf("A1", 2, false));
-    body.start("A2", Body.conf("A2", 2, true));
-    body.start("A3", Body.conf("A3", 2, true).replace("lab", "lab\n service-threads 7"));
-    body.pass(300);
+    body.start("A1", ClusterDriver.conf("A1", 2, false));
+    body.start("A2", ClusterDriver.conf("A2", 2, true));
+    body.start("A3", ClusterDriver.conf("A3", 2, true).replace("lab", "lab\n service-threads 7"));
+    body.advance(300);
     assertThat(settings("A1", "service")).contains("service-threads=4", "batch-index-threads=4");
     assertThat(settings("A2", "service")).contains("service-threads=20", "batch-index-threads=4");
     assertThat(settings("A3", "service")).contains("service-threads=7");
@@ -72,13 +72,13 @@ abstract class ReportContract {
 
   @Test
   void reportsAdminPortAndAddressesOnlyIfConfigured() {
-    body.start("A1", Body.conf("A1", 2, false));
+    body.start("A1", ClusterDriver.conf("A1", 2, false));
     String full =
-        Body.conf("A2", 2, false)
+        ClusterDriver.conf("A2", 2, false)
             .replace("  fabric {", ADMIN)
             .replace("port 3001", "port 3001\n address 127.0.0.1\n address 127.0.0.2");
     body.start("A2", full);
-    body.pass(300);
+    body.advance(300);
     assertThat(settings("A1", "network"))
         .noneMatch(line -> line.startsWith("admin.") || line.contains("address="))
         .contains("service.port=3000", "service.access-port=0", "fabric.port=3001");
@@ -94,8 +94,8 @@ abstract class ReportContract {
 
   @Test
   void queuedRequestTimesOut() {
-    body.start("A1", Body.conf("A1", 2, false));
-    body.pass(300);
+    body.start("A1", ClusterDriver.conf("A1", 2, false));
+    body.advance(300);
     assertThat(body.ask("A1", "set-config:context=service;info-max-ms=500")).isEqualTo("ok");
     body.queue("A1", 600);
     assertThat(body.ask("A1", "status")).isEqualTo("ERROR:9:timeout");
@@ -105,9 +105,9 @@ abstract class ReportContract {
 
   @Test
   void setsCountTheirRecordsOnEachServer() {
-    body.start("A1", Body.conf("A1", 2, false));
-    body.start("A2", Body.conf("A2", 2, false));
-    body.pass(4_000);
+    body.start("A1", ClusterDriver.conf("A1", 2, false));
+    body.start("A2", ClusterDriver.conf("A2", 2, false));
+    body.advance(4_000);
     for (int i = 0; i < 500; i++) {
       assertThat(body.write("A1", "demo", "key-" + i, "v")).isInstanceOf(Write.Acked.class);
       assertThat(body.write("A1", "demo", "key-" + i, "w")).isEqualTo(new Write.Acked(2));
@@ -130,15 +130,15 @@ abstract class ReportContract {
 
   @Test
   void reportsLatenciesAfterTwoTicksWithTraffic() {
-    body.start("A1", Body.conf("A1", 1, false));
-    body.pass(10_500);
+    body.start("A1", ClusterDriver.conf("A1", 1, false));
+    body.advance(10_500);
     write(100);
     assertThat(latency("read")).isEqualTo("{test}-read:");
-    body.pass(10_000);
+    body.advance(10_000);
     assertThat(latency("write")).isEqualTo("{test}-write:");
     write(50);
     assertThat(latency("write")).isEqualTo("{test}-write:");
-    body.pass(10_000);
+    body.advance(10_000);
     assertThat(latency("write")).isEqualTo("{test}-write:msec,5.0" + ",0.00".repeat(17));
     assertThat(latency("read")).isEqualTo("{test}-read:");
     assertThat(body.ask("A1", "latencies:"))
@@ -146,7 +146,7 @@ abstract class ReportContract {
         .endsWith(
             ";{test}-udf:;{test}-batch-sub-read:;{test}-batch-sub-write:;"
                 + "{test}-batch-sub-udf:;{test}-pi-query:;{test}-si-query:");
-    body.pass(10_000);
+    body.advance(10_000);
     assertThat(latency("write")).startsWith("{test}-write:msec,0.0,");
   }
 

@@ -52,9 +52,9 @@ record Script(List<String> lines) {
     TreeSet<String> up = new TreeSet<>();
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
-      String id = ids.get(chance.below(ids.size()));
+      String id = ids.get(chance.nextInt(ids.size()));
       lines.add(up.contains(id) ? onRunning(chance, id, up) : onStopped(chance, id, up));
-      lines.add("pass " + (200 + chance.below(chance.happens(0.4) ? 300 : 4_000)));
+      lines.add("pass " + (200 + chance.nextInt(chance.happens(0.4) ? 300 : 4_000)));
       up.forEach(one -> lines.add("look " + one));
       String use = chance.happens(0.5) ? "read %s 60" : "write %s 60 step-" + i;
       up.stream().findFirst().ifPresent(one -> lines.add(use.formatted(one)));
@@ -63,7 +63,7 @@ record Script(List<String> lines) {
   }
 
   private static String onRunning(RandomStream chance, String id, TreeSet<String> up) {
-    return switch (chance.below(5)) {
+    return switch (chance.nextInt(5)) {
       case 0 -> {
         up.remove(id);
         yield "stop " + id;
@@ -73,8 +73,8 @@ record Script(List<String> lines) {
         yield "kill " + id;
       }
       case 2 -> "ask " + id + " recluster:";
-      case 3 -> "ask " + id + " set-config:context=service;migrate-threads=" + chance.below(3);
-      default -> "pass " + chance.below(6_000);
+      case 3 -> "ask " + id + " set-config:context=service;migrate-threads=" + chance.nextInt(3);
+      default -> "pass " + chance.nextInt(6_000);
     };
   }
 
@@ -83,7 +83,7 @@ record Script(List<String> lines) {
       return "wipe " + id;
     }
     up.add(id);
-    return switch (chance.below(6)) {
+    return switch (chance.nextInt(6)) {
       case 0 -> "third " + id;
       case 1, 2 -> "memory " + id;
       default -> "file " + id;
@@ -91,19 +91,19 @@ record Script(List<String> lines) {
   }
 
   /** Runs the script and returns each response with its command. */
-  List<String> playOn(Body body) {
+  List<String> playOn(ClusterDriver body) {
     List<String> answers = new ArrayList<>();
     for (String line : lines) {
       List<String> words = List.of(line.split(" "));
       List<String> rest = words.subList(1, words.size());
       switch (words.getFirst()) {
-        case "memory" -> rest.forEach(id -> body.start(id, Body.conf(id, 2, false)));
-        case "file" -> rest.forEach(id -> body.start(id, Body.conf(id, 2, true)));
-        case "third" -> rest.forEach(id -> body.start(id, Body.conf(id, 3, true)));
+        case "memory" -> rest.forEach(id -> body.start(id, ClusterDriver.conf(id, 2, false)));
+        case "file" -> rest.forEach(id -> body.start(id, ClusterDriver.conf(id, 2, true)));
+        case "third" -> rest.forEach(id -> body.start(id, ClusterDriver.conf(id, 3, true)));
         case "stop" -> rest.forEach(body::stop);
         case "kill" -> rest.forEach(body::kill);
         case "wipe" -> rest.forEach(body::wipe);
-        case "pass" -> body.pass(Long.parseLong(rest.getFirst()));
+        case "pass" -> body.advance(Long.parseLong(rest.getFirst()));
         case "write" -> answers.add(line + " -> " + write(body, rest));
         case "read" -> answers.add(line + " -> " + read(body, rest));
         case "ask" -> answers.add(line + " -> " + ask(body, rest.get(0), rest.get(1)));
@@ -118,12 +118,12 @@ record Script(List<String> lines) {
     return answers;
   }
 
-  private static String ask(Body body, String id, String command) {
+  private static String ask(ClusterDriver body, String id, String command) {
     String answer = body.ask(id, command);
     return command.equals("statistics") ? answer.replaceAll(CONNECTIONS, "$1=…") : answer;
   }
 
-  private static String write(Body body, List<String> words) {
+  private static String write(ClusterDriver body, List<String> words) {
     TreeMap<String, Integer> outcomes = new TreeMap<>();
     for (int i = 0; i < Integer.parseInt(words.get(1)); i++) {
       String outcome = body.write(words.get(0), "key-" + i, words.get(2)).toString();
@@ -132,7 +132,7 @@ record Script(List<String> lines) {
     return outcomes.toString();
   }
 
-  private static String read(Body body, List<String> words) {
+  private static String read(ClusterDriver body, List<String> words) {
     TreeMap<String, Integer> found = new TreeMap<>();
     for (int i = 0; i < Integer.parseInt(words.get(1)); i++) {
       found.merge(body.read(words.get(0), "key-" + i).toString(), 1, Integer::sum);

@@ -13,11 +13,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 abstract class StaleViewContract {
   private static final long STEP = 50;
 
-  abstract Body body(long seed);
+  abstract ClusterDriver body(long seed);
 
   /** One node's view of the cluster. */
   private record View(String size, String key, String stable) {
-    static View of(Body body, String id) {
+    static View of(ClusterDriver body, String id) {
       String told = body.ask(id, "statistics");
       return new View(
           value(told, "cluster_size"),
@@ -41,11 +41,11 @@ abstract class StaleViewContract {
   void sizeAndKeyStayStaleForMeasuredTime(
       String stopped, String one, String other, long least, long most) {
     for (long seed = 1; seed <= 10; seed++) {
-      try (Body body = body(seed)) {
+      try (ClusterDriver body = body(seed)) {
         for (String id : List.of("A1", "A2", "A3")) {
-          body.start(id, Body.conf(id, 2, false));
+          body.start(id, ClusterDriver.conf(id, 2, false));
         }
-        body.pass(4_000 + 17 * seed);
+        body.advance(4_000 + 17 * seed);
         View before = View.of(body, one);
         assertThat(before.size()).isEqualTo("3");
         assertThat(before.stable()).isEqualTo(before.key());
@@ -60,9 +60,9 @@ abstract class StaleViewContract {
 
   /** The old view may become unstable, but size and key always change together. */
   private static void follow(
-      Body body, List<String> survivors, View before, long least, long most) {
+      ClusterDriver body, List<String> survivors, View before, long least, long most) {
     for (long at = STEP; at <= most; at += STEP) {
-      body.pass(STEP);
+      body.advance(STEP);
       for (String id : survivors) {
         View view = View.of(body, id);
         boolean old = view.size().equals("3");

@@ -2,7 +2,7 @@ package io.acko.adapters.testkit.body;
 
 class TcpStaleViewTest extends StaleViewContract {
   @Override
-  Body body(long seed) {
-    return new TcpBody(seed);
+  ClusterDriver body(long seed) {
+    return new TcpClusterDriver(seed);
   }
 }

@@ -2,7 +2,7 @@ package io.acko.adapters.testkit.body;
 
 class VirtualReportTest extends ReportContract {
   @Override
-  Body body(long seed) {
-    return new VirtualBody(seed);
+  ClusterDriver body(long seed) {
+    return new VirtualClusterDriver(seed);
   }
 }

@@ -2,7 +2,7 @@ package io.acko.adapters.testkit.body;
 
 class VirtualStaleViewTest extends StaleViewContract {
   @Override
-  Body body(long seed) {
-    return new VirtualBody(seed);
+  ClusterDriver body(long seed) {
+    return new VirtualClusterDriver(seed);
   }
 }

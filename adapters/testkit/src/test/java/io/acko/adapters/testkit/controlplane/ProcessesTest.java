@@ -28,7 +28,7 @@ class ProcessesTest {
   void killAllStopsProcessesAndPreventsStarts() {
     Processes processes = new Processes(folder);
     processes.start(SHELL, List.of("-c", "exec sleep 600"));
-    Program program = processes.find("sh").orElseThrow();
+    ChildProcess program = processes.find("sh").orElseThrow();
     program.pause();
 
     processes.killAll();

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** An AerospikeCluster read from an input file. */
-public record InputCluster(ClusterKey key, ParsedResource given, OfflineValidator judging) {
+public record InputCluster(ClusterKey key, ParsedResource resource, OfflineValidator validator) {
 
   /**
    * Returns the clusters among the parsed resources.
@@ -26,7 +26,7 @@ public record InputCluster(ClusterKey key, ParsedResource given, OfflineValidato
             .map(given -> new InputCluster(key(given, namespace), given, judging))
             .toList();
     if (clusters.isEmpty()) {
-      throw new UsageException("no AerospikeCluster in " + from + "; " + InputFiles.told(files));
+      throw new UsageException("no AerospikeCluster in " + from + "; " + InputFiles.describe(files));
     }
     return clusters;
   }
@@ -34,29 +34,29 @@ public record InputCluster(ClusterKey key, ParsedResource given, OfflineValidato
   private static ClusterKey key(ParsedResource given, String namespace) {
     String own = given.namespace();
     String chosen = own.isEmpty() ? namespace : own;
-    if (!Namespaces.canBe(chosen)) {
-      String where = own.isEmpty() ? "--namespace" : given.place("metadata.namespace");
+    if (!NamespaceNames.isValid(chosen)) {
+      String where = own.isEmpty() ? "--namespace" : given.location("metadata.namespace");
       throw new UsageException(
-          where + ": " + Namespaces.refusal(chosen) + "; " + Namespaces.ADVICE);
+          where + ": " + NamespaceNames.errorMessage(chosen) + "; " + NamespaceNames.ADVICE);
     }
     if (given.name().isEmpty()) {
-      throw new UsageException(given.place("metadata") + ": metadata.name is required");
+      throw new UsageException(given.location("metadata") + ": metadata.name is required");
     }
     return new ClusterKey(chosen, given.name());
   }
 
   /** Validates the cluster, as an update if {@code before} is present. */
-  public ValidationResult judged(Optional<JsonObject> before) {
-    return judging.judge(given, ResourceKind.CLUSTER, before);
+  public ValidationResult validate(Optional<JsonObject> before) {
+    return validator.validate(resource, ResourceKind.CLUSTER, before);
   }
 
   /** Returns the object with defaults applied. */
-  public JsonObject completed(Optional<JsonObject> before) {
-    return judging.completed(given, ResourceKind.CLUSTER, before);
+  public JsonObject withDefaults(Optional<JsonObject> before) {
+    return validator.withDefaults(resource, ResourceKind.CLUSTER, before);
   }
 
   /** Returns the spec with defaults applied. */
   public ClusterSpec spec(Optional<JsonObject> before) {
-    return ClusterSpec.read(completed(before).map("spec"));
+    return ClusterSpec.read(withDefaults(before).map("spec"));
   }
 }

@@ -1,9 +1,5 @@
 package io.acko.adapters.ui.file;
 
-import io.acko.adapters.crd.yaml.ParsedResource;
-import io.acko.adapters.crd.yaml.UnreadableTextException;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.domain.admission.rules.ResourceKind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
@@ -16,13 +12,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.domain.admission.rules.ResourceKind;
 
 /**
  * The resources in the files that a user names. The name {@code -} means standard input.
  *
- * @param unusable one error message per invalid file or document
+ * @param errors one error message per invalid file or document
  */
-public record InputFiles(List<ParsedResource> objects, List<String> unusable) {
+public record InputFiles(List<ParsedResource> objects, List<String> errors) {
   private static final String INPUT = "-";
   private static final String GROUP = "acko.io/";
   private static final int MAX_LISTED = 5;
@@ -33,7 +33,7 @@ public record InputFiles(List<ParsedResource> objects, List<String> unusable) {
 
   public InputFiles {
     objects = List.copyOf(objects);
-    unusable = List.copyOf(unusable);
+    errors = List.copyOf(errors);
   }
 
   /**
@@ -42,13 +42,13 @@ public record InputFiles(List<ParsedResource> objects, List<String> unusable) {
    * @throws UsageException if any of them is invalid
    */
   public static List<ParsedResource> read(List<String> names, InputStream input) {
-    InputFiles all = look(names, input);
-    all.requireUsable();
+    InputFiles all = readLeniently(names, input);
+    all.requireValid();
     return all.objects();
   }
 
   /** Reads files and collects errors, so that one invalid file does not hide the others. */
-  public static InputFiles look(List<String> names, InputStream input) {
+  public static InputFiles readLeniently(List<String> names, InputStream input) {
     List<ParsedResource> objects = new ArrayList<>();
     List<String> unusable = new ArrayList<>();
     for (String name : names) {
@@ -63,9 +63,9 @@ public record InputFiles(List<ParsedResource> objects, List<String> unusable) {
     return new InputFiles(objects, unusable);
   }
 
-  public void requireUsable() {
-    if (!unusable.isEmpty()) {
-      throw new UsageException(String.join(System.lineSeparator(), unusable));
+  public void requireValid() {
+    if (!errors.isEmpty()) {
+      throw new UsageException(String.join(System.lineSeparator(), errors));
     }
   }
 
@@ -73,13 +73,13 @@ public record InputFiles(List<ParsedResource> objects, List<String> unusable) {
   public static List<ParsedResource> documents(String name, InputStream input) {
     try {
       return YamlCodec.read(name.equals(INPUT) ? "<stdin>" : name, text(name, input));
-    } catch (UnreadableTextException broken) {
+    } catch (InvalidYamlException broken) {
       throw new UsageException(String.valueOf(broken.getMessage()));
     }
   }
 
   /** Lists resources for a "not found" message. */
-  public static String told(List<ParsedResource> given) {
+  public static String describe(List<ParsedResource> given) {
     List<String> kinds =
         given.stream().map(one -> one.kind() + "/" + one.name()).limit(MAX_LISTED).toList();
     return kinds.isEmpty()
@@ -96,12 +96,12 @@ public record InputFiles(List<ParsedResource> objects, List<String> unusable) {
     for (String field : List.of("apiVersion", "kind")) {
       if (given.object().text(field).filter(text -> !text.isBlank()).isEmpty()) {
         return Optional.of(
-            given.place("") + ": " + field + " is missing; expected " + EXPECTED_TYPE);
+            given.location("") + ": " + field + " is missing; expected " + EXPECTED_TYPE);
       }
     }
     return given.apiVersion().startsWith(GROUP) && OfflineValidator.kind(given).isEmpty()
         ? Optional.of(
-            given.place("kind") + ": '" + given.kind() + "' is not a kind in acko.io; use " + KINDS)
+            given.location("kind") + ": '" + given.kind() + "' is not a kind in acko.io; use " + KINDS)
         : Optional.empty();
   }
 

@@ -1,19 +1,6 @@
 package io.acko.adapters.ui.file;
 
-import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.crd.schema.SchemaCheck;
-import io.acko.adapters.crd.schema.SchemaDefaults;
-import io.acko.adapters.crd.schema.SchemaViolation;
-import io.acko.adapters.crd.yaml.ParsedResource;
-import io.acko.adapters.ui.file.ValidationResult.Remark;
-import io.acko.application.usecase.AdmitResource;
-import io.acko.domain.admission.AdmissionOperation;
-import io.acko.domain.admission.AdmissionRequest;
-import io.acko.domain.admission.AdmissionResult;
-import io.acko.domain.admission.rules.ResourceKind;
-import io.acko.domain.failure.Finding;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.json.JsonObject;
+import io.acko.adapters.ui.file.ValidationResult.Problem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -22,6 +9,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.crd.schema.SchemaDefaults;
+import io.acko.adapters.crd.schema.SchemaValidator;
+import io.acko.adapters.crd.schema.SchemaViolation;
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.application.usecase.AdmitResource;
+import io.acko.domain.admission.AdmissionOperation;
+import io.acko.domain.admission.AdmissionRequest;
+import io.acko.domain.admission.AdmissionResult;
+import io.acko.domain.admission.rules.ResourceKind;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonObject;
 
 /**
  * Validates resources as the API server and the webhook would: defaults, CRD schema and admission
@@ -60,19 +60,19 @@ public final class OfflineValidator {
    *
    * @param before the object that it would replace
    */
-  public ValidationResult judge(
+  public ValidationResult validate(
       ParsedResource given, ResourceKind kind, Optional<JsonObject> before) {
-    List<Remark> remarks = new ArrayList<>(basics(given));
+    List<Problem> remarks = new ArrayList<>(basics(given));
     AdmissionRequest request = request(given, kind, before);
-    switch (admission.judge(request)) {
-      case AdmissionResult.Allowed(List<Finding> warnings) -> add(warnings, false, remarks);
-      case AdmissionResult.Denied(List<Finding> findings, List<Finding> warnings) -> {
+    switch (admission.validate(request)) {
+      case AdmissionResult.Allowed(List<ValidationFinding> warnings) -> add(warnings, false, remarks);
+      case AdmissionResult.Denied(List<ValidationFinding> findings, List<ValidationFinding> warnings) -> {
         add(findings, true, remarks);
         add(warnings, false, remarks);
       }
     }
-    Set<String> reported = new HashSet<>(remarks.stream().map(Remark::path).toList());
-    SchemaCheck.of(definition(kind), given.object()).stream()
+    Set<String> reported = new HashSet<>(remarks.stream().map(Problem::path).toList());
+    SchemaValidator.of(definition(kind), given.object()).stream()
         .filter(violation -> !reported.contains(violation.path()))
         .map(OfflineValidator::remark)
         .forEach(remarks::add);
@@ -81,14 +81,14 @@ public final class OfflineValidator {
   }
 
   /** Returns the object with defaults applied. */
-  public JsonObject completed(
+  public JsonObject withDefaults(
       ParsedResource given, ResourceKind kind, Optional<JsonObject> before) {
     return request(given, kind, before).after();
   }
 
   private AdmissionRequest request(
       ParsedResource given, ResourceKind kind, Optional<JsonObject> before) {
-    JsonObject object = SchemaDefaults.complete(definition(kind), given.object());
+    JsonObject object = SchemaDefaults.apply(definition(kind), given.object());
     AdmissionRequest request =
         AdmissionRequest.of(
             before.isPresent() ? AdmissionOperation.UPDATE : AdmissionOperation.CREATE,
@@ -112,7 +112,7 @@ public final class OfflineValidator {
         (name, template) ->
             values.put(
                 name,
-                SchemaDefaults.complete(CustomResourceDefinitions.TEMPLATES, template)
+                SchemaDefaults.apply(CustomResourceDefinitions.TEMPLATES, template)
                     .map("spec")));
     return values;
   }
@@ -124,11 +124,11 @@ public final class OfflineValidator {
     };
   }
 
-  private static List<Remark> basics(ParsedResource given) {
-    List<Remark> remarks = new ArrayList<>();
+  private static List<Problem> basics(ParsedResource given) {
+    List<Problem> remarks = new ArrayList<>();
     if (!given.apiVersion().equals(API_VERSION)) {
       remarks.add(
-          new Remark(
+          new Problem(
               true,
               SCHEMA,
               "apiVersion",
@@ -139,31 +139,31 @@ public final class OfflineValidator {
     boolean named =
         !given.name().isEmpty() || given.object().text("metadata", "generateName").isPresent();
     if (!named) {
-      remarks.add(new Remark(true, SCHEMA, "metadata.name", "", "is missing", "set metadata.name"));
+      remarks.add(new Problem(true, SCHEMA, "metadata.name", "", "is missing", "set metadata.name"));
     }
     String namespace = given.namespace();
-    if (!namespace.isEmpty() && !Namespaces.canBe(namespace)) {
+    if (!namespace.isEmpty() && !NamespaceNames.isValid(namespace)) {
       remarks.add(
-          new Remark(
+          new Problem(
               true,
               SCHEMA,
               "metadata.namespace",
               namespace,
-              Namespaces.refusal(namespace),
-              Namespaces.ADVICE));
+              NamespaceNames.errorMessage(namespace),
+              NamespaceNames.ADVICE));
     }
     return remarks;
   }
 
-  private static void add(List<Finding> findings, boolean error, List<Remark> remarks) {
+  private static void add(List<ValidationFinding> findings, boolean error, List<Problem> remarks) {
     findings.forEach(
         one ->
             remarks.add(
-                new Remark(error, one.rule(), one.path(), one.value(), one.message(), one.fix())));
+                new Problem(error, one.rule(), one.path(), one.value(), one.message(), one.fix())));
   }
 
-  private static Remark remark(SchemaViolation violation) {
-    return new Remark(
+  private static Problem remark(SchemaViolation violation) {
+    return new Problem(
         true, SCHEMA, violation.path(), violation.value(), violation.message(), violation.fix());
   }
 }

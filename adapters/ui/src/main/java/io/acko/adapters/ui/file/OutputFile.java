@@ -19,7 +19,7 @@ public enum OutputFile {
   }
 
   /** Throws {@link UsageException} if the file exists and has a different type. */
-  public void requireRoom(Path file) throws IOException {
+  public void requireOverwritable(Path file) throws IOException {
     if (!Files.isRegularFile(file)) {
       return;
     }

@@ -4,19 +4,19 @@ import io.acko.adapters.crd.yaml.ParsedResource;
 import java.util.List;
 
 /** An input resource and its validation findings. */
-public record ValidationResult(ParsedResource given, List<Remark> remarks) {
+public record ValidationResult(ParsedResource resource, List<Problem> problems) {
   public ValidationResult {
-    remarks = List.copyOf(remarks);
+    problems = List.copyOf(problems);
   }
 
   /** Returns the number of errors. */
   public long errors() {
-    return remarks.stream().filter(Remark::isError).count();
+    return problems.stream().filter(Problem::isError).count();
   }
 
   /** Returns the number of warnings. */
   public long warnings() {
-    return remarks.size() - errors();
+    return problems.size() - errors();
   }
 
   /**
@@ -25,6 +25,6 @@ public record ValidationResult(ParsedResource given, List<Remark> remarks) {
    * @param rule the rule ID
    * @param value empty if the field is missing
    */
-  public record Remark(
+  public record Problem(
       boolean isError, String rule, String path, String value, String message, String fix) {}
 }

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * because they are needed to diagnose a missing one.
  */
 public final class Redaction {
-  public static final String TAKEN = "REDACTED";
+  public static final String PLACEHOLDER = "REDACTED";
 
   /** Fragments of sensitive field and variable names, in lowercase and without separators. */
   private static final List<String> SENSITIVE =
@@ -107,7 +107,7 @@ public final class Redaction {
       boolean isSecret =
           OPTION.matcher(before).matches()
               || (USER.matcher(before).matches() && word.contains(":"));
-      kept.add(isSecret ? JsonValue.of(TAKEN) : argument(item));
+      kept.add(isSecret ? JsonValue.of(PLACEHOLDER) : argument(item));
       before = word;
     }
     return JsonArray.of(kept);
@@ -115,7 +115,7 @@ public final class Redaction {
 
   private static JsonValue argument(JsonValue item) {
     return item instanceof JsonString(String text)
-        ? JsonValue.of(of(JOINED.matcher(text).replaceFirst("$1" + TAKEN)))
+        ? JsonValue.of(of(JOINED.matcher(text).replaceFirst("$1" + PLACEHOLDER)))
         : of(item);
   }
 
@@ -129,7 +129,7 @@ public final class Redaction {
               if (!OMITTED.contains(name)) {
                 boolean taken = isSensitive(name) && value instanceof JsonString;
                 boolean ofVariable = variable && name.equals("value");
-                kept.put(name, taken || ofVariable ? JsonValue.of(TAKEN) : of(value));
+                kept.put(name, taken || ofVariable ? JsonValue.of(PLACEHOLDER) : of(value));
               }
             });
     return JsonObject.of(kept);
@@ -139,9 +139,9 @@ public final class Redaction {
   public static String of(String text) {
     String left = text;
     for (Pattern shape : SECRET_FORMATS) {
-      left = shape.matcher(left).replaceAll(TAKEN);
+      left = shape.matcher(left).replaceAll(PLACEHOLDER);
     }
-    return PREFIXED_SECRET.matcher(left).replaceAll("$1" + TAKEN);
+    return PREFIXED_SECRET.matcher(left).replaceAll("$1" + PLACEHOLDER);
   }
 
   private static boolean isSensitive(String name) {

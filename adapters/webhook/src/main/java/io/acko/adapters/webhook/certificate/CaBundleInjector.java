@@ -30,13 +30,13 @@ final class CaBundleInjector {
   }
 
   /** Sets the bundles to exactly these CAs, and returns the error if there is one. */
-  Optional<String> keep(List<Registration> registrations, List<X509Certificate> authorities) {
+  Optional<String> inject(List<Registration> registrations, List<X509Certificate> authorities) {
     Set<X509Certificate> desired = Set.copyOf(authorities);
     Optional<String> error = Optional.empty();
     for (Registration registration : registrations) {
       if (!registration.injected()
           && !bundles(List.of(registration)).allMatch(desired::equals)
-          && store.trust(registration, Pem.text(authorities))
+          && store.setCaBundle(registration, Pem.text(authorities))
               instanceof StepOutcome.Failed(var failure)) {
         error =
             Optional.of(

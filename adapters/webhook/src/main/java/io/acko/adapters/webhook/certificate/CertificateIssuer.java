@@ -37,7 +37,7 @@ public final class CertificateIssuer {
   }
 
   /** Issues a CA that cannot sign intermediate CAs. */
-  CertifiedKey authority(Instant now) {
+  CertifiedKey issueCa(Instant now) {
     KeyPair keys = keys();
     // A unique name makes the CAs easy to distinguish during a rotation.
     X500Name name = new X500Name("CN=acko webhook CA " + Long.toHexString(random.nextLong()));
@@ -60,7 +60,7 @@ public final class CertificateIssuer {
   }
 
   /** Issues a serving certificate that expires with its CA. */
-  CertifiedKey serving(CertifiedKey authority, SubjectAltNames names, Instant now) {
+  CertifiedKey issueServing(CertifiedKey authority, SubjectAltNames names, Instant now) {
     KeyPair keys = keys();
     X509Certificate issuer = authority.certificate();
     try {

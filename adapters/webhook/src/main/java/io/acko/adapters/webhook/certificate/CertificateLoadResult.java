@@ -10,29 +10,29 @@ import java.util.TreeMap;
 /**
  * The result of loading certificates from a {@link CertificateSource}.
  *
- * @param identity the certificate to serve; empty to keep the current one
- * @param terms the validity of each certificate in use, by its role
- * @param trouble an error message, if loading or rotation failed
+ * @param certifiedKey the certificate to serve; empty to keep the current one
+ * @param validities the validity of each certificate in use, by its role
+ * @param error an error message, if loading or rotation failed
  */
 public record CertificateLoadResult(
-    Optional<CertifiedKey> identity, SortedMap<String, Validity> terms, Optional<String> trouble) {
+    Optional<CertifiedKey> certifiedKey, SortedMap<String, Validity> validities, Optional<String> error) {
   static final String SERVING = "serving";
   static final String AUTHORITY = "authority";
 
   public CertificateLoadResult {
-    terms = Collections.unmodifiableSortedMap(new TreeMap<>(terms));
+    validities = Collections.unmodifiableSortedMap(new TreeMap<>(validities));
   }
 
-  public static CertificateLoadResult nothing(String trouble) {
+  public static CertificateLoadResult failed(String trouble) {
     return new CertificateLoadResult(Optional.empty(), new TreeMap<>(), Optional.of(trouble));
   }
 
-  static Validity term(X509Certificate certificate) {
+  static Validity validity(X509Certificate certificate) {
     return new Validity(
         certificate.getNotBefore().toInstant(), certificate.getNotAfter().toInstant());
   }
 
-  CertificateLoadResult but(Optional<String> other) {
-    return new CertificateLoadResult(identity, terms, other.or(() -> trouble));
+  CertificateLoadResult withError(Optional<String> other) {
+    return new CertificateLoadResult(certifiedKey, validities, other.or(() -> error));
   }
 }

@@ -51,22 +51,22 @@ public final class CertificateReloader implements AutoCloseable {
   }
 
   /** Reloads once, and returns the error if there is one. */
-  public synchronized Optional<String> look() {
+  public synchronized Optional<String> reload() {
     Instant now = time.now();
-    CertificateLoadResult result = source.look(now, serving.served());
-    result.identity().ifPresent(serving::use);
-    metrics.used(result.terms());
-    logIfChanged(result.trouble());
-    return result.trouble();
+    CertificateLoadResult result = source.load(now, serving.served());
+    result.certifiedKey().ifPresent(serving::use);
+    metrics.report(result.validities());
+    logIfChanged(result.error());
+    return result.error();
   }
 
   /** Returns why there is no valid serving certificate, or empty if there is one. */
-  public Optional<String> unreadiness() {
+  public Optional<String> notReadyReason() {
     Optional<CertifiedKey> served = serving.served();
     if (served.isEmpty()) {
       return Optional.of("the webhook has no certificate: " + trouble.orElse("not loaded yet"));
     }
-    return CertificateTimes.isUseless(served.get().certificate(), time.now())
+    return CertificateTimes.isOutsideValidity(served.get().certificate(), time.now())
         ? Optional.of(
             "the webhook certificate has expired or is not yet valid: "
                 + trouble.orElse("no replacement is available"))
@@ -81,7 +81,7 @@ public final class CertificateReloader implements AutoCloseable {
   /** Always schedules the next reload, because certificates expire. */
   private void run() {
     try {
-      look();
+      reload();
     } catch (RuntimeException | StackOverflowError | LinkageError e) {
       LOG.error("Webhook certificate reload failed", e);
     } finally {

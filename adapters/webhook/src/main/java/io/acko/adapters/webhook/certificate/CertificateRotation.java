@@ -45,7 +45,7 @@ public final class CertificateRotation {
    * @param nextTrusted since when the API server is known to trust the next CA
    */
   Step due(CertificateSet keys, Instant now, Optional<Instant> nextTrusted) {
-    boolean caValid = isValid(keys.authority(), now);
+    boolean caValid = isValid(keys.ca(), now);
     boolean servingValid = isValid(keys.serving(), now) && keys.isServingTrusted();
     if (!caValid) {
       return Step.BEGIN;
@@ -54,11 +54,11 @@ public final class CertificateRotation {
       return Step.REISSUE;
     }
     if (isValid(keys.next(), now)) {
-      return nextTrusted.filter(since -> !now.isBefore(since.plus(times.settling()))).isPresent()
+      return nextTrusted.filter(since -> !now.isBefore(since.plus(times.propagationDelay()))).isPresent()
           ? Step.PROMOTE
           : maintenanceStep(keys, now);
     }
-    return isDue(keys.authority(), now) ? Step.PREPARE : maintenanceStep(keys, now);
+    return isDue(keys.ca(), now) ? Step.PREPARE : maintenanceStep(keys, now);
   }
 
   private Step maintenanceStep(CertificateSet keys, Instant now) {
@@ -84,19 +84,19 @@ public final class CertificateRotation {
       case BEGIN -> begin(trusted, now);
       case PREPARE ->
           new CertificateSet(
-              keys.serving(), keys.authority(), Optional.of(issuer.authority(now)), keys.former());
+              keys.serving(), keys.ca(), Optional.of(issuer.issueCa(now)), keys.former());
       case PROMOTE -> promote(keys, now);
       case REISSUE ->
           new CertificateSet(
-              serving(keys.authority(), now), keys.authority(), keys.next(), keys.former());
-      case RETIRE -> new CertificateSet(keys.serving(), keys.authority(), keys.next(), List.of());
+              serving(keys.ca(), now), keys.ca(), keys.next(), keys.former());
+      case RETIRE -> new CertificateSet(keys.serving(), keys.ca(), keys.next(), List.of());
     };
   }
 
   private CertificateSet begin(List<X509Certificate> trusted, Instant now) {
-    Optional<CertifiedKey> authority = Optional.of(issuer.authority(now));
+    Optional<CertifiedKey> authority = Optional.of(issuer.issueCa(now));
     List<X509Certificate> former =
-        trusted.stream().filter(one -> !CertificateTimes.isUseless(one, now)).toList();
+        trusted.stream().filter(one -> !CertificateTimes.isOutsideValidity(one, now)).toList();
     return new CertificateSet(serving(authority, now), authority, Optional.empty(), former);
   }
 
@@ -105,15 +105,15 @@ public final class CertificateRotation {
         serving(keys.next(), now),
         keys.next(),
         Optional.empty(),
-        keys.authority().map(CertifiedKey::certificate).stream().toList());
+        keys.ca().map(CertifiedKey::certificate).stream().toList());
   }
 
   private Optional<CertifiedKey> serving(Optional<CertifiedKey> authority, Instant now) {
-    return authority.map(signer -> issuer.serving(signer, names, now));
+    return authority.map(signer -> issuer.issueServing(signer, names, now));
   }
 
   private static boolean isValid(Optional<CertifiedKey> identity, Instant now) {
-    return identity.filter(one -> !CertificateTimes.isUseless(one.certificate(), now)).isPresent();
+    return identity.filter(one -> !CertificateTimes.isOutsideValidity(one.certificate(), now)).isPresent();
   }
 
   private static boolean isDue(Optional<CertifiedKey> identity, Instant now) {

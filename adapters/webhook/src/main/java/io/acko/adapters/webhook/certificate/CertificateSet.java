@@ -11,13 +11,13 @@ import java.util.TreeMap;
 /**
  * The self-managed certificates and keys. Unreadable entries are treated as missing.
  *
- * @param authority the current CA
+ * @param ca the current CA
  * @param next the CA that takes over once all webhooks trust it
  * @param former earlier CAs whose certificates a replica may still serve
  */
 record CertificateSet(
     Optional<CertifiedKey> serving,
-    Optional<CertifiedKey> authority,
+    Optional<CertifiedKey> ca,
     Optional<CertifiedKey> next,
     List<X509Certificate> former) {
 
@@ -47,7 +47,7 @@ record CertificateSet(
   SortedMap<String, String> entries() {
     SortedMap<String, String> entries = new TreeMap<>();
     put(entries, SERVING, serving);
-    put(entries, AUTHORITY, authority);
+    put(entries, AUTHORITY, ca);
     put(entries, NEXT, next);
     if (!former.isEmpty()) {
       entries.put(FORMER, Pem.text(former));
@@ -59,7 +59,7 @@ record CertificateSet(
   /** Returns the current, next and former CAs. */
   List<X509Certificate> trusted() {
     List<X509Certificate> all = new ArrayList<>();
-    authority.map(CertifiedKey::certificate).ifPresent(all::add);
+    ca.map(CertifiedKey::certificate).ifPresent(all::add);
     next.map(CertifiedKey::certificate).ifPresent(all::add);
     all.addAll(former);
     return all.stream().distinct().toList();
@@ -72,7 +72,7 @@ record CertificateSet(
 
   /** Returns whether the current CA signed the serving certificate. */
   boolean isServingCurrent() {
-    return authority.map(CertifiedKey::certificate).filter(this::isServedBy).isPresent();
+    return ca.map(CertifiedKey::certificate).filter(this::isServedBy).isPresent();
   }
 
   /** Returns whether the given CA signed the serving certificate. */
@@ -93,7 +93,7 @@ record CertificateSet(
   }
 
   private static Optional<CertifiedKey> identity(SortedMap<String, String> entries, String name) {
-    return Pem.identity(
+    return Pem.certifiedKey(
         entries.getOrDefault(name + ".crt", ""), entries.getOrDefault(name + ".key", ""));
   }
 

@@ -11,5 +11,5 @@ public interface CertificateSource {
    *
    * @param served the certificate that is currently served
    */
-  CertificateLoadResult look(Instant now, Optional<CertifiedKey> served);
+  CertificateLoadResult load(Instant now, Optional<CertifiedKey> served);
 }

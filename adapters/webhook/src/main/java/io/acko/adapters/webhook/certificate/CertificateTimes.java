@@ -8,12 +8,12 @@ import java.time.Instant;
  * The timing of certificate rotation.
  *
  * @param lifetime the validity period of a CA and its serving certificates
- * @param settling how long a new CA is in the bundle before it is used
+ * @param propagationDelay how long a new CA is in the bundle before it is used
  * @param grace how long an old CA stays in the bundle after its serving certificate was replaced
  */
-public record CertificateTimes(Duration lifetime, Duration settling, Duration grace) {
+public record CertificateTimes(Duration lifetime, Duration propagationDelay, Duration grace) {
 
-  public static final CertificateTimes USUAL =
+  public static final CertificateTimes DEFAULT =
       new CertificateTimes(Duration.ofDays(365), Duration.ofMinutes(5), Duration.ofDays(1));
 
   /** Allows for clock skew. */
@@ -26,7 +26,7 @@ public record CertificateTimes(Duration lifetime, Duration settling, Duration gr
     return !now.isBefore(begin.plus(whole.multipliedBy(2).dividedBy(3)));
   }
 
-  static boolean isOver(X509Certificate certificate, Instant now) {
+  static boolean isExpired(X509Certificate certificate, Instant now) {
     return !now.isBefore(certificate.getNotAfter().toInstant());
   }
 
@@ -34,8 +34,8 @@ public record CertificateTimes(Duration lifetime, Duration settling, Duration gr
    * Returns whether a certificate has expired or is not yet valid. The latter happens if it was
    * issued while the clock was ahead.
    */
-  static boolean isUseless(X509Certificate certificate, Instant now) {
-    return isOver(certificate, now) || now.isBefore(certificate.getNotBefore().toInstant());
+  static boolean isOutsideValidity(X509Certificate certificate, Instant now) {
+    return isExpired(certificate, now) || now.isBefore(certificate.getNotBefore().toInstant());
   }
 
   /** Returns the time of issue, without the backdating. */

@@ -44,17 +44,17 @@ public final class MountedCertificates implements CertificateSource {
   }
 
   @Override
-  public CertificateLoadResult look(Instant now, Optional<CertifiedKey> served) {
-    Optional<CertifiedKey> found = Pem.identity(text("tls.crt"), text("tls.key"));
+  public CertificateLoadResult load(Instant now, Optional<CertifiedKey> served) {
+    Optional<CertifiedKey> found = Pem.certifiedKey(text("tls.crt"), text("tls.key"));
     String mounted = text(AUTHORITY);
     List<X509Certificate> given = Pem.certificates(mounted);
     SortedMap<String, Validity> terms = new TreeMap<>();
     found.ifPresent(
         identity ->
             terms.put(
-                CertificateLoadResult.SERVING, CertificateLoadResult.term(identity.certificate())));
+                CertificateLoadResult.SERVING, CertificateLoadResult.validity(identity.certificate())));
     given.stream()
-        .map(CertificateLoadResult::term)
+        .map(CertificateLoadResult::validity)
         .min(Comparator.comparing(Validity::end))
         .ifPresent(term -> terms.put(CertificateLoadResult.AUTHORITY, term));
     // The key and certificate may briefly mismatch while the mount is updated.
@@ -71,12 +71,12 @@ public final class MountedCertificates implements CertificateSource {
   private Optional<String> trusted(List<X509Certificate> given, Instant now) {
     given.forEach(authority -> authorities.put(authority, now));
     authorities.values().removeIf(seen -> seen.plus(OVERLAP).isBefore(now));
-    if (given.isEmpty() || !leadership.holds()) {
+    if (given.isEmpty() || !leadership.isLeader()) {
       return Optional.empty();
     }
     return switch (store.registrations()) {
       case Reading.Known<List<Registration>>(List<Registration> found) ->
-          new CaBundleInjector(store).keep(found, List.copyOf(authorities.keySet()));
+          new CaBundleInjector(store).inject(found, List.copyOf(authorities.keySet()));
       case Reading.Unknown<List<Registration>>(String why) ->
           Optional.of("the webhook configurations cannot be read: " + why);
     };

@@ -49,7 +49,7 @@ final class Pem {
   /**
    * Parses a certificate chain and its key. Returns empty if one is invalid or they do not match.
    */
-  static Optional<CertifiedKey> identity(String chain, String key) {
+  static Optional<CertifiedKey> certifiedKey(String chain, String key) {
     List<X509Certificate> certificates = certificates(chain);
     return certificates.isEmpty()
         ? Optional.empty()

@@ -43,12 +43,12 @@ public final class SelfManagedCertificates implements CertificateSource {
   private record PendingCa(X509Certificate authority, Instant since) {}
 
   @Override
-  public CertificateLoadResult look(Instant now, Optional<CertifiedKey> served) {
+  public CertificateLoadResult load(Instant now, Optional<CertifiedKey> served) {
     ReadResult<Keys> stored = store.keys();
     if (stored instanceof ReadResult.Unknown<Keys>(String reason)) {
-      return CertificateLoadResult.nothing("the certificate Secret cannot be read: " + reason);
+      return CertificateLoadResult.failed("the certificate Secret cannot be read: " + reason);
     }
-    return leadership.holds()
+    return leadership.isLeader()
         ? loadAsLeader(stored.found(), now, served)
         : loadAsFollower(stored.found(), now, served);
   }
@@ -59,7 +59,7 @@ public final class SelfManagedCertificates implements CertificateSource {
     pendingCa = null;
     CertificateSet keys = parse(stored);
     if (keys.serving().isEmpty()) {
-      return CertificateLoadResult.nothing("the leader has not issued a certificate yet");
+      return CertificateLoadResult.failed("the leader has not issued a certificate yet");
     }
     return hasChanged(keys, served)
         ? switch (store.registrations()) {
@@ -90,20 +90,20 @@ public final class SelfManagedCertificates implements CertificateSource {
       Optional<CertifiedKey> served) {
     CertificateRotation.Step step = rotation.due(keys, now, trustedSince(keys, found, now));
     if (step == CertificateRotation.Step.NONE) {
-      return result(keys, found, now, served).but(trust.keep(found, keys.trusted()));
+      return result(keys, found, now, served).withError(trust.inject(found, keys.trusted()));
     }
     CertificateSet next = rotation.after(step, keys, now, CaBundleInjector.all(found));
     Keys updated = new Keys(next.entries(), stored.flatMap(Keys::seen));
-    return switch (store.keep(updated)) {
+    return switch (store.save(updated)) {
       case StepOutcome.Done _, StepOutcome.Unchanged _ -> {
         LOG.info("Webhook certificate rotation step completed: {}", step);
-        yield result(next, found, now, served).but(trust.keep(found, next.trusted()));
+        yield result(next, found, now, served).withError(trust.inject(found, next.trusted()));
       }
-      case StepOutcome.Conflict(String why) -> result(keys, found, now, served).but(saveError(why));
+      case StepOutcome.Conflict(String why) -> result(keys, found, now, served).withError(saveError(why));
       case StepOutcome.Deferred(String why, var _) ->
-          result(keys, found, now, served).but(saveError(why));
+          result(keys, found, now, served).withError(saveError(why));
       case StepOutcome.Failed(var failure) ->
-          result(keys, found, now, served).but(saveError(failure.message()));
+          result(keys, found, now, served).withError(saveError(failure.message()));
     };
   }
 
@@ -149,7 +149,7 @@ public final class SelfManagedCertificates implements CertificateSource {
   }
 
   private static boolean isValid(Optional<CertifiedKey> served, Instant now) {
-    return served.filter(one -> !CertificateTimes.isUseless(one.certificate(), now)).isPresent();
+    return served.filter(one -> !CertificateTimes.isOutsideValidity(one.certificate(), now)).isPresent();
   }
 
   private static CertificateSet parse(Optional<Keys> stored) {
@@ -161,11 +161,11 @@ public final class SelfManagedCertificates implements CertificateSource {
     keys.serving()
         .map(CertifiedKey::certificate)
         .ifPresent(
-            leaf -> terms.put(CertificateLoadResult.SERVING, CertificateLoadResult.term(leaf)));
-    keys.authority()
+            leaf -> terms.put(CertificateLoadResult.SERVING, CertificateLoadResult.validity(leaf)));
+    keys.ca()
         .map(CertifiedKey::certificate)
         .ifPresent(
-            ca -> terms.put(CertificateLoadResult.AUTHORITY, CertificateLoadResult.term(ca)));
+            ca -> terms.put(CertificateLoadResult.AUTHORITY, CertificateLoadResult.validity(ca)));
     return terms;
   }
 

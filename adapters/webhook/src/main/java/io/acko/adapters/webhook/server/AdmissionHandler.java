@@ -23,7 +23,7 @@ public final class AdmissionHandler {
     this.admission = admission;
   }
 
-  AdmissionResponse answer(WebhookPath target, ReviewRequest review) {
+  AdmissionResponse handle(WebhookPath target, ReviewRequest review) {
     try {
       return switch (review.operation()) {
         case "CREATE" -> createOrUpdate(target, review, AdmissionOperation.CREATE);
@@ -64,7 +64,7 @@ public final class AdmissionHandler {
             stored ->
                 AdmissionResponses.of(
                     review,
-                    admission.judge(
+                    admission.validate(
                         AdmissionRequest.of(
                             AdmissionOperation.DELETE,
                             target.kind(),
@@ -90,7 +90,7 @@ public final class AdmissionHandler {
         AdmissionRequest.of(operation, target.kind(), review.before(), object.get());
     return switch (target.task()) {
       case MUTATE -> defaulted(request);
-      case VALIDATE -> AdmissionResponses.of(review, admission.judge(request));
+      case VALIDATE -> AdmissionResponses.of(review, admission.validate(request));
     };
   }
 

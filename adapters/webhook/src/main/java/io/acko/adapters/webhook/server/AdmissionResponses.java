@@ -1,11 +1,5 @@
 package io.acko.adapters.webhook.server;
 
-import io.acko.adapters.crd.mapping.JsonConverter;
-import io.acko.adapters.crd.mapping.JsonPatches;
-import io.acko.domain.admission.AdmissionResult;
-import io.acko.domain.failure.Finding;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonPrinter;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.api.model.StatusCause;
 import io.fabric8.kubernetes.api.model.StatusCauseBuilder;
@@ -16,6 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
+import io.acko.adapters.crd.mapping.JsonConverter;
+import io.acko.adapters.crd.mapping.JsonPatches;
+import io.acko.domain.admission.AdmissionResult;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
 
 /** Builds the responses to admission requests. */
 public final class AdmissionResponses {
@@ -50,7 +50,7 @@ public final class AdmissionResponses {
     AdmissionResponse response =
         switch (admission) {
           case AdmissionResult.Allowed _ -> allowed();
-          case AdmissionResult.Denied(List<Finding> errors, _) -> invalid(review, errors);
+          case AdmissionResult.Denied(List<ValidationFinding> errors, _) -> invalid(review, errors);
         };
     return response.edit().withWarnings(AdmissionWarnings.of(admission.warnings())).build();
   }
@@ -68,8 +68,8 @@ public final class AdmissionResponses {
   }
 
   /** Each error is a line of the message and a cause; kubectl prints one line per cause. */
-  private static AdmissionResponse invalid(ReviewRequest review, List<Finding> errors) {
-    List<Finding> shown = truncate(errors);
+  private static AdmissionResponse invalid(ReviewRequest review, List<ValidationFinding> errors) {
+    List<ValidationFinding> shown = truncate(errors);
     int more = errors.size() - shown.size();
     String message =
         shown.stream().map(error -> oneLine(error.text())).collect(Collectors.joining("\n"))
@@ -95,7 +95,7 @@ public final class AdmissionResponses {
   }
 
   /** Returns as many errors as fit into the message, and at least the first. */
-  private static List<Finding> truncate(List<Finding> errors) {
+  private static List<ValidationFinding> truncate(List<ValidationFinding> errors) {
     int length = 0;
     for (int i = 0; i < errors.size(); i++) {
       length += errors.get(i).text().length() + 1;
@@ -106,7 +106,7 @@ public final class AdmissionResponses {
     return errors;
   }
 
-  private static StatusCause cause(Finding error) {
+  private static StatusCause cause(ValidationFinding error) {
     return new StatusCauseBuilder()
         .withReason("FieldValueInvalid")
         .withField(error.path())

@@ -41,7 +41,7 @@ public final class AdmissionServer implements WebhookServer {
 
   public AdmissionServer(
       int port, ReloadableKeyStore keys, CertificateReloader reloader, AdmissionHandler handler) {
-    this(port, keys, reloader, handler, new ReviewExecutor(ServerLimits.JUDGEMENT));
+    this(port, keys, reloader, handler, new ReviewExecutor(ServerLimits.REVIEW_TIMEOUT));
   }
 
   public AdmissionServer(
@@ -84,7 +84,7 @@ public final class AdmissionServer implements WebhookServer {
           "/",
           exchange -> {
             try (exchange) {
-              ReviewHandler.send(exchange, HttpReply.refusal(404, "unknown webhook path"));
+              ReviewHandler.send(exchange, HttpReply.error(404, "unknown webhook path"));
             }
           });
       https.start();
@@ -118,8 +118,8 @@ public final class AdmissionServer implements WebhookServer {
   }
 
   @Override
-  public Optional<String> unreadiness() {
-    return reloader.unreadiness();
+  public Optional<String> notReadyReason() {
+    return reloader.notReadyReason();
   }
 
   @Override

@@ -1,9 +1,9 @@
 package io.acko.adapters.webhook.server;
 
-import io.acko.domain.failure.Finding;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import io.acko.domain.failure.ValidationFinding;
 
 /**
  * Formats findings as admission warnings. Kubernetes recommends at most 120 characters per warning
@@ -18,7 +18,7 @@ public final class AdmissionWarnings {
 
   private AdmissionWarnings() {}
 
-  public static List<String> of(List<Finding> warnings) {
+  public static List<String> of(List<ValidationFinding> warnings) {
     List<String> lines = new ArrayList<>();
     int bytes = 0;
     for (int shown = 0; shown < warnings.size(); shown++) {

@@ -12,9 +12,9 @@ import java.util.concurrent.Semaphore;
  */
 final class BodyReader {
   /** The maximum body size. An update contains both the old and the new object. */
-  static final int LONGEST = 4 * 1024 * 1024;
+  static final int MAX_BODY_BYTES = 4 * 1024 * 1024;
 
-  private static final int BUDGET_BYTES = 8 * LONGEST;
+  private static final int BUDGET_BYTES = 8 * MAX_BODY_BYTES;
   private static final int BLOCK = 64 * 1024;
 
   /**
@@ -32,19 +32,19 @@ final class BodyReader {
     boolean kept = false;
     try {
       for (int read = fill(from, block); read > 0; read = fill(from, block)) {
-        if (bytes.size() + read > LONGEST) {
+        if (bytes.size() + read > MAX_BODY_BYTES) {
           discard(from, block);
           return new RequestBody.TooLong();
         }
         if (!budget.tryAcquire()) {
           discard(from, block);
-          return new RequestBody.NoRoom();
+          return new RequestBody.OverBudget();
         }
         taken++;
         bytes.write(block, 0, read);
       }
       kept = true;
-      return new RequestBody.Whole(bytes.toByteArray());
+      return new RequestBody.Complete(bytes.toByteArray());
     } finally {
       if (!kept) {
         budget.release(taken);
@@ -53,7 +53,7 @@ final class BodyReader {
   }
 
   /** Returns a body's memory to the budget. */
-  void release(RequestBody.Whole body) {
+  void release(RequestBody.Complete body) {
     budget.release(blocks(body.bytes().length));
   }
 

@@ -14,7 +14,7 @@ public final class DisabledWebhook implements WebhookServer {
   }
 
   @Override
-  public Optional<String> unreadiness() {
+  public Optional<String> notReadyReason() {
     return Optional.empty();
   }
 

@@ -13,7 +13,7 @@ record HttpReply(int code, String mediaType, String text) {
   }
 
   /** Returns a plain-text error. */
-  static HttpReply refusal(int code, String why) {
+  static HttpReply error(int code, String why) {
     return new HttpReply(code, "text/plain; charset=utf-8", why + "\n");
   }
 

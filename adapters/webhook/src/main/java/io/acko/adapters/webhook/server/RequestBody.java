@@ -4,10 +4,10 @@ package io.acko.adapters.webhook.server;
 sealed interface RequestBody {
 
   /** The complete body. */
-  final class Whole implements RequestBody {
+  final class Complete implements RequestBody {
     private final byte[] bytes;
 
-    Whole(byte[] bytes) {
+    Complete(byte[] bytes) {
       this.bytes = bytes;
     }
 
@@ -21,5 +21,5 @@ sealed interface RequestBody {
   record TooLong() implements RequestBody {}
 
   /** Other requests have used up the memory budget. */
-  record NoRoom() implements RequestBody {}
+  record OverBudget() implements RequestBody {}
 }

@@ -42,13 +42,13 @@ final class ReviewExecutor implements AutoCloseable {
    *
    * @param afterwards runs once, when the review has ended or was not started
    */
-  HttpReply judge(Supplier<HttpReply> review, Runnable afterwards) {
+  HttpReply execute(Supplier<HttpReply> review, Runnable afterwards) {
     try {
       if (free.tryAcquire(QUEUE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         return await(begin(review, afterwards));
       }
       afterwards.run();
-      return HttpReply.refusal(429, "too many concurrent requests; try again");
+      return HttpReply.error(429, "too many concurrent requests; try again");
     } catch (InterruptedException shuttingDown) {
       Thread.currentThread().interrupt();
       afterwards.run();
@@ -73,7 +73,7 @@ final class ReviewExecutor implements AutoCloseable {
       return review.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException slow) {
       review.cancel(true);
-      return HttpReply.refusal(
+      return HttpReply.error(
           429, "the review did not finish within " + limit.toSeconds() + " s; try again");
     } catch (InterruptedException shuttingDown) {
       Thread.currentThread().interrupt();
@@ -84,7 +84,7 @@ final class ReviewExecutor implements AutoCloseable {
   }
 
   private static HttpReply shuttingDown() {
-    return HttpReply.refusal(429, "the server is shutting down; try again");
+    return HttpReply.error(429, "the server is shutting down; try again");
   }
 
   @Override

@@ -54,22 +54,22 @@ final class ReviewHandler implements HttpHandler {
 
   private HttpReply reply(HttpExchange exchange) throws IOException {
     if (!exchange.getRequestURI().getPath().equals(target.path())) {
-      return HttpReply.refusal(404, "unknown webhook path; use " + target.path());
+      return HttpReply.error(404, "unknown webhook path; use " + target.path());
     }
     if (!exchange.getRequestMethod().equals("POST")) {
       exchange.getResponseHeaders().set("Allow", "POST");
-      return HttpReply.refusal(405, "the method must be POST");
+      return HttpReply.error(405, "the method must be POST");
     }
     if (!isJson(exchange.getRequestHeaders().getFirst("Content-Type"))) {
-      return HttpReply.refusal(415, "the content type must be application/json");
+      return HttpReply.error(415, "the content type must be application/json");
     }
     return switch (bodies.read(exchange.getRequestBody())) {
-      case RequestBody.Whole whole ->
-          executor.judge(() -> reviewed(whole.bytes()), () -> bodies.release(whole));
+      case RequestBody.Complete whole ->
+          executor.execute(() -> reviewed(whole.bytes()), () -> bodies.release(whole));
       case RequestBody.TooLong _ ->
-          HttpReply.refusal(413, "the request body exceeds " + BodyReader.LONGEST + " bytes");
-      case RequestBody.NoRoom _ ->
-          HttpReply.refusal(429, "too many concurrent requests; try again");
+          HttpReply.error(413, "the request body exceeds " + BodyReader.MAX_BODY_BYTES + " bytes");
+      case RequestBody.OverBudget _ ->
+          HttpReply.error(429, "too many concurrent requests; try again");
     };
   }
 
@@ -86,16 +86,16 @@ final class ReviewHandler implements HttpHandler {
         .map(this::answered)
         .orElseGet(
             () ->
-                HttpReply.refusal(
+                HttpReply.error(
                     400,
-                    "the body must be a JSON object of at most " + ReviewJson.DEEPEST + " levels"));
+                    "the body must be a JSON object of at most " + ReviewJson.MAX_DEPTH + " levels"));
   }
 
   private HttpReply answered(ReviewRequest.Parsed reading) {
     return switch (reading) {
       case ReviewRequest.Parsed.Found(ReviewRequest review) ->
-          HttpReply.review(AdmissionResponses.review(review.uid(), handler.answer(target, review)));
-      case ReviewRequest.Parsed.Misshapen(String why) -> HttpReply.refusal(400, why);
+          HttpReply.review(AdmissionResponses.review(review.uid(), handler.handle(target, review)));
+      case ReviewRequest.Parsed.Malformed(String why) -> HttpReply.error(400, why);
     };
   }
 }

@@ -12,13 +12,13 @@ import tools.jackson.databind.json.JsonMapper;
 /** Parses untrusted JSON with limits on nesting depth and number length. */
 final class ReviewJson {
   /** The deepest real documents are pod specs, with about twenty levels. */
-  static final int DEEPEST = 100;
+  static final int MAX_DEPTH = 100;
 
   private static final JsonMapper READER =
       JsonMapper.builder(
               JsonFactory.builder()
                   .streamReadConstraints(
-                      StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build())
+                      StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
                   .build())
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)

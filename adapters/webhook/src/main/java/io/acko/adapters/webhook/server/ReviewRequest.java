@@ -31,20 +31,20 @@ public record ReviewRequest(
   sealed interface Parsed {
     record Found(ReviewRequest review) implements Parsed {}
 
-    record Misshapen(String why) implements Parsed {}
+    record Malformed(String why) implements Parsed {}
   }
 
   static Parsed read(JsonObject document) {
     String version = document.text("apiVersion").orElse("");
     String kind = document.text("kind").orElse("");
     if (!version.equals(API_VERSION) || !kind.equals(KIND)) {
-      return new Parsed.Misshapen(
+      return new Parsed.Malformed(
           "the body is not an " + KIND + " of " + API_VERSION + ", the only supported version");
     }
     JsonObject request = document.map("request");
     Optional<String> uid = request.text("uid").filter(text -> !text.isBlank());
     return uid.<Parsed>map(given -> new Parsed.Found(of(given, request)))
-        .orElseGet(() -> new Parsed.Misshapen("the review has no request with a uid"));
+        .orElseGet(() -> new Parsed.Malformed("the review has no request with a uid"));
   }
 
   private static ReviewRequest of(String uid, JsonObject request) {

@@ -14,7 +14,7 @@ public final class ServerLimits {
   static final Duration REQUEST = Duration.ofSeconds(10);
 
   /** Less than the API server's 10-second timeout, so that it receives the error message. */
-  static final Duration JUDGEMENT = Duration.ofSeconds(8);
+  static final Duration REVIEW_TIMEOUT = Duration.ofSeconds(8);
 
   /**
    * Longer than the API server's 90-second idle timeout, so that the client closes first. A request

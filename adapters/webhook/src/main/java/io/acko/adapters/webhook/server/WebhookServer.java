@@ -13,7 +13,7 @@ public interface WebhookServer extends AutoCloseable {
   OptionalInt port();
 
   /** Returns why the server is not ready, or empty if it is. */
-  Optional<String> unreadiness();
+  Optional<String> notReadyReason();
 
   /** Completes running requests and accepts no new ones. */
   @Override

@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Test;
 class CertificateReloaderTest {
   private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
   private static final CertificateIssuer ISSUER =
-      new CertificateIssuer(CertificateTimes.USUAL.lifetime());
+      new CertificateIssuer(CertificateTimes.DEFAULT.lifetime());
 
   private Instant now = BEGIN;
-  private CertificateLoadResult offer = CertificateLoadResult.nothing("no answer yet");
+  private CertificateLoadResult offer = CertificateLoadResult.failed("no answer yet");
   private SortedMap<String, Validity> told = new TreeMap<>();
   private final ReloadableKeyStore serving = new ReloadableKeyStore();
   private final CertificateReloader keeper =
@@ -29,9 +29,9 @@ class CertificateReloaderTest {
           (_, _) -> offer, serving, terms -> told = terms, () -> now, Duration.ofHours(1));
 
   private CertifiedKey offered() {
-    CertifiedKey authority = ISSUER.authority(now);
+    CertifiedKey authority = ISSUER.issueCa(now);
     CertifiedKey identity =
-        ISSUER.serving(authority, SubjectAltNames.ofService("webhook", "acko"), now);
+        ISSUER.issueServing(authority, SubjectAltNames.ofService("webhook", "acko"), now);
     Instant end = identity.certificate().getNotAfter().toInstant();
     offer =
         new CertificateLoadResult(
@@ -45,33 +45,33 @@ class CertificateReloaderTest {
   @Tag("B096")
   @Tag("F167")
   void notReadyWithoutCertificate() {
-    keeper.look();
-    assertThat(keeper.unreadiness().orElseThrow()).contains("no answer yet");
+    keeper.reload();
+    assertThat(keeper.notReadyReason().orElseThrow()).contains("no answer yet");
   }
 
   @Test
   void readyUntilCertificateExpires() {
     CertifiedKey identity = offered();
-    keeper.look();
-    assertThat(keeper.unreadiness()).isEmpty();
+    keeper.reload();
+    assertThat(keeper.notReadyReason()).isEmpty();
     now = identity.certificate().getNotAfter().toInstant();
-    assertThat(keeper.unreadiness().orElseThrow()).contains("expired");
+    assertThat(keeper.notReadyReason().orElseThrow()).contains("expired");
   }
 
   @Test
   void keepsCertificateWhenReloadFails() {
     CertifiedKey identity = offered();
-    keeper.look();
-    offer = CertificateLoadResult.nothing("no answer");
-    assertThat(keeper.look()).contains("no answer");
+    keeper.reload();
+    offer = CertificateLoadResult.failed("no answer");
+    assertThat(keeper.reload()).contains("no answer");
     assertThat(serving.served()).contains(identity);
-    assertThat(keeper.unreadiness()).isEmpty();
+    assertThat(keeper.notReadyReason()).isEmpty();
   }
 
   @Test
   void reportsValidityOfEveryCertificate() {
     CertifiedKey identity = offered();
-    keeper.look();
+    keeper.reload();
     assertThat(told)
         .isEqualTo(
             Map.of(

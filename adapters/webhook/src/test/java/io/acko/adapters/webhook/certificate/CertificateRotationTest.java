@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class CertificateRotationTest {
   private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
-  private static final CertificateTimes TIMES = CertificateTimes.USUAL;
+  private static final CertificateTimes TIMES = CertificateTimes.DEFAULT;
   private static final SubjectAltNames NAMES = SubjectAltNames.ofService("webhook", "acko");
   private static final CertificateIssuer ISSUER = new CertificateIssuer(TIMES.lifetime());
 
@@ -64,7 +64,7 @@ class CertificateRotationTest {
     CertificateSet prepared = after(Step.PREPARE, fresh, day(244));
     Instant trusted = day(245);
     assertThat(rotation.due(prepared, trusted, Optional.of(trusted))).isEqualTo(Step.NONE);
-    Instant settled = trusted.plus(TIMES.settling());
+    Instant settled = trusted.plus(TIMES.propagationDelay());
     assertThat(rotation.due(prepared, settled, Optional.of(trusted))).isEqualTo(Step.PROMOTE);
     CertificateSet promoted = after(Step.PROMOTE, prepared, settled);
     assertThat(promoted.isServingCurrent()).isTrue();
@@ -100,7 +100,7 @@ class CertificateRotationTest {
 
   @Test
   void restartKeepsTrustedCas() {
-    List<X509Certificate> foreign = List.of(ISSUER.authority(BEGIN).certificate());
+    List<X509Certificate> foreign = List.of(ISSUER.issueCa(BEGIN).certificate());
     CertificateSet begun = rotation.after(Step.BEGIN, CertificateSet.EMPTY, day(1), foreign);
     assertThat(begun.trusted()).hasSize(2).containsAll(foreign);
     assertThat(due(begun, day(2))).isEqualTo(Step.RETIRE);
@@ -112,12 +112,12 @@ class CertificateRotationTest {
   @Test
   void repairsIncompleteCertificateSet() {
     CertificateSet noLeaf =
-        new CertificateSet(Optional.empty(), fresh.authority(), Optional.empty(), List.of());
+        new CertificateSet(Optional.empty(), fresh.ca(), Optional.empty(), List.of());
     assertThat(due(noLeaf, BEGIN)).isEqualTo(Step.REISSUE);
     CertificateSet strangeLeaf =
         new CertificateSet(
             after(Step.BEGIN, CertificateSet.EMPTY, BEGIN).serving(),
-            fresh.authority(),
+            fresh.ca(),
             Optional.empty(),
             List.of());
     assertThat(due(strangeLeaf, BEGIN)).isEqualTo(Step.REISSUE);
@@ -179,9 +179,9 @@ class CertificateRotationTest {
     CertificateSet leaf =
         new CertificateSet(
             ahead.serving(),
-            fresh.authority(),
+            fresh.ca(),
             Optional.empty(),
-            List.of(ahead.authority().orElseThrow().certificate()));
+            List.of(ahead.ca().orElseThrow().certificate()));
     assertThat(due(leaf, day(1))).isEqualTo(Step.REISSUE);
   }
 

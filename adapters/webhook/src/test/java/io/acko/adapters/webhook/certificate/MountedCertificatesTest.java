@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MountedCertificatesTest {
   private static final CertificateIssuer ISSUER =
-      new CertificateIssuer(CertificateTimes.USUAL.lifetime());
+      new CertificateIssuer(CertificateTimes.DEFAULT.lifetime());
   private static final SubjectAltNames NAMES = SubjectAltNames.ofService("webhook", "acko");
 
   private final SimulatedWebhookCertificateStore registry = new SimulatedWebhookCertificateStore();
@@ -32,7 +32,7 @@ class MountedCertificatesTest {
   }
 
   private CertifiedKey mount(CertifiedKey authority) throws IOException {
-    CertifiedKey leaf = ISSUER.serving(authority, NAMES, now);
+    CertifiedKey leaf = ISSUER.issueServing(authority, NAMES, now);
     Files.writeString(directory.resolve("tls.crt"), Pem.text(leaf.chain()));
     Files.writeString(directory.resolve("tls.key"), Pem.text(leaf.key()));
     Files.writeString(directory.resolve("ca.crt"), Pem.text(authority.certificate()));
@@ -40,7 +40,7 @@ class MountedCertificatesTest {
   }
 
   private CertificateLoadResult look() {
-    return keys.look(now, Optional.empty());
+    return keys.load(now, Optional.empty());
   }
 
   private List<X509Certificate> trusted() {
@@ -50,10 +50,10 @@ class MountedCertificatesTest {
 
   @Test
   void servesAndTrustsMountedCertificate() throws IOException {
-    CertifiedKey authority = ISSUER.authority(now);
+    CertifiedKey authority = ISSUER.issueCa(now);
     CertifiedKey leaf = mount(authority);
-    assertThat(look().identity()).contains(leaf);
-    assertThat(look().terms())
+    assertThat(look().certifiedKey()).contains(leaf);
+    assertThat(look().validities())
         .containsEntry(
             CertificateLoadResult.SERVING,
             new Validity(
@@ -64,14 +64,14 @@ class MountedCertificatesTest {
 
   @Test
   void trustsOldAndNewCaDuringOverlap() throws IOException {
-    CertifiedKey former = ISSUER.authority(now);
+    CertifiedKey former = ISSUER.issueCa(now);
     mount(former);
     look();
     now = now.plus(Duration.ofDays(1));
     look();
-    CertifiedKey authority = ISSUER.authority(now);
+    CertifiedKey authority = ISSUER.issueCa(now);
     CertifiedKey leaf = mount(authority);
-    assertThat(look().identity()).contains(leaf);
+    assertThat(look().certifiedKey()).contains(leaf);
     assertThat(trusted()).containsExactlyInAnyOrder(former.certificate(), authority.certificate());
     now = now.plus(Duration.ofHours(2));
     look();
@@ -80,48 +80,48 @@ class MountedCertificatesTest {
 
   @Test
   void ignoresMismatchedKey() throws IOException {
-    CertifiedKey authority = ISSUER.authority(now);
+    CertifiedKey authority = ISSUER.issueCa(now);
     mount(authority);
     look();
-    CertifiedKey next = ISSUER.serving(authority, NAMES, now);
+    CertifiedKey next = ISSUER.issueServing(authority, NAMES, now);
     Files.writeString(directory.resolve("tls.crt"), Pem.text(next.chain()));
-    assertThat(look().identity()).isEmpty();
-    assertThat(look().trouble()).isPresent();
+    assertThat(look().certifiedKey()).isEmpty();
+    assertThat(look().error()).isPresent();
     Files.writeString(directory.resolve("tls.key"), Pem.text(next.key()));
-    assertThat(look().identity()).contains(next);
-    assertThat(look().trouble()).isEmpty();
+    assertThat(look().certifiedKey()).contains(next);
+    assertThat(look().error()).isEmpty();
   }
 
   @Test
   void reportsEmptyDirectory() {
-    assertThat(look().trouble().orElseThrow()).contains(directory.toString());
+    assertThat(look().error().orElseThrow()).contains(directory.toString());
   }
 
   @Test
   void leavesBundlesAloneWithoutCa() throws IOException {
-    mount(ISSUER.authority(now));
+    mount(ISSUER.issueCa(now));
     Files.delete(directory.resolve("ca.crt"));
-    assertThat(look().identity()).isPresent();
+    assertThat(look().certifiedKey()).isPresent();
     assertThat(trusted()).isEmpty();
   }
 
   @Test
   void followerDoesNotWrite() throws IOException {
-    mount(ISSUER.authority(now));
-    new MountedCertificates(directory, registry, () -> false).look(now, Optional.empty());
+    mount(ISSUER.issueCa(now));
+    new MountedCertificates(directory, registry, () -> false).load(now, Optional.empty());
     assertThat(registry.writes()).isZero();
   }
 
   @Test
   void reportsInvalidCa() throws IOException {
-    CertifiedKey leaf = mount(ISSUER.authority(now));
+    CertifiedKey leaf = mount(ISSUER.issueCa(now));
     look();
     List<X509Certificate> before = trusted();
     String whole = Files.readString(directory.resolve("ca.crt"));
     Files.writeString(directory.resolve("ca.crt"), whole.substring(0, whole.length() / 2));
     CertificateLoadResult offer = look();
-    assertThat(offer.identity()).contains(leaf);
-    assertThat(offer.trouble().orElseThrow()).contains("ca.crt");
+    assertThat(offer.certifiedKey()).contains(leaf);
+    assertThat(offer.error().orElseThrow()).contains("ca.crt");
     assertThat(trusted()).isEqualTo(before);
   }
 }

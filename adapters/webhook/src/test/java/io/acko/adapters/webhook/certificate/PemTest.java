@@ -74,7 +74,7 @@ class PemTest {
   void readsWrittenPem(String algorithm) throws Exception {
     CertifiedKey identity = selfSigned(algorithm);
     assertThat(Pem.text(identity.key())).startsWith("-----BEGIN PRIVATE KEY-----");
-    assertThat(Pem.identity(Pem.text(identity.chain()), Pem.text(identity.key())))
+    assertThat(Pem.certifiedKey(Pem.text(identity.chain()), Pem.text(identity.key())))
         .contains(identity);
   }
 
@@ -82,10 +82,10 @@ class PemTest {
   void readsPkcs1AndSec1Keys() throws Exception {
     CertifiedKey rsa = selfSigned("RSA");
     assertThat(pkcs1(rsa)).startsWith("-----BEGIN RSA PRIVATE KEY-----");
-    assertThat(Pem.identity(Pem.text(rsa.chain()), pkcs1(rsa))).contains(rsa);
+    assertThat(Pem.certifiedKey(Pem.text(rsa.chain()), pkcs1(rsa))).contains(rsa);
     CertifiedKey curve = selfSigned("EC");
     assertThat(sec1(curve)).startsWith("-----BEGIN EC PRIVATE KEY-----");
-    assertThat(Pem.identity(Pem.text(curve.chain()), sec1(curve))).isPresent();
+    assertThat(Pem.certifiedKey(Pem.text(curve.chain()), sec1(curve))).isPresent();
   }
 
   @Test
@@ -94,8 +94,8 @@ class PemTest {
     CertifiedKey other = selfSigned("EC");
     CertifiedKey third = selfSigned("RSA");
     String certificate = Pem.text(one.certificate());
-    assertThat(Pem.identity(certificate, Pem.text(other.key()))).isEmpty();
-    assertThat(Pem.identity(certificate, Pem.text(third.key()))).isEmpty();
+    assertThat(Pem.certifiedKey(certificate, Pem.text(other.key()))).isEmpty();
+    assertThat(Pem.certifiedKey(certificate, Pem.text(third.key()))).isEmpty();
   }
 
   @ParameterizedTest
@@ -109,7 +109,7 @@ class PemTest {
       })
   void invalidPemIsEmpty(String text) {
     assertThat(Pem.certificates(text)).isEmpty();
-    assertThat(Pem.identity(text, text)).isEmpty();
+    assertThat(Pem.certifiedKey(text, text)).isEmpty();
   }
 
   @Test
@@ -122,7 +122,7 @@ class PemTest {
   @Test
   void toStringOmitsPrivateKey() throws GeneralSecurityException {
     CertifiedKey authority =
-        new CertificateIssuer(CertificateTimes.USUAL.lifetime()).authority(NOW);
+        new CertificateIssuer(CertificateTimes.DEFAULT.lifetime()).issueCa(NOW);
     assertThat(authority.toString()).contains("acko webhook CA").doesNotContain("PRIVATE");
   }
 }

@@ -45,14 +45,14 @@ class SelfManagedCertificatesTest {
               registry,
               () -> leads,
               new CertificateRotation(
-                  new CertificateIssuer(CertificateTimes.USUAL.lifetime()),
-                  CertificateTimes.USUAL,
+                  new CertificateIssuer(CertificateTimes.DEFAULT.lifetime()),
+                  CertificateTimes.DEFAULT,
                   SubjectAltNames.ofService("webhook", "acko")));
     }
 
     CertificateLoadResult look() {
-      CertificateLoadResult offer = keys.look(now, served);
-      served = offer.identity().or(() -> served);
+      CertificateLoadResult offer = keys.load(now, served);
+      served = offer.certifiedKey().or(() -> served);
       return offer;
     }
 
@@ -101,7 +101,7 @@ class SelfManagedCertificatesTest {
 
   @Test
   void followerServesLeadersCertificate() {
-    assertThat(follower.look().trouble()).contains("the leader has not issued a certificate yet");
+    assertThat(follower.look().error()).contains("the leader has not issued a certificate yet");
     begun();
     assertThat(follower.served).isEqualTo(leader.served);
   }
@@ -159,7 +159,7 @@ class SelfManagedCertificatesTest {
       }
     }
     assertThat(kept().next()).isEmpty();
-    assertThat(kept().authority().orElseThrow().certificate().getNotAfter().toInstant())
+    assertThat(kept().ca().orElseThrow().certificate().getNotAfter().toInstant())
         .isAfter(now.plus(Duration.ofDays(300)));
   }
 
@@ -167,7 +167,7 @@ class SelfManagedCertificatesTest {
   void repairsCorruptedBundle() {
     begun();
     Registration first = registrations().getFirst();
-    registry.trust(first, "");
+    registry.setCaBundle(first, "");
     assertThat(leader.isTrusted()).isFalse();
     reloadBoth();
     assertThat(leader.isTrusted()).isTrue();
@@ -184,7 +184,7 @@ class SelfManagedCertificatesTest {
   @Test
   void replacesLostKeysWithoutBreakingTrust() {
     begun();
-    registry.loseKeys();
+    registry.deleteKeys();
     leader.restart();
     for (int i = 0; i < 5; i++) {
       reloadBoth();
@@ -199,7 +199,7 @@ class SelfManagedCertificatesTest {
     Keys broken = registry.keys().found().orElseThrow();
     TreeMap<String, String> entries = new TreeMap<>(broken.entries());
     entries.replaceAll((_, _) -> "broken");
-    registry.keep(new Keys(entries, broken.seen()));
+    registry.save(new Keys(entries, broken.seen()));
     for (int i = 0; i < 5; i++) {
       reloadBoth();
       assertThat(leader.isTrusted() && follower.isTrusted()).as("pass %d", i).isTrue();
@@ -213,10 +213,10 @@ class SelfManagedCertificatesTest {
     Optional<CertifiedKey> before = leader.served;
     int writes = registry.writes();
     now = now.plus(Duration.ofDays(250));
-    registry.fallSilent(Optional.of("no answer"));
-    assertThat(leader.look().trouble().orElseThrow()).contains("no answer");
+    registry.failReads(Optional.of("no answer"));
+    assertThat(leader.look().error().orElseThrow()).contains("no answer");
     assertThat(leader.served).isEqualTo(before);
-    registry.fallSilent(Optional.empty());
+    registry.failReads(Optional.empty());
     assertThat(registry.writes()).isEqualTo(writes);
     reloadBoth();
     assertThat(registry.writes()).isGreaterThan(writes);

@@ -2,8 +2,6 @@ package io.acko.adapters.webhook.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.failure.Finding;
-import io.acko.domain.failure.Severity;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -11,10 +9,12 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import io.acko.domain.failure.Severity;
+import io.acko.domain.failure.ValidationFinding;
 
 class AdmissionWarningsTest {
-  private static Finding warning(String path, String message) {
-    return new Finding("some-rule", Severity.WARN, path, "", message, "mend it");
+  private static ValidationFinding warning(String path, String message) {
+    return new ValidationFinding("some-rule", Severity.WARNING, path, "", message, "mend it");
   }
 
   @Test
@@ -45,7 +45,7 @@ class AdmissionWarningsTest {
   void alwaysRespectsApiLimits() {
     Random chance = new Random(7);
     for (int i = 0; i < 300; i++) {
-      List<Finding> findings =
+      List<ValidationFinding> findings =
           IntStream.range(0, chance.nextInt(60))
               .mapToObj(_ -> warning(text(chance), text(chance)))
               .toList();

@@ -18,9 +18,9 @@ class BodyReaderTest {
   }
 
   /** Reads bodies until the memory budget is used up, and returns them. */
-  private List<RequestBody.Whole> filled() throws IOException {
-    List<RequestBody.Whole> held = new ArrayList<>();
-    while (read(BodyReader.LONGEST) instanceof RequestBody.Whole whole) {
+  private List<RequestBody.Complete> filled() throws IOException {
+    List<RequestBody.Complete> held = new ArrayList<>();
+    while (read(BodyReader.MAX_BODY_BYTES) instanceof RequestBody.Complete whole) {
       held.add(whole);
     }
     return held;
@@ -28,33 +28,33 @@ class BodyReaderTest {
 
   @Test
   void readsBodiesUpToLimit() throws IOException {
-    for (int length : new int[] {0, 1, 65_535, 65_536, 65_537, BodyReader.LONGEST}) {
+    for (int length : new int[] {0, 1, 65_535, 65_536, 65_537, BodyReader.MAX_BODY_BYTES}) {
       assertThat(read(length))
           .isInstanceOfSatisfying(
-              RequestBody.Whole.class,
+              RequestBody.Complete.class,
               whole -> {
                 assertThat(whole.bytes()).hasSize(length);
                 reader.release(whole);
               });
     }
-    assertThat(read(BodyReader.LONGEST + 1)).isInstanceOf(RequestBody.TooLong.class);
+    assertThat(read(BodyReader.MAX_BODY_BYTES + 1)).isInstanceOf(RequestBody.TooLong.class);
   }
 
   @Test
   void rejectsBodyUntilBudgetIsReleased() throws IOException {
-    List<RequestBody.Whole> held = filled();
+    List<RequestBody.Complete> held = filled();
     assertThat(held).hasSizeGreaterThan(3);
-    assertThat(read(1)).isInstanceOf(RequestBody.NoRoom.class);
+    assertThat(read(1)).isInstanceOf(RequestBody.OverBudget.class);
     reader.release(held.getFirst());
-    assertThat(read(BodyReader.LONGEST)).isInstanceOf(RequestBody.Whole.class);
+    assertThat(read(BodyReader.MAX_BODY_BYTES)).isInstanceOf(RequestBody.Complete.class);
   }
 
   @Test
   void failedReadsReleaseBudget() throws IOException {
-    List<RequestBody.Whole> held = filled();
+    List<RequestBody.Complete> held = filled();
     held.forEach(reader::release);
     for (int i = 0; i < 50; i++) {
-      assertThat(read(BodyReader.LONGEST + 1)).isInstanceOf(RequestBody.TooLong.class);
+      assertThat(read(BodyReader.MAX_BODY_BYTES + 1)).isInstanceOf(RequestBody.TooLong.class);
       assertThatThrownBy(() -> reader.read(new Broken())).isInstanceOf(IOException.class);
     }
     assertThat(filled()).hasSameSizeAs(held);

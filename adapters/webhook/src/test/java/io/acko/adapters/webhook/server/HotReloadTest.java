@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class HotReloadTest {
   private static final String REVIEW = JsonPrinter.print(Reviews.creation(Reviews.cluster(3)));
 
-  private final Rig rig = new Rig();
+  private final WebhookFixture rig = new WebhookFixture();
 
   @AfterEach
   void end() {
@@ -27,7 +27,7 @@ class HotReloadTest {
     byte[] body = REVIEW.getBytes(StandardCharsets.UTF_8);
     String head =
         "POST "
-            + Rig.CLUSTERS
+            + WebhookFixture.CLUSTERS
             + " HTTP/1.1\r\nHost: webhook\r\nContent-Type: application/json\r\nContent-Length: "
             + body.length
             + "\r\n\r\n";
@@ -58,10 +58,10 @@ class HotReloadTest {
   /** Advances the clock until a new certificate is served. */
   private void rotate() {
     rig.now.updateAndGet(now -> now.plus(Duration.ofDays(250)));
-    rig.keeper.look();
-    rig.keeper.look();
+    rig.keeper.reload();
+    rig.keeper.reload();
     rig.now.updateAndGet(now -> now.plus(Duration.ofMinutes(10)));
-    rig.keeper.look();
+    rig.keeper.reload();
   }
 
   @Test
@@ -72,7 +72,7 @@ class HotReloadTest {
       rotate();
       assertThat(ask(old)).contains("200");
       assertThat(certificate(old)).isEqualTo(before);
-      assertThat(rig.keeper.unreadiness()).isEmpty();
+      assertThat(rig.keeper.notReadyReason()).isEmpty();
       var served = rig.serving().served().orElseThrow().certificate();
       assertThat(served).isNotEqualTo(before);
     }

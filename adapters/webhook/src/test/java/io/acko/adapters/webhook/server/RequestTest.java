@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Malformed HTTP requests get a clear and timely error. */
 class RequestTest {
-  private static final Rig RIG = new Rig();
+  private static final WebhookFixture RIG = new WebhookFixture();
   private static final HttpClient CLIENT = RIG.client();
   private static final byte[] GOOD =
       JsonPrinter.print(Reviews.creation(Reviews.cluster(3))).getBytes(StandardCharsets.UTF_8);
@@ -34,7 +34,7 @@ class RequestTest {
   }
 
   private static int code(byte[] body) {
-    return RIG.post(CLIENT, Rig.CLUSTERS, body).statusCode();
+    return RIG.post(CLIENT, WebhookFixture.CLUSTERS, body).statusCode();
   }
 
   private static int code(String body) {
@@ -42,7 +42,7 @@ class RequestTest {
   }
 
   private static void stillAnswers() {
-    assertThat(RIG.post(RIG.client(), Rig.CLUSTERS, GOOD).statusCode()).isEqualTo(200);
+    assertThat(RIG.post(RIG.client(), WebhookFixture.CLUSTERS, GOOD).statusCode()).isEqualTo(200);
   }
 
   @ParameterizedTest
@@ -104,9 +104,9 @@ class RequestTest {
   void rejectsOversizedBodyWithResponse() {
     byte[] large = new byte[10 * 1024 * 1024];
     java.util.Arrays.fill(large, (byte) ' ');
-    HttpResponse<String> response = RIG.post(CLIENT, Rig.CLUSTERS, large);
+    HttpResponse<String> response = RIG.post(CLIENT, WebhookFixture.CLUSTERS, large);
     assertThat(response.statusCode()).isEqualTo(413);
-    assertThat(response.body()).contains(String.valueOf(BodyReader.LONGEST));
+    assertThat(response.body()).contains(String.valueOf(BodyReader.MAX_BODY_BYTES));
     stillAnswers();
   }
 
@@ -114,22 +114,22 @@ class RequestTest {
   void rejectsOversizedChunkedBody() {
     byte[] block = " ".repeat(1024 * 1024).getBytes(StandardCharsets.UTF_8);
     HttpRequest request =
-        RIG.request(Rig.CLUSTERS)
+        RIG.request(WebhookFixture.CLUSTERS)
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofByteArrays(java.util.Collections.nCopies(10, block)))
             .build();
-    assertThat(Rig.send(CLIENT, request).statusCode()).isEqualTo(413);
+    assertThat(WebhookFixture.send(CLIENT, request).statusCode()).isEqualTo(413);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"GET", "PUT", "DELETE", "PATCH", "OPTIONS", "HEAD"})
   void acceptsOnlyPost(String method) {
     HttpRequest request =
-        RIG.request(Rig.CLUSTERS)
+        RIG.request(WebhookFixture.CLUSTERS)
             .header("Content-Type", "application/json")
             .method(method, HttpRequest.BodyPublishers.noBody())
             .build();
-    HttpResponse<String> response = Rig.send(CLIENT, request);
+    HttpResponse<String> response = WebhookFixture.send(CLIENT, request);
     assertThat(response.statusCode()).isEqualTo(405);
     assertThat(response.headers().firstValue("Allow")).contains("POST");
   }
@@ -139,28 +139,28 @@ class RequestTest {
       strings = {"text/plain", "application/yaml", "application/x-www-form-urlencoded", "json"})
   void acceptsOnlyJson(String mediaType) {
     HttpRequest request =
-        RIG.request(Rig.CLUSTERS)
+        RIG.request(WebhookFixture.CLUSTERS)
             .header("Content-Type", mediaType)
             .POST(HttpRequest.BodyPublishers.ofByteArray(GOOD))
             .build();
-    assertThat(Rig.send(CLIENT, request).statusCode()).isEqualTo(415);
+    assertThat(WebhookFixture.send(CLIENT, request).statusCode()).isEqualTo(415);
     HttpRequest untyped =
-        RIG.request(Rig.CLUSTERS).POST(HttpRequest.BodyPublishers.ofByteArray(GOOD)).build();
-    assertThat(Rig.send(CLIENT, untyped).statusCode()).isEqualTo(415);
+        RIG.request(WebhookFixture.CLUSTERS).POST(HttpRequest.BodyPublishers.ofByteArray(GOOD)).build();
+    assertThat(WebhookFixture.send(CLIENT, untyped).statusCode()).isEqualTo(415);
   }
 
   @Test
   void acceptsJsonWithCharset() {
     HttpRequest request =
-        RIG.request(Rig.CLUSTERS)
+        RIG.request(WebhookFixture.CLUSTERS)
             .header("Content-Type", "Application/JSON; charset=utf-8")
             .POST(HttpRequest.BodyPublishers.ofByteArray(GOOD))
             .build();
-    assertThat(Rig.send(CLIENT, request).statusCode()).isEqualTo(200);
+    assertThat(WebhookFixture.send(CLIENT, request).statusCode()).isEqualTo(200);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/", "/validate", Rig.CLUSTERS + "/more", Rig.CLUSTERS + "s", "/%00"})
+  @ValueSource(strings = {"/", "/validate", WebhookFixture.CLUSTERS + "/more", WebhookFixture.CLUSTERS + "s", "/%00"})
   void rejectsUnknownPath(String path) {
     assertThat(RIG.post(CLIENT, path, GOOD).statusCode()).isEqualTo(404);
   }
@@ -168,7 +168,7 @@ class RequestTest {
   @Test
   void closesPlaintextConnection() throws IOException {
     try (Socket socket = new Socket("127.0.0.1", RIG.port())) {
-      socket.setSoTimeout(Math.toIntExact(Rig.PATIENCE.toMillis()));
+      socket.setSoTimeout(Math.toIntExact(WebhookFixture.PATIENCE.toMillis()));
       socket
           .getOutputStream()
           .write("GET / HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
@@ -217,7 +217,7 @@ class RequestTest {
 
   private static String beginning(String what) {
     String head =
-        "POST " + Rig.CLUSTERS + " HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n";
+        "POST " + WebhookFixture.CLUSTERS + " HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n";
     return switch (what) {
       case "headers" -> head + "X-Slow: ";
       case "body" -> head + "Content-Length: 100000\r\n\r\n{";
@@ -244,7 +244,7 @@ class RequestTest {
           .getOutputStream()
           .write(
               ("POST "
-                      + Rig.CLUSTERS
+                      + WebhookFixture.CLUSTERS
                       + " HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: "
                       + length
                       + "\r\n\r\n{}")

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReviewFuzzTest {
   private static final int MUTATIONS = 1_500;
   private static final List<String> PATHS =
-      List.of(Rig.CLUSTERS, Rig.CLUSTER_DEFAULTS, Rig.TEMPLATES);
-  private static final Rig RIG = new Rig();
+      List.of(WebhookFixture.CLUSTERS, WebhookFixture.CLUSTER_DEFAULTS, WebhookFixture.TEMPLATES);
+  private static final WebhookFixture RIG = new WebhookFixture();
 
   @AfterAll
   static void end() {
@@ -47,7 +47,7 @@ class ReviewFuzzTest {
       assertThat(response.statusCode()).as(what).isIn(200, 400);
       assertThat(response.body()).as(what).doesNotContain("Exception", "java.", "at io.acko");
       if (response.statusCode() == 200) {
-        JsonObject answer = Rig.response(response.body());
+        JsonObject answer = WebhookFixture.response(response.body());
         assertThat(answer.text("uid")).as(what).isPresent();
         assertThat(answer.text("allowed").orElse("")).as(what).isIn("true", "false");
         assertThat(answer.text("status", "message").orElse("")).as(what).doesNotContain("mistake");

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ReviewRequestTest {
-  private static final Rig RIG = new Rig();
+  private static final WebhookFixture RIG = new WebhookFixture();
   private static final HttpClient CLIENT = RIG.client();
 
   @AfterAll
@@ -27,7 +27,7 @@ class ReviewRequestTest {
   }
 
   private static JsonObject validated(JsonObject review) {
-    return RIG.answer(CLIENT, Rig.CLUSTERS, review);
+    return RIG.answer(CLIENT, WebhookFixture.CLUSTERS, review);
   }
 
   private static boolean allows(JsonObject response) {
@@ -117,7 +117,7 @@ class ReviewRequestTest {
   void allowsFinalizerRemovalOnInvalidResource() {
     JsonObject review = Reviews.update(dying(Reviews.cluster(9)), dying(Reviews.cluster(9)));
     assertThat(allows(validated(review))).isTrue();
-    JsonObject mutated = RIG.answer(CLIENT, Rig.CLUSTER_DEFAULTS, review);
+    JsonObject mutated = RIG.answer(CLIENT, WebhookFixture.CLUSTER_DEFAULTS, review);
     assertThat(allows(mutated)).isTrue();
     assertThat(mutated.get("patch")).isEmpty();
   }
@@ -142,7 +142,7 @@ class ReviewRequestTest {
 
   @Test
   void validatesTemplateAtItsOwnPath() {
-    assertThat(allows(RIG.answer(CLIENT, Rig.TEMPLATES, Reviews.creationOfTemplate()))).isTrue();
+    assertThat(allows(RIG.answer(CLIENT, WebhookFixture.TEMPLATES, Reviews.creationOfTemplate()))).isTrue();
     assertThat(allows(validated(Reviews.creationOfTemplate()))).isFalse();
   }
 
@@ -154,7 +154,7 @@ class ReviewRequestTest {
             .with("monitoring", JsonObject.EMPTY.with("enabled", JsonValue.of(true)))
             .with("fromTheFuture", JsonObject.EMPTY.with("kept", JsonValue.of("as it is")));
     JsonObject response =
-        RIG.answer(CLIENT, Rig.CLUSTER_DEFAULTS, Reviews.creation(Reviews.cluster(spec)));
+        RIG.answer(CLIENT, WebhookFixture.CLUSTER_DEFAULTS, Reviews.creation(Reviews.cluster(spec)));
     assertThat(allows(response)).isTrue();
     assertThat(response.text("patchType")).contains("JSONPatch");
     String patch =
@@ -170,7 +170,7 @@ class ReviewRequestTest {
   @Test
   void noPatchWithoutMissingDefaults() {
     JsonObject response =
-        RIG.answer(CLIENT, Rig.CLUSTER_DEFAULTS, Reviews.creation(Reviews.cluster(3)));
+        RIG.answer(CLIENT, WebhookFixture.CLUSTER_DEFAULTS, Reviews.creation(Reviews.cluster(3)));
     assertThat(response.entries()).containsOnlyKeys("uid", "allowed");
   }
 
@@ -180,8 +180,8 @@ class ReviewRequestTest {
         new AdmitResource(
             _ -> new ReadResult.Unknown<>("no list yet"),
             _ -> new ReadResult.Unknown<>("no list yet"));
-    try (Rig rig = new Rig(blind)) {
-      JsonObject response = rig.answer(rig.client(), Rig.CLUSTERS, Reviews.scale(3));
+    try (WebhookFixture rig = new WebhookFixture(blind)) {
+      JsonObject response = rig.answer(rig.client(), WebhookFixture.CLUSTERS, Reviews.scale(3));
       assertThat(allows(response)).isFalse();
       assertThat(response.text("status", "message").orElseThrow()).contains("no list yet");
     }
@@ -195,8 +195,8 @@ class ReviewRequestTest {
             _ -> {
               throw new IllegalStateException("secret inside");
             });
-    try (Rig rig = new Rig(mistaken)) {
-      JsonObject response = rig.answer(rig.client(), Rig.CLUSTERS, Reviews.scale(3));
+    try (WebhookFixture rig = new WebhookFixture(mistaken)) {
+      JsonObject response = rig.answer(rig.client(), WebhookFixture.CLUSTERS, Reviews.scale(3));
       assertThat(allows(response)).isFalse();
       assertThat(response.toString()).doesNotContain("secret", "Exception").contains("log");
     }

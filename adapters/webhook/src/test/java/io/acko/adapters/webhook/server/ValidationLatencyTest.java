@@ -34,7 +34,7 @@ class ValidationLatencyTest {
 
   @Test
   void answersTwoHundredRequestsPerSecond() throws InterruptedException {
-    try (Rig rig = new Rig()) {
+    try (WebhookFixture rig = new WebhookFixture()) {
       HttpClient client = rig.client();
       run(rig, client, WARM_UP);
       List<Long> nanos = run(rig, client, MEASURED);
@@ -51,7 +51,7 @@ class ValidationLatencyTest {
   }
 
   /** Measures from each request's scheduled time, to avoid coordinated omission. */
-  private static List<Long> run(Rig rig, HttpClient client, Duration duration)
+  private static List<Long> run(WebhookFixture rig, HttpClient client, Duration duration)
       throws InterruptedException {
     ConcurrentLinkedQueue<Long> nanos = new ConcurrentLinkedQueue<>();
     AtomicInteger next = new AtomicInteger();
@@ -67,7 +67,7 @@ class ValidationLatencyTest {
                         n = next.getAndIncrement()) {
                       long due = begin + n * TimeUnit.SECONDS.toNanos(1) / PER_SECOND;
                       LockSupport.parkNanos(due - System.nanoTime());
-                      if (rig.post(client, Rig.CLUSTERS, REVIEW).statusCode() == 200) {
+                      if (rig.post(client, WebhookFixture.CLUSTERS, REVIEW).statusCode() == 200) {
                         nanos.add(System.nanoTime() - due);
                       }
                     }

@@ -33,16 +33,16 @@ import tools.jackson.databind.JsonNode;
         "spec.image is empty and spec.templateRef is not set: set spec.image, for "
             + "example to aerospike:ce-8.1.1.1")
 @ValidationRule(
-    value = StorageRules.LOCAL_CLASSES,
-    message = StorageRules.LOCAL_CLASSES_MESSAGE,
+    value = StorageCelRules.LOCAL_CLASSES,
+    message = StorageCelRules.LOCAL_CLASSES_MESSAGE,
     fieldPath = ".storage")
 @ValidationRule(
-    value = StorageRules.ONE_SOURCE,
-    message = StorageRules.ONE_SOURCE_MESSAGE,
+    value = StorageCelRules.ONE_SOURCE,
+    message = StorageCelRules.ONE_SOURCE_MESSAGE,
     fieldPath = ".storage")
 @ValidationRule(
-    value = StorageRules.ABSOLUTE_PATH,
-    message = StorageRules.ABSOLUTE_PATH_MESSAGE,
+    value = StorageCelRules.ABSOLUTE_PATH,
+    message = StorageCelRules.ABSOLUTE_PATH_MESSAGE,
     fieldPath = ".storage")
 public record AerospikeClusterSpec(
     @JsonPropertyDescription(

@@ -14,24 +14,24 @@ import tools.jackson.databind.JsonNode;
 /** The racks and their batch sizes. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
-    value = RackRules.UNIQUE_IDS,
-    message = RackRules.UNIQUE_IDS_MESSAGE,
+    value = RackCelRules.UNIQUE_IDS,
+    message = RackCelRules.UNIQUE_IDS_MESSAGE,
     fieldPath = ".racks")
 @ValidationRule(
-    value = RackRules.UNIQUE_LABELS,
-    message = RackRules.UNIQUE_LABELS_MESSAGE,
+    value = RackCelRules.UNIQUE_LABELS,
+    message = RackCelRules.UNIQUE_LABELS_MESSAGE,
     fieldPath = ".racks")
 @ValidationRule(
-    value = RackRules.SCALE_DOWN_BATCH,
-    message = RackRules.BATCH_MESSAGE,
+    value = RackCelRules.SCALE_DOWN_BATCH,
+    message = RackCelRules.BATCH_MESSAGE,
     fieldPath = ".scaleDownBatchSize")
 @ValidationRule(
-    value = RackRules.ROLLING_BATCH,
-    message = RackRules.BATCH_MESSAGE,
+    value = RackCelRules.ROLLING_BATCH,
+    message = RackCelRules.BATCH_MESSAGE,
     fieldPath = ".rollingUpdateBatchSize")
 @ValidationRule(
-    value = RackRules.IGNORABLE,
-    message = RackRules.IGNORABLE_MESSAGE,
+    value = RackCelRules.IGNORABLE,
+    message = RackCelRules.IGNORABLE_MESSAGE,
     fieldPath = ".maxIgnorablePods")
 record RackConfigSpec(
     @JsonPropertyDescription(

@@ -101,14 +101,14 @@ public record AerospikeClusterStatus(
         status.aerospikeClusterSize(),
         status.migration().map(MigrationStatusEntry::of),
         status.pendingRestartPods(),
-        status.ledger().operation().map(OperationStatusEntry::of),
+        status.operatorState().operation().map(OperationStatusEntry::of),
         status.templateSnapshot().map(TemplateSnapshotStatus::of),
         status.failedReconcileCount(),
         status.lastReconcileError(),
         status.seedsEndpoint(),
         /* endpoints= */ List.of(),
         CircuitBreakerStatus.of(status.breaker()),
-        DisruptionStatus.of(status.ledger()),
+        DisruptionStatus.of(status.operatorState()),
         status.restarts().stream().map(RestartEntry::of).toList());
   }
 
@@ -137,7 +137,7 @@ public record AerospikeClusterStatus(
         .lastReconcileError(lastReconcileError)
         .breaker(circuitBreaker.toDomain())
         .pendingRestartPods(pendingRestartPods)
-        .ledger(
+        .operatorState(
             disruption
                 .map(DisruptionStatus::toDomain)
                 .orElse(OperatorState.EMPTY)

@@ -1,21 +1,21 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.acko.adapters.crd.model.spec.SchemaEnums;
-import io.acko.domain.breaker.CircuitBreaker;
-import io.acko.domain.breaker.CircuitBreakerState;
-import io.acko.domain.breaker.Closed;
-import io.acko.domain.breaker.HalfOpen;
-import io.acko.domain.breaker.InputFingerprint;
-import io.acko.domain.breaker.Open;
-import io.acko.domain.breaker.OpenCause;
-import io.acko.domain.failure.FailureReason;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.generator.annotation.Min;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import io.acko.adapters.crd.model.spec.SchemaEnums;
+import io.acko.domain.breaker.BreakerOpenCause;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.breaker.CircuitBreakerState;
+import io.acko.domain.breaker.ClosedState;
+import io.acko.domain.breaker.HalfOpenState;
+import io.acko.domain.breaker.OpenState;
+import io.acko.domain.breaker.ReconcileInputHash;
+import io.acko.domain.failure.FailureReason;
 
 /** The state of the circuit breaker, stored so that it survives an operator restart. */
 record CircuitBreakerStatus(
@@ -58,13 +58,13 @@ record CircuitBreakerStatus(
 
   static CircuitBreakerStatus of(CircuitBreaker breaker) {
     return switch (breaker.state()) {
-      case Closed closed -> closed(closed, breaker);
-      case Open open -> opened(OPEN, open, breaker);
-      case HalfOpen(Open open) -> opened(HALF_OPEN, open, breaker);
+      case ClosedState closed -> closed(closed, breaker);
+      case OpenState open -> opened(OPEN, open, breaker);
+      case HalfOpenState(OpenState open) -> opened(HALF_OPEN, open, breaker);
     };
   }
 
-  private static CircuitBreakerStatus closed(Closed closed, CircuitBreaker breaker) {
+  private static CircuitBreakerStatus closed(ClosedState closed, CircuitBreaker breaker) {
     return new CircuitBreakerStatus(
         "Closed",
         /* cause= */ "",
@@ -75,12 +75,12 @@ record CircuitBreakerStatus(
         closed.nextAttempt(),
         closed.failures(),
         /* failedTrials= */ Optional.empty(),
-        breaker.openings(),
-        closed.told().stream().map(FailureReason::text).toList(),
+        breaker.openCount(),
+        closed.reportedReasons().stream().map(FailureReason::text).toList(),
         breaker.input().text());
   }
 
-  private static CircuitBreakerStatus opened(String state, Open open, CircuitBreaker breaker) {
+  private static CircuitBreakerStatus opened(String state, OpenState open, CircuitBreaker breaker) {
     return new CircuitBreakerStatus(
         state,
         open.cause().text(),
@@ -91,7 +91,7 @@ record CircuitBreakerStatus(
         /* nextRetryTime= */ Optional.empty(),
         open.failures(),
         Optional.of(open.failedTrials()),
-        breaker.openings(),
+        breaker.openCount(),
         /* reportedReasons= */ List.of(),
         breaker.input().text());
   }
@@ -100,25 +100,25 @@ record CircuitBreakerStatus(
     CircuitBreakerState current =
         switch (state) {
           case OPEN -> toOpen();
-          case HALF_OPEN -> new HalfOpen(toOpen());
+          case HALF_OPEN -> new HalfOpenState(toOpen());
           default ->
-              Closed.after(
+              ClosedState.after(
                   consecutiveFailures,
                   nextRetryTime,
                   reportedReasons.stream().map(FailureReason::of).collect(Collectors.toSet()),
                   message);
         };
-    return new CircuitBreaker(current, new InputFingerprint(inputHash), openCount);
+    return new CircuitBreaker(current, new ReconcileInputHash(inputHash), openCount);
   }
 
   /**
    * Without a readable time the trial is due at once, so that the breaker cannot stay open forever.
    */
-  private Open toOpen() {
-    return new Open(
-        cause.equals(OpenCause.PERMANENT_ERROR.text())
-            ? OpenCause.PERMANENT_ERROR
-            : OpenCause.CONSECUTIVE_FAILURES,
+  private OpenState toOpen() {
+    return new OpenState(
+        cause.equals(BreakerOpenCause.PERMANENT_ERROR.text())
+            ? BreakerOpenCause.PERMANENT_ERROR
+            : BreakerOpenCause.CONSECUTIVE_FAILURES,
         FailureReason.of(reason),
         message,
         lastTransitionTime.orElse(Instant.EPOCH),

@@ -51,9 +51,9 @@ record ConditionStatus(
     String message = condition.message();
     return new ConditionStatus(
         condition.type().text(),
-        condition.truth().text(),
+        condition.status().text(),
         condition.observedGeneration(),
-        condition.since(),
+        condition.lastTransitionTime(),
         condition.reason().matches(VALID_REASON) ? condition.reason() : "Unspecified",
         message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH)));
   }

@@ -30,19 +30,19 @@ record DynamicConfigRolloutStatus(
   static DynamicConfigRolloutStatus of(DynamicConfigRollout rollout) {
     Map<String, String> previous = new TreeMap<>();
     rollout
-        .before()
+        .previousValues()
         .forEach(
             (pod, values) ->
                 values.forEach((command, value) -> previous.put(pod + SEPARATOR + command, value)));
     return new DynamicConfigRolloutStatus(
-        rollout.wish(),
+        rollout.configHash(),
         text(rollout.stage()),
-        rollout.tries(),
-        StatusMaps.fromUids(rollout.servers()),
-        rollout.wanted(),
+        rollout.attempts(),
+        StatusMaps.fromUids(rollout.pods()),
+        rollout.desiredHashes(),
         previous,
-        rollout.refused(),
-        rollout.since());
+        rollout.rejected(),
+        rollout.startTime());
   }
 
   /** Returns nothing for an unknown stage. */

@@ -15,8 +15,8 @@ record HibernationStatus(
   static HibernationStatus of(HibernationState state) {
     return new HibernationStatus(
         StatusMaps.mapValues(state.replicas(), Integer::longValue),
-        StatusMaps.fromUids(state.served()),
-        state.since());
+        StatusMaps.fromUids(state.memberPods()),
+        state.startTime());
   }
 
   HibernationState toDomain() {

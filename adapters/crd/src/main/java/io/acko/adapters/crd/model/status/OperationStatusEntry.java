@@ -34,7 +34,7 @@ record OperationStatusEntry(
         run.stage().text(),
         List.copyOf(run.completed()),
         List.copyOf(run.failed()),
-        StatusMaps.fromUids(run.due()),
+        StatusMaps.fromUids(run.pendingPods()),
         run.message());
   }
 

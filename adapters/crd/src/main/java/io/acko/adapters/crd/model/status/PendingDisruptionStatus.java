@@ -52,11 +52,11 @@ record PendingDisruptionStatus(
   static PendingDisruptionStatus ofScaleDown(ScaleDownProgress started) {
     return of(
         new PendingDisruption(
-            started.removal(),
+            started.scaleDown(),
             started.pods(),
-            started.served(),
+            started.wasReady(),
             started.clusterKey(),
-            started.since()));
+            started.startTime()));
   }
 
   private static PendingDisruptionStatus withType(
@@ -69,12 +69,12 @@ record PendingDisruptionStatus(
         type,
         reason,
         StatusMaps.fromUids(pending.pods()),
-        pending.served(),
+        pending.wasReady(),
         pending.clusterKey(),
-        pending.since(),
+        pending.startTime(),
         scaleDown.map(DisruptionType.ScaleDown::statefulSet).orElse(""),
         scaleDown.map(DisruptionType.ScaleDown::replicas),
-        scaleDown.map(DisruptionType.ScaleDown::records).orElseGet(TreeMap::new));
+        scaleDown.map(DisruptionType.ScaleDown::recordCounts).orElseGet(TreeMap::new));
   }
 
   /** Returns nothing for an unknown type or reason. The disruption must then be approved again. */

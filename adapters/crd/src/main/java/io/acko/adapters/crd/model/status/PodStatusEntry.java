@@ -72,7 +72,7 @@ record PodStatusEntry(
         pod.runningAndReady(),
         pod.configHash(),
         pod.podSpecHash(),
-        pod.liveChange().map(DynamicConfigStatus::text).orElse(""),
+        pod.dynamicConfigStatus().map(DynamicConfigStatus::text).orElse(""),
         /* dynamicConfigChanges= */ List.of(),
         /* dirtyVolumes= */ List.of(),
         pod.nodeId(),

@@ -39,15 +39,15 @@ public final class AcknowledgedWrites {
   }
 
   /** The result of reading a key back. */
-  public sealed interface Verdict {
+  public sealed interface AuditResult {
     /** The acknowledged value, or a later in-doubt one, was found. */
-    record Kept(String key) implements Verdict {}
+    record Kept(String key) implements AuditResult {}
 
     /** The acknowledged value is missing. */
-    record Lost(String key, String acknowledged, Optional<String> found) implements Verdict {}
+    record Lost(String key, String acknowledged, Optional<String> found) implements AuditResult {}
 
     /** The record could not be read. */
-    record Unknown(String key, String why) implements Verdict {}
+    record Unknown(String key, String why) implements AuditResult {}
   }
 
   /** Records the outcome of a write. */
@@ -62,8 +62,8 @@ public final class AcknowledgedWrites {
   }
 
   /** Reads back every acknowledged key, in key order. */
-  public List<Verdict> audit(Function<String, Read> reading) {
-    List<Verdict> verdicts = new ArrayList<>();
+  public List<AuditResult> audit(Function<String, Read> reading) {
+    List<AuditResult> verdicts = new ArrayList<>();
     accounts.forEach(
         (key, account) ->
             account
@@ -72,18 +72,18 @@ public final class AcknowledgedWrites {
     return verdicts;
   }
 
-  private static Verdict judge(String key, String acknowledged, Account account, Read read) {
+  private static AuditResult judge(String key, String acknowledged, Account account, Read read) {
     return switch (read) {
       case Read.Found(var value, _) -> found(key, acknowledged, account, Optional.of(value));
       case Read.NotFound _ -> found(key, acknowledged, account, Optional.empty());
-      case Read.Unavailable(var why) -> new Verdict.Unknown(key, why);
+      case Read.Unavailable(var why) -> new AuditResult.Unknown(key, why);
     };
   }
 
-  private static Verdict found(
+  private static AuditResult found(
       String key, String acknowledged, Account account, Optional<String> found) {
     return account.allows(found)
-        ? new Verdict.Kept(key)
-        : new Verdict.Lost(key, acknowledged, found);
+        ? new AuditResult.Kept(key)
+        : new AuditResult.Lost(key, acknowledged, found);
   }
 }

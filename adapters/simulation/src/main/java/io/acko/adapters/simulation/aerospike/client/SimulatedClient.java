@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.aerospike.client;
 
-import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.Verdict;
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
@@ -43,20 +43,20 @@ public final class SimulatedClient {
   }
 
   /** Reads back every acknowledged write. */
-  public List<Verdict> audit() {
+  public List<AuditResult> audit() {
     return audit(this::read);
   }
 
   /** Checks every acknowledged write with the given reader. */
-  public List<Verdict> audit(Function<String, Read> reading) {
+  public List<AuditResult> audit(Function<String, Read> reading) {
     return ledger.audit(reading);
   }
 
   /** Returns the acknowledged writes that are lost. */
-  public List<Verdict.Lost> lost() {
+  public List<AuditResult.Lost> lost() {
     return audit().stream()
-        .filter(Verdict.Lost.class::isInstance)
-        .map(Verdict.Lost.class::cast)
+        .filter(AuditResult.Lost.class::isInstance)
+        .map(AuditResult.Lost.class::cast)
         .toList();
   }
 }

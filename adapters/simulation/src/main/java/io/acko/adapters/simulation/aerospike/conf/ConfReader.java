@@ -159,7 +159,7 @@ final class ConfReader {
     }
     boolean several = parameter.type() == Parameter.Type.SEED;
     String value = several ? String.join(" ", rest) : rest.isEmpty() ? "" : rest.getFirst();
-    Optional<String> complaint = ConfValues.complaint(parameter, value);
+    Optional<String> complaint = ConfValues.validate(parameter, value);
     if (complaint.isPresent()) {
       throw refused(complaint.get());
     }

@@ -12,7 +12,7 @@ final class ConfValues {
   private ConfValues() {}
 
   /** Returns the error for an invalid value. */
-  static Optional<String> complaint(Parameter parameter, String value) {
+  static Optional<String> validate(Parameter parameter, String value) {
     String name = parameter.name();
     return switch (parameter.type()) {
       case BOOL ->
@@ -42,7 +42,7 @@ final class ConfValues {
     if (value.equals("-1") && parameter.accepts(BigInteger.ONE.negate())) {
       return Optional.empty();
     }
-    return read(parameter.name(), value, Numerals::size)
+    return read(parameter.name(), value, ConfNumbers::size)
         .fold(
             Optional::of,
             number -> {
@@ -67,7 +67,7 @@ final class ConfValues {
     if (special) {
       return Optional.empty();
     }
-    Optional<BigInteger> seconds = Numerals.duration(value);
+    Optional<BigInteger> seconds = ConfNumbers.duration(value);
     if (seconds.isEmpty()) {
       return Optional.of(
           parameter.name()
@@ -80,7 +80,7 @@ final class ConfValues {
   }
 
   private static Optional<String> port(String name, String value) {
-    return read(name, value, Numerals::size)
+    return read(name, value, ConfNumbers::size)
         .fold(
             Optional::of,
             number -> {

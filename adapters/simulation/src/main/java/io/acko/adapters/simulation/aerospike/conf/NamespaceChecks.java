@@ -28,10 +28,10 @@ final class NamespaceChecks {
         engine.values("file").isEmpty() || engine.value("filesize").isPresent(),
         "must configure 'filesize' if using storage files");
     boolean expires =
-        namespace.value("default-ttl").flatMap(Numerals::duration).orElse(BigInteger.ZERO).signum()
+        namespace.value("default-ttl").flatMap(ConfNumbers::duration).orElse(BigInteger.ZERO).signum()
             > 0;
     boolean supervised =
-        namespace.value("nsup-period").flatMap(Numerals::duration).orElse(BigInteger.ZERO).signum()
+        namespace.value("nsup-period").flatMap(ConfNumbers::duration).orElse(BigInteger.ZERO).signum()
             > 0;
     require(
         !expires || supervised || namespace.isTrue("allow-ttl-without-nsup"),
@@ -66,7 +66,7 @@ final class NamespaceChecks {
   }
 
   private static BigInteger size(ConfBlock engine, String entry) {
-    return engine.value(entry).flatMap(Numerals::size).orElse(BigInteger.ZERO);
+    return engine.value(entry).flatMap(ConfNumbers::size).orElse(BigInteger.ZERO);
   }
 
   /** Storage is opened last, and a missing file or device aborts the process. */

@@ -7,9 +7,9 @@ import java.util.regex.Pattern;
 /**
  * Substitutes a pod's values for the placeholders in the configuration, like the init container.
  *
- * @param told the pod's advertised-addresses annotation
+ * @param advertisedAddresses the pod's advertised-addresses annotation
  */
-public record PodConf(String pod, String address, String node, String told) {
+public record PodConf(String pod, String address, String node, String advertisedAddresses) {
   private static final Pattern UNTOLD =
       Pattern.compile("\\bMY_(ALTERNATE_)?ACCESS_(ADDRESS|PORT)\\b");
 
@@ -21,7 +21,7 @@ public record PodConf(String pod, String address, String node, String told) {
     filled = fill(filled, "MY_POD_NAME", pod);
     filled = fill(filled, "MY_NODE_IP", node);
     filled = fill(filled, AerospikeNodeId.PLACEHOLDER, nodeId());
-    for (String pair : told.split(" ", -1)) {
+    for (String pair : advertisedAddresses.split(" ", -1)) {
       String[] nameAndValue = pair.split("=", 2);
       filled = nameAndValue.length == 2 ? fill(filled, nameAndValue[0], nameAndValue[1]) : filled;
     }

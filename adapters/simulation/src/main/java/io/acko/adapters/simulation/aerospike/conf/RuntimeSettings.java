@@ -161,8 +161,8 @@ public final class RuntimeSettings {
   /** Formats a value like the server: bytes, seconds and lower-case booleans. */
   public static String plain(Parameter parameter, String value) {
     return switch (parameter.type()) {
-      case INT, POWER, PORT -> Numerals.size(value).map(Object::toString).orElse(value);
-      case DURATION -> Numerals.duration(value).map(Object::toString).orElse(value);
+      case INT, POWER, PORT -> ConfNumbers.size(value).map(Object::toString).orElse(value);
+      case DURATION -> ConfNumbers.duration(value).map(Object::toString).orElse(value);
       case BOOL -> value.toLowerCase(Locale.ROOT);
       case HEX, ENUM, TEXT, ADDRESS, SEED, CONTEXT -> value;
     };

@@ -8,7 +8,7 @@ import java.util.Optional;
 public record ServerConf(ConfBlock root) {
 
   /** The configuration, or the startup error. */
-  public sealed interface Verdict {
+  public sealed interface ParseResult {
     default Optional<ServerConf> accepted() {
       return switch (this) {
         case Accepted(ServerConf conf) -> Optional.of(conf);
@@ -24,28 +24,28 @@ public record ServerConf(ConfBlock root) {
     }
 
     /** The server starts. */
-    record Accepted(ServerConf conf) implements Verdict {}
+    record Accepted(ServerConf conf) implements ParseResult {}
 
     /** The server exits with its first error. */
-    record Refused(StartupError refusal) implements Verdict {}
+    record Refused(StartupError refusal) implements ParseResult {}
   }
 
   private static final String PATH = "/etc/aerospike/aerospike.conf";
 
   /** Parses and validates a configuration file that may be missing. */
-  public static Verdict open(Optional<String> text, HostEnvironment host) {
+  public static ParseResult open(Optional<String> text, HostEnvironment host) {
     return text.map(found -> read(found, host))
-        .orElseGet(() -> new Verdict.Refused(StartupError.noFile(PATH)));
+        .orElseGet(() -> new ParseResult.Refused(StartupError.noFile(PATH)));
   }
 
   /** Parses and validates a configuration like the server. */
-  public static Verdict read(String text, HostEnvironment host) {
+  public static ParseResult read(String text, HostEnvironment host) {
     try {
       ConfBlock root = ConfReader.read(text, host);
-      new StartChecks(root, host).all();
-      return new Verdict.Accepted(new ServerConf(root));
+      new StartupChecks(root, host).all();
+      return new ParseResult.Accepted(new ServerConf(root));
     } catch (ConfRejectedException refused) {
-      return new Verdict.Refused(refused.refusal());
+      return new ParseResult.Refused(refused.refusal());
     }
   }
 
@@ -70,7 +70,7 @@ public record ServerConf(ConfBlock root) {
   }
 
   public List<String> failedBestPractices(HostEnvironment host) {
-    return StartChecks.failedPractices(root, host);
+    return StartupChecks.failedPractices(root, host);
   }
 
   /** Returns the seeds as {@code host:port}. */

@@ -38,29 +38,29 @@ public final class DataPath {
 
   /** Writes a record, creating its set if necessary. */
   public Write write(String set, String key, String value, long now) {
-    PartitionTable territory = asked.territory();
+    PartitionTable territory = asked.partitionTable();
     if (territory == null) {
       return new Write.Refused(Write.UNAVAILABLE);
     }
     Partition partition = partition(territory, set, key);
     NodeNamespace master = partition.working();
-    if (!master.holder().isRunning()) {
+    if (!master.node().isRunning()) {
       return new Write.InDoubt("the master does not answer");
     }
-    if (master.holder().stopsWrites()) {
+    if (master.node().stopsWrites()) {
       return new Write.Refused(Write.STOPPED);
     }
-    master.workload().served(RequestRates.Kind.WRITE, master.holder().tick(now));
+    master.workload().served(RequestRates.Kind.WRITE, master.node().tick(now));
     String name = name(set, key);
     int generation = latest(partition, name).map(StoredRecord::generation).orElse(0) + 1;
-    StoredRecord record = new StoredRecord(set, value, generation, master.holder().clock(now));
+    StoredRecord record = new StoredRecord(set, value, generation, master.node().clock(now));
     partition.copyOf(master).put(name, record);
     boolean all = true;
     for (NodeNamespace replica : partition.places()) {
-      if (replica != master && replica.holder().isRunning()) {
+      if (replica != master && replica.node().isRunning()) {
         partition.copyOf(replica).put(name, record);
       }
-      all &= replica.holder().isRunning();
+      all &= replica.node().isRunning();
     }
     return all || masterCommits
         ? new Write.Acked(generation)
@@ -73,16 +73,16 @@ public final class DataPath {
   }
 
   public Read read(String set, String key) {
-    PartitionTable territory = asked.territory();
+    PartitionTable territory = asked.partitionTable();
     if (territory == null) {
       return new Read.Unavailable("no partition map");
     }
     Partition partition = partition(territory, set, key);
     NodeNamespace master = partition.working();
-    if (!master.holder().isRunning()) {
+    if (!master.node().isRunning()) {
       return new Read.Unavailable("the master does not answer");
     }
-    master.workload().served(RequestRates.Kind.READ, master.holder().tick(opened));
+    master.workload().served(RequestRates.Kind.READ, master.node().tick(opened));
     return latest(partition, name(set, key))
         .<Read>map(record -> new Read.Found(record.value(), record.generation()))
         .orElseGet(Read.NotFound::new);
@@ -100,11 +100,11 @@ public final class DataPath {
   private static Optional<StoredRecord> latest(Partition partition, String name) {
     List<NodeNamespace> sources = new ArrayList<>(partition.duplicates());
     sources.add(partition.working());
-    boolean latestWins = partition.working().holder().latestWins(partition.working().namespace());
+    boolean latestWins = partition.working().node().latestWins(partition.working().namespace());
     @Nullable StoredRecord best = null;
     for (NodeNamespace source : sources) {
       Optional<StoredRecord> found =
-          source.holder().isRunning() ? partition.copyOf(source).get(name) : Optional.empty();
+          source.node().isRunning() ? partition.copyOf(source).get(name) : Optional.empty();
       if (found.isPresent() && (best == null || found.get().beats(best, latestWins))) {
         best = found.get();
       }

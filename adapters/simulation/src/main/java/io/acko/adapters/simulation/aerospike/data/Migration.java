@@ -13,14 +13,14 @@ record Migration(
     implements Comparable<Migration> {
   private static final Comparator<Migration> FIRST =
       Comparator.comparingLong(Migration::order)
-          .thenComparing(migration -> migration.to().holder().id())
+          .thenComparing(migration -> migration.to().node().id())
           .thenComparing(migration -> !migration.lead())
           .thenComparingInt(Migration::records)
           .thenComparing(migration -> migration.from().namespace())
           .thenComparingInt(migration -> migration.partition().id());
 
   static Migration of(Partition partition, NodeNamespace from, NodeNamespace to, boolean lead) {
-    long order = from.holder().setting(from.namespace(), "migrate-order");
+    long order = from.node().setting(from.namespace(), "migrate-order");
     return new Migration(partition, from, to, lead, order, partition.copyOf(from).size());
   }
 

@@ -6,10 +6,10 @@ package io.acko.adapters.simulation.aerospike.data;
  * <p>Measured on 8.1.2 with one thread: 1,421 empty partitions take 1.2 to 2.2 s, or about 34 s
  * with 10,000 small records.
  *
- * @param microsAPartition the cost of an empty partition
- * @param microsARecord the cost per record, excluding {@code migrate-sleep}
+ * @param microsPerPartition the cost of an empty partition
+ * @param microsPerRecord the cost per record, excluding {@code migrate-sleep}
  */
-public record MigrationRate(long microsAPartition, long microsARecord) {
+public record MigrationRate(long microsPerPartition, long microsPerRecord) {
   private static final int REAL_PARTITIONS = 4096;
 
   /**
@@ -25,8 +25,8 @@ public record MigrationRate(long microsAPartition, long microsARecord) {
   }
 
   long micros(int records, long sleepMillis) {
-    return microsAPartition == 0
+    return microsPerPartition == 0
         ? 0
-        : microsAPartition + records * (microsARecord + 1_000 * sleepMillis);
+        : microsPerPartition + records * (microsPerRecord + 1_000 * sleepMillis);
   }
 }

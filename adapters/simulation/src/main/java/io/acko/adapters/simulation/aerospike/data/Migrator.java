@@ -53,7 +53,7 @@ public final class Migrator {
     Sender desk = desk(sender);
     while (!stopped && !desk.ready.isEmpty()) {
       Migration next = desk.ready.first();
-      if (desk.sending >= next.from().holder().migrateThreads()) {
+      if (desk.sending >= next.from().node().migrateThreads()) {
         return;
       }
       desk.ready.pollFirst();
@@ -86,16 +86,16 @@ public final class Migrator {
 
   private void lead(Migration migration) {
     migration.from().counters().sendLead++;
-    desk(migration.from().holder().id()).ready.add(migration);
+    desk(migration.from().node().id()).ready.add(migration);
   }
 
   /** If the receiver is at its limit, the sender waits. */
   private void offer(Migration migration) {
-    if (stopped || !migration.from().holder().isRunning() || !migration.to().holder().isRunning()) {
+    if (stopped || !migration.from().node().isRunning() || !migration.to().node().isRunning()) {
       return;
     }
-    Sender receiver = desk(migration.to().holder().id());
-    if (receiver.receiving >= migration.to().holder().migrateMaxIncoming()) {
+    Sender receiver = desk(migration.to().node().id());
+    if (receiver.receiving >= migration.to().node().migrateMaxIncoming()) {
       time.at(time.now() + AGAIN, () -> offer(migration));
       return;
     }
@@ -105,8 +105,8 @@ public final class Migrator {
   }
 
   private long duration(Migration migration) {
-    Sender sender = desk(migration.from().holder().id());
-    long sleep = migration.from().holder().setting(migration.from().namespace(), "migrate-sleep");
+    Sender sender = desk(migration.from().node().id());
+    long sleep = migration.from().node().setting(migration.from().namespace(), "migrate-sleep");
     int records = migration.partition().copyOf(migration.from()).size();
     long micros = pace.micros(records, sleep) + sender.carriedMicros;
     sender.carriedMicros = micros % MICROS;
@@ -116,27 +116,27 @@ public final class Migrator {
   private void finish(Migration migration) {
     NodeNamespace from = migration.from();
     NodeNamespace to = migration.to();
-    if (stopped || !from.holder().isRunning() || !to.holder().isRunning()) {
+    if (stopped || !from.node().isRunning() || !to.node().isRunning()) {
       return;
     }
     Partition partition = migration.partition();
-    partition.copyOf(to).takeOver(partition.copyOf(from), to.holder().latestWins(to.namespace()));
+    partition.copyOf(to).takeOver(partition.copyOf(from), to.node().latestWins(to.namespace()));
     from.counters().sent(partition.copyOf(from).size());
     to.counters().received(partition.copyOf(from).size());
-    desk(from.holder().id()).sending--;
-    desk(to.holder().id()).receiving--;
+    desk(from.node().id()).sending--;
+    desk(to.node().id()).receiving--;
     if (to == partition.finalMaster()) {
       received(partition, from);
     } else {
       partition.filling().remove(to);
       partition.copyOf(to).version(new PartitionVersion(key, 0, false, false, false));
-      to.holder().mapChanged();
+      to.node().mapChanged();
     }
     if (partition.isDone()) {
       time.at(time.now() + SIGNAL, () -> allDone(partition));
     }
-    resume(from.holder().id());
-    resume(to.holder().id());
+    resume(from.node().id());
+    resume(to.node().id());
   }
 
   private void received(Partition partition, NodeNamespace from) {
@@ -166,8 +166,8 @@ public final class Migrator {
           .copyOf(master)
           .version(new PartitionVersion(mine.key(), mine.family(), true, false, false));
     }
-    from.holder().mapChanged();
-    master.holder().mapChanged();
+    from.node().mapChanged();
+    master.node().mapChanged();
   }
 
   private void allDone(Partition partition) {

@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
 
 /** One namespace on one node: its partition replicas, counters and partition map. */
 public final class NodeNamespace {
-  private final MigrationNode holder;
+  private final MigrationNode node;
   private final String namespace;
   private final PartitionReplica[] copies;
   private final MigrationCounters counters = new MigrationCounters();
   private final RequestRates workload = new RequestRates();
-  private @Nullable PartitionTable territory;
+  private @Nullable PartitionTable partitionTable;
 
   private NodeNamespace(MigrationNode holder, String namespace, PartitionReplica[] copies) {
-    this.holder = holder;
+    this.node = holder;
     this.namespace = namespace;
     this.copies = copies;
   }
@@ -34,8 +34,8 @@ public final class NodeNamespace {
     return shelf;
   }
 
-  public MigrationNode holder() {
-    return holder;
+  public MigrationNode node() {
+    return node;
   }
 
   public String namespace() {
@@ -67,8 +67,8 @@ public final class NodeNamespace {
   /**
    * Returns the partition map, or null before the first rebalance and after a long orphan state.
    */
-  public @Nullable PartitionTable territory() {
-    return territory;
+  public @Nullable PartitionTable partitionTable() {
+    return partitionTable;
   }
 
   PartitionReplica copy(int partition) {
@@ -87,12 +87,12 @@ public final class NodeNamespace {
   }
 
   void settle(PartitionTable next) {
-    territory = next;
+    partitionTable = next;
   }
 
   /** Discards the partition map after a long orphan state. */
-  public void giveUp() {
-    territory = null;
+  public void dropPartitionMap() {
+    partitionTable = null;
     distrust();
   }
 
@@ -110,7 +110,7 @@ public final class NodeNamespace {
     int other = 0;
     for (int i = 0; i < copies.length; i++) {
       int size = copies[i].size();
-      Partition partition = size == 0 || territory == null ? null : territory.partition(i);
+      Partition partition = size == 0 || partitionTable == null ? null : partitionTable.partition(i);
       if (partition == null) {
         other += size;
       } else if (partition.working() == this) {

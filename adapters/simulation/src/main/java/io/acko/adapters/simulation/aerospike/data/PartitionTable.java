@@ -48,12 +48,12 @@ public final class PartitionTable {
 
   /** Returns a partition's final nodes, master first. */
   public List<NodeId> places(int partition) {
-    return partition(partition).places().stream().map(shelf -> shelf.holder().id()).toList();
+    return partition(partition).places().stream().map(shelf -> shelf.node().id()).toList();
   }
 
   /** Returns a partition's acting master. */
   public NodeId working(int partition) {
-    return partition(partition).working().holder().id();
+    return partition(partition).working().node().id();
   }
 
   /** Returns a node's ownership bitmap for one replica index, most significant bit first. */
@@ -71,7 +71,7 @@ public final class PartitionTable {
     List<NodeNamespace> order = new ArrayList<>(members.size());
     for (NodeId node : placement.sequence(id)) {
       for (NodeNamespace member : members) {
-        if (member.holder().id().equals(node)) {
+        if (member.node().id().equals(node)) {
           order.add(member);
         }
       }

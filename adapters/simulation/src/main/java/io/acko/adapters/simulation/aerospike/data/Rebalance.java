@@ -43,7 +43,7 @@ final class Rebalance {
     nameFamilies(working, duplicates);
     for (int n = 0; n < before.size(); n++) {
       NodeNamespace shelf = partition.sequence().get(n);
-      if (shelf.holder().isRunning()) {
+      if (shelf.node().isRunning()) {
         partition.copyOf(shelf).version(advanced(n, working, duplicates));
       }
     }
@@ -59,7 +59,7 @@ final class Rebalance {
   static void settle(Partition partition, long key) {
     partition.working(partition.finalMaster());
     for (NodeNamespace shelf : partition.sequence()) {
-      if (!shelf.holder().isRunning()) {
+      if (!shelf.node().isRunning()) {
         continue; // Its stored data belongs to the next process.
       }
       if (partition.isReplica(shelf)) {

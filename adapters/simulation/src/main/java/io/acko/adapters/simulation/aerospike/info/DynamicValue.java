@@ -1,13 +1,13 @@
 package io.acko.adapters.simulation.aerospike.info;
 
-import io.acko.adapters.simulation.aerospike.conf.KeyValues;
-import io.acko.adapters.simulation.aerospike.conf.Numerals;
-import io.acko.adapters.simulation.aerospike.conf.Parameter;
-import io.acko.adapters.simulation.aerospike.server.Server;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import io.acko.adapters.simulation.aerospike.conf.ConfNumbers;
+import io.acko.adapters.simulation.aerospike.conf.KeyValues;
+import io.acko.adapters.simulation.aerospike.conf.Parameter;
+import io.acko.adapters.simulation.aerospike.server.Server;
 
 /** Validates and normalizes a set-config value like server 8.1.2. */
 record DynamicValue(Server server, Parameter parameter, KeyValues list) {
@@ -37,7 +37,7 @@ record DynamicValue(Server server, Parameter parameter, KeyValues list) {
   }
 
   private boolean measures() {
-    return server.shelves().stream()
+    return server.namespaces().stream()
         .map(shelf -> server.settings().namespace(shelf.namespace()).orElseThrow())
         .anyMatch(
             settings ->
@@ -57,7 +57,7 @@ record DynamicValue(Server server, Parameter parameter, KeyValues list) {
     if (value.equals("-1") && parameter.accepts(BigInteger.ONE.negate())) {
       return Optional.of(value);
     }
-    Optional<BigInteger> number = Numerals.size(value);
+    Optional<BigInteger> number = ConfNumbers.size(value);
     if (number.isEmpty()) {
       return CARELESS.contains(parameter.name()) ? Optional.of("0") : Optional.empty();
     }
@@ -71,8 +71,8 @@ record DynamicValue(Server server, Parameter parameter, KeyValues list) {
   private boolean fits(BigInteger number) {
     long value = number.longValue();
     return switch (parameter.name()) {
-      case "min-cluster-size" -> !server.standing().isMember() || value <= server.standing().size();
-      case "proto-fd-max" -> value <= server.order().host().fileDescriptors();
+      case "min-cluster-size" -> !server.clusterView().isMember() || value <= server.clusterView().size();
+      case "proto-fd-max" -> value <= server.startParameters().host().fileDescriptors();
       case "transaction-retry-ms" -> value > 0;
       case "interval" -> beats(value, own("timeout"), own("connect-timeout-ms"));
       case "timeout" -> beats(own("interval"), value, own("connect-timeout-ms"));
@@ -95,7 +95,7 @@ record DynamicValue(Server server, Parameter parameter, KeyValues list) {
     if (value.equals("-1") && parameter.context().equals("namespace.set")) {
       return Optional.of(value);
     }
-    return Numerals.duration(value.isEmpty() ? "0" : value)
+    return ConfNumbers.duration(value.isEmpty() ? "0" : value)
         .filter(seconds -> parameter.unchecked() || parameter.accepts(seconds))
         .filter(seconds -> seconds.signum() == 0 || mayExpire())
         .map(BigInteger::toString);

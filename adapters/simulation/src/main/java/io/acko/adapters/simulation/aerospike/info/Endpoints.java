@@ -11,14 +11,14 @@ record Endpoints(Server server) {
   @Override
   public String toString() {
     List<String> parts = new ArrayList<>();
-    String address = server.order().address();
-    int port = server.order().port();
+    String address = server.startParameters().address();
+    int port = server.startParameters().port();
     parts.add("service.port=" + port);
     parts.add("service.addresses=" + address);
     access(parts, "", "access");
     access(parts, "alternate-", "alternate-access");
     parts.add("service.tls-port=0");
-    parts.add("admin.port=" + server.order().conf().network("admin").number("port", 0));
+    parts.add("admin.port=" + server.startParameters().conf().network("admin").number("port", 0));
     parts.add("admin.addresses=" + address);
     section(parts, "heartbeat", 3002);
     section(parts, "fabric", 3001);
@@ -26,22 +26,22 @@ record Endpoints(Server server) {
   }
 
   private void access(List<String> parts, String kind, String name) {
-    List<String> hosts = Peers.hosts(server, kind);
-    parts.add("service." + name + "-port=" + Peers.port(server, kind));
+    List<String> hosts = PeerCommands.hosts(server, kind);
+    parts.add("service." + name + "-port=" + PeerCommands.port(server, kind));
     parts.add(
         "service." + name + "-addresses=" + (hosts.isEmpty() ? "null" : String.join(",", hosts)));
   }
 
   private void section(List<String> parts, String name, int otherwise) {
-    long port = server.order().conf().network(name).number("port", otherwise);
+    long port = server.startParameters().conf().network(name).number("port", otherwise);
     parts.add(name + ".port=" + port);
-    parts.add(name + ".addresses=" + server.order().address());
+    parts.add(name + ".addresses=" + server.startParameters().address());
     for (PeerLog.Peer peer : server.peers().all()) {
       if (peer.present()) {
         String endpoint =
-            peer.server().order().address()
+            peer.server().startParameters().address()
                 + ":"
-                + peer.server().order().conf().network(name).number("port", otherwise);
+                + peer.server().startParameters().conf().network(name).number("port", otherwise);
         parts.add(
             name
                 + ".peer=node-id="

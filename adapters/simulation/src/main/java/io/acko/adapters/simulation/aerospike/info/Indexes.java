@@ -123,7 +123,7 @@ final class Indexes {
   }
 
   private String pressure() {
-    return server.shelves().stream()
+    return server.namespaces().stream()
         .map(shelf -> shelf.namespace() + ":0:0")
         .collect(Collectors.joining(";"));
   }

@@ -16,12 +16,12 @@ public final class InfoHandler {
   public InfoHandler(Mesh mesh, Server server, Connections connections) {
     this.mesh = mesh;
     this.server = server;
-    new Identity(server).addTo(commands);
-    new Peers(mesh, server).addTo(commands);
-    new ClusterState(mesh, server).addTo(commands);
-    new Reports(mesh, server, connections).addTo(commands);
-    new Configuration(mesh, server).addTo(commands);
-    new Logging(server).addTo(commands);
+    new IdentityCommands(server).addTo(commands);
+    new PeerCommands(mesh, server).addTo(commands);
+    new ClusterStateCommands(mesh, server).addTo(commands);
+    new StatisticsCommands(mesh, server, connections).addTo(commands);
+    new ConfigurationCommands(mesh, server).addTo(commands);
+    new LoggingCommands(server).addTo(commands);
     Indexes indexes = new Indexes(server);
     UdfModules modules = new UdfModules();
     Truncations truncations = new Truncations(mesh, server);
@@ -30,8 +30,8 @@ public final class InfoHandler {
     new Latencies(mesh, server).addTo(commands);
     modules.addTo(commands);
     truncations.addTo(commands);
-    new Metadata(server, modules, truncations).addTo(commands);
-    new Jobs(server).addTo(commands);
+    new MetadataCommands(server, modules, truncations).addTo(commands);
+    new QueryCommands(server).addTo(commands);
     commands.enterprise(
         "quiesce",
         "quiesce-undo",

@@ -58,7 +58,7 @@ final class Latencies {
 
   private List<String> names() {
     List<String> names = new ArrayList<>(List.of("batch-index"));
-    for (NodeNamespace shelf : server.shelves()) {
+    for (NodeNamespace shelf : server.namespaces()) {
       KINDS.forEach(kind -> names.add(name(shelf, kind)));
     }
     return names;
@@ -76,7 +76,7 @@ final class Latencies {
             ? "usec"
             : "msec";
     TreeMap<String, String> known = new TreeMap<>();
-    for (NodeNamespace shelf : server.shelves()) {
+    for (NodeNamespace shelf : server.namespaces()) {
       for (RequestRates.Kind kind : RequestRates.Kind.values()) {
         if (shelf.workload().isKnown(kind, tick)) {
           double rate = shelf.workload().lastWhole(kind, tick) * MILLIS / server.tickMillis();

@@ -83,8 +83,8 @@ final class NamespaceReport {
   }
 
   private void cluster(Live live, long now) {
-    ClusterView standing = server.standing();
-    PartitionTable territory = shelf.territory();
+    ClusterView standing = server.clusterView();
+    PartitionTable territory = shelf.partitionTable();
     live.set("ns_cluster_size", standing.namespaceSize(shelf.namespace()))
         .set("effective_replication_factor", territory == null ? 0 : territory.replicas())
         .set("unavailable_partitions", standing.isAbandoned() ? REAL_PARTITIONS : 0)
@@ -109,7 +109,7 @@ final class NamespaceReport {
   }
 
   private void migrations(Live live) {
-    boolean told = server.standing().migrateAllowed();
+    boolean told = server.clusterView().migrateAllowed();
     MigrationCounters counters = shelf.counters();
     live.set("migrate_tx_partitions_active", told ? counters.sendActive() : 0)
         .set("migrate_rx_partitions_active", told ? counters.receiveActive() : 0)

@@ -16,8 +16,8 @@ record PartitionInfo(Server server) {
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder(HEADER);
-    for (NodeNamespace shelf : server.shelves()) {
-      PartitionTable territory = shelf.territory();
+    for (NodeNamespace shelf : server.namespaces()) {
+      PartitionTable territory = shelf.partitionTable();
       for (int i = 0; territory != null && i < shelf.partitions(); i++) {
         List<NodeId> places = territory.places(i);
         int replica = places.indexOf(server.id());

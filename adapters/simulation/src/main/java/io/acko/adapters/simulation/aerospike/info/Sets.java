@@ -27,7 +27,7 @@ final class Sets {
   private String answer(Command command) {
     String namespace = command.word(0);
     if (namespace.isEmpty()) {
-      return server.shelves().stream().map(this::all).collect(Collectors.joining());
+      return server.namespaces().stream().map(this::all).collect(Collectors.joining());
     }
     return server
         .shelf(namespace)
@@ -64,7 +64,7 @@ final class Sets {
         List.of(
             "objects=" + objects,
             "tombstones=0",
-            "data_used_bytes=" + objects * StorageUsage.A_RECORD,
+            "data_used_bytes=" + objects * StorageUsage.RECORD_BYTES,
             "truncate_lut=" + truncations.of(namespace, set),
             "sindexes=" + indexes.over(namespace, set),
             "index_populating=false",

@@ -75,7 +75,7 @@ final class Truncations {
   }
 
   private String note(Command command) {
-    if (!server.standing().migrateAllowed()) {
+    if (!server.clusterView().migrateAllowed()) {
       return Commands.TIMEOUT;
     }
     long now = Duration.between(EPOCH, Instant.ofEpochMilli(mesh.time().now())).toMillis();

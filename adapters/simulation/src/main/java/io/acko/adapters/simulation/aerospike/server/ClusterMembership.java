@@ -32,7 +32,7 @@ final class ClusterMembership {
     this.members = List.copyOf(members);
     this.placement = new Placement(members.stream().map(Server::id).toList());
     this.key = Math.max(1, mesh.chance().next() & KEY_BITS);
-    this.migrator = new Migrator(mesh.time(), mesh.settings().pace(), key);
+    this.migrator = new Migrator(mesh.time(), mesh.settings().migrationRate(), key);
   }
 
   List<Server> members() {
@@ -68,10 +68,10 @@ final class ClusterMembership {
     Map<String, List<NodeNamespace>> shelves = shelves();
     Map<String, Integer> sizes = new TreeMap<>();
     shelves.forEach((namespace, all) -> sizes.put(namespace, all.size()));
-    members.forEach(member -> member.standing().agreed(sizes));
+    members.forEach(member -> member.clusterView().agreed(sizes));
     conflict = shelves.values().stream().anyMatch(ClusterMembership::differ);
     if (!conflict) {
-      ClusteringTimings tempo = mesh.settings().tempo();
+      ClusteringTimings tempo = mesh.settings().timings();
       for (Server member : members) {
         mesh.after(tempo.between(mesh.chance(), 20, 45), () -> show(member));
       }
@@ -84,13 +84,13 @@ final class ClusterMembership {
   }
 
   private static long replicationFactor(NodeNamespace shelf) {
-    return shelf.holder().setting(shelf.namespace(), "replication-factor");
+    return shelf.node().setting(shelf.namespace(), "replication-factor");
   }
 
   private Map<String, List<NodeNamespace>> shelves() {
     Map<String, List<NodeNamespace>> shelves = new TreeMap<>();
     for (Server member : members) {
-      for (NodeNamespace shelf : member.shelves()) {
+      for (NodeNamespace shelf : member.namespaces()) {
         shelves.computeIfAbsent(shelf.namespace(), _ -> new ArrayList<>()).add(shelf);
       }
     }
@@ -98,11 +98,11 @@ final class ClusterMembership {
   }
 
   private void show(Server member) {
-    if (superseded || member.neighbourhood().isEmpty()) {
+    if (superseded || member.heartbeatGroup().isEmpty()) {
       return;
     }
     List<NodeId> succession = placement.succession();
-    member.standing().committed(succession, key);
+    member.clusterView().committed(succession, key);
     for (PeerLog.Peer peer : member.peers().all()) {
       if (peer.present() && !members.contains(peer.server())) {
         member.peers().departed(peer.server());
@@ -125,7 +125,7 @@ final class ClusterMembership {
       territories.add(PartitionTable.divide(placement, all, configured, key));
     }
     rebalanced = true;
-    members.forEach(member -> member.standing().rebalanced(mesh.time().now()));
+    members.forEach(member -> member.clusterView().rebalanced(mesh.time().now()));
     migrator.begin(territories);
   }
 }

@@ -16,7 +16,7 @@ public record ClusteringTimings(boolean measured) {
 
   /** Returns a random delay in the range, or zero if delays are disabled. */
   long between(RandomStream chance, int least, int most) {
-    int drawn = least + chance.below(most - least + 1);
+    int drawn = least + chance.nextInt(most - least + 1);
     return measured ? drawn : 0;
   }
 
@@ -53,13 +53,13 @@ public record ClusteringTimings(boolean measured) {
   }
 
   /** Random extra delay after a node loss, which scales with the heartbeat interval. */
-  long hesitation(RandomStream chance, Server lost, boolean led) {
+  long extraLossDelay(RandomStream chance, Server lost, boolean led) {
     long drawn = led ? between(chance, 250, 1_050) : between(chance, 90, 420);
     return drawn * Math.min(USUAL_PULSE, lost.heartbeat("interval")) / USUAL_PULSE;
   }
 
   /** How long an orphan reports its last cluster. This applies even if delays are disabled. */
-  long givingUp(Server server) {
+  long orphanTimeout(Server server) {
     long expiry = server.heartbeat("interval") * server.heartbeat("timeout");
     return GIVING_UP
         * Math.min(

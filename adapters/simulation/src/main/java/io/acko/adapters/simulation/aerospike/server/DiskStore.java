@@ -19,7 +19,7 @@ final class DiskStore {
   private record Place(String namespace, List<Spot> spots) {
     static Place of(Server server, ConfBlock namespace) {
       ConfBlock engine = namespace.block("storage-engine");
-      VolumeMounts mounts = server.order().mounts();
+      VolumeMounts mounts = server.startParameters().mounts();
       return new Place(
           namespace.name(),
           Stream.of("file", "device")
@@ -43,22 +43,22 @@ final class DiskStore {
   }
 
   /** Loads a server's namespaces from storage and returns the record count. */
-  int furnish(Server server) {
+  int load(Server server) {
     int records = 0;
-    for (ConfBlock namespace : server.order().conf().namespaces()) {
+    for (ConfBlock namespace : server.startParameters().conf().namespaces()) {
       NodeNamespace shelf =
           stored(server, namespace)
               .map(left -> NodeNamespace.reloaded(server, left))
               .orElseGet(() -> NodeNamespace.empty(server, namespace.name(), partitions));
       records += shelf.objects().all();
-      server.shelves().add(shelf);
+      server.namespaces().add(shelf);
     }
     return records;
   }
 
   /** Stores a stopping server's data. An unclean stop loses unflushed writes. */
-  void keep(Server server, boolean cleanly, long now) {
-    for (ConfBlock namespace : server.order().conf().namespaces()) {
+  void store(Server server, boolean cleanly, long now) {
+    for (ConfBlock namespace : server.startParameters().conf().namespaces()) {
       Optional<NodeNamespace> shelf = server.shelf(namespace.name());
       if (shelf.isPresent() && ServerConf.isPersistent(namespace)) {
         if (!cleanly) {

@@ -25,7 +25,7 @@ final class HeartbeatGroup {
 
   HeartbeatGroup(Mesh mesh) {
     this.mesh = mesh;
-    this.tempo = mesh.settings().tempo();
+    this.tempo = mesh.settings().timings();
     this.appointment = new ReclusterTimer(mesh.time(), this::decide);
   }
 
@@ -47,7 +47,7 @@ final class HeartbeatGroup {
     if (!server.isRunning()) {
       return;
     }
-    server.neighbourhood(this);
+    server.heartbeatGroup(this);
     present.stream()
         .filter(other -> !other.isRunning() && other.id().equals(server.id()))
         .findFirst()
@@ -66,10 +66,10 @@ final class HeartbeatGroup {
   void absorb(HeartbeatGroup other) {
     other.cluster().ifPresent(passing::add);
     for (Server server : other.present) {
-      server.neighbourhood(this);
+      server.heartbeatGroup(this);
       (present.size() < LARGEST ? present : ignored).add(server);
     }
-    other.ignored.forEach(server -> server.neighbourhood(this));
+    other.ignored.forEach(server -> server.heartbeatGroup(this));
     ignored.addAll(other.ignored);
     other.present.clear();
     other.ignored.clear();
@@ -78,18 +78,18 @@ final class HeartbeatGroup {
   }
 
   /** Handles the end of a node's heartbeats. */
-  void fellSilent(Server server, long lastPulse) {
+  void heartbeatsStopped(Server server, long lastPulse) {
     ignored.remove(server);
     long noticed = lastPulse + tempo.expiry(server) + tempo.between(mesh.chance(), 20, 90);
     mesh.at(
-        noticed, () -> server.neighbourhood().ifPresent(heard -> heard.lost(server, lastPulse)));
+        noticed, () -> server.heartbeatGroup().ifPresent(heard -> heard.lost(server, lastPulse)));
   }
 
   private void lost(Server server, long lastPulse) {
     if (!present.remove(server)) {
       return;
     }
-    server.neighbourhood(null);
+    server.heartbeatGroup(null);
     boolean ledBy = cluster != null && cluster.principal() == server;
     markTwins();
     List<Server> eligible = eligible();
@@ -98,7 +98,7 @@ final class HeartbeatGroup {
       dissolve();
     }
     if (!eligible.isEmpty()) {
-      long wait = tempo.afterDeparture(server) + tempo.hesitation(mesh.chance(), server, ledBy);
+      long wait = tempo.afterDeparture(server) + tempo.extraLossDelay(mesh.chance(), server, ledBy);
       plan(lastPulse + wait);
     }
     if (!ignored.isEmpty()) {
@@ -142,10 +142,10 @@ final class HeartbeatGroup {
   private void propose(List<Server> next) {
     boolean loss = cluster != null && !next.containsAll(cluster.members());
     for (Server member : next) {
-      member.standing().changing();
+      member.clusterView().changing();
     }
     if (loss) {
-      next.getFirst().standing().sawLoss();
+      next.getFirst().clusterView().sawLoss();
     }
     dissolve();
     lastAction = mesh.time().now();
@@ -169,13 +169,13 @@ final class HeartbeatGroup {
 
   private List<Server> eligible() {
     return present.stream()
-        .filter(server -> server.standing().duplicates().isEmpty())
+        .filter(server -> server.clusterView().duplicates().isEmpty())
         .sorted(Comparator.comparing(Server::id).reversed())
         .toList();
   }
 
   private void markTwins() {
-    List<Server> marked = mesh.orphans().markTwins(present);
+    List<Server> marked = mesh.orphans().markDuplicateIds(present);
     if (cluster != null && marked.contains(cluster.principal())) {
       present.forEach(mesh.orphans()::make);
       dissolve();

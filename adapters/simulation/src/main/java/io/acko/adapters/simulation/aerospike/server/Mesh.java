@@ -31,12 +31,12 @@ public final class Mesh {
   public Server start(ServerStartParameters order, long now) {
     advance(now);
     Server server = new Server(order, now);
-    int records = warehouse.furnish(server);
+    int records = warehouse.load(server);
     after(
-        settings.tempo().opening(chance, records),
+        settings.timings().opening(chance, records),
         () -> {
           server.open();
-          after(settings.tempo().between(chance, 50, 150), () -> settle(server));
+          after(settings.timings().between(chance, 50, 150), () -> settle(server));
         });
     advance(now);
     return server;
@@ -49,9 +49,9 @@ public final class Mesh {
       return;
     }
     server.end();
-    warehouse.keep(server, cleanly, now);
-    long lastPulse = now - settings.tempo().between(chance, 0, (int) server.heartbeat("interval"));
-    server.neighbourhood().ifPresent(heard -> heard.fellSilent(server, lastPulse));
+    warehouse.store(server, cleanly, now);
+    long lastPulse = now - settings.timings().between(chance, 0, (int) server.heartbeat("interval"));
+    server.heartbeatGroup().ifPresent(heard -> heard.heartbeatsStopped(server, lastPulse));
     advance(now);
   }
 
@@ -74,7 +74,7 @@ public final class Mesh {
             .namespace(namespace)
             .flatMap(list -> list.get("write-commit-level-override"))
             .equals(Optional.of("master"));
-    return server.isOpen() && server.standing().partitionGeneration() >= 0
+    return server.isOpen() && server.clusterView().partitionGeneration() >= 0
         ? server.shelf(namespace).map(shelf -> new DataPath(shelf, masterCommits, now))
         : Optional.empty();
   }
@@ -82,7 +82,7 @@ public final class Mesh {
   /** Reforms the cluster if this server is its principal. */
   public String recluster(Server server) {
     return server
-        .neighbourhood()
+        .heartbeatGroup()
         .map(neighbourhood -> neighbourhood.recluster(server))
         .orElse("ignored-by-non-principal");
   }
@@ -100,12 +100,12 @@ public final class Mesh {
    * measured node loss and merge; it was not itself measured.
    */
   public void cutOff(Server server, long until) {
-    if (!server.isRunning() || server.isCutOff() || server.neighbourhood().isEmpty()) {
+    if (!server.isRunning() || server.isCutOff() || server.heartbeatGroup().isEmpty()) {
       return;
     }
     server.cutOff(true);
-    server.neighbourhood().ifPresent(heard -> heard.fellSilent(server, time.now()));
-    long alone = time.now() + settings.tempo().expiry(server) + server.heartbeat("interval");
+    server.heartbeatGroup().ifPresent(heard -> heard.heartbeatsStopped(server, time.now()));
+    long alone = time.now() + settings.timings().expiry(server) + server.heartbeat("interval");
     at(
         alone,
         () -> {
@@ -122,7 +122,7 @@ public final class Mesh {
 
   /** Called when a server gets a new seed. */
   public void seedAdded(Server server) {
-    after(settings.tempo().between(chance, 100, 1_500), () -> meet(server));
+    after(settings.timings().between(chance, 100, 1_500), () -> meet(server));
   }
 
   /** Called when a parameter that affects other nodes changes. */
@@ -130,11 +130,11 @@ public final class Mesh {
     switch (parameter) {
       case "migrate-threads" ->
           server
-              .neighbourhood()
+              .heartbeatGroup()
               .flatMap(HeartbeatGroup::cluster)
               .ifPresent(cluster -> cluster.resume(server));
       case "min-cluster-size" ->
-          server.neighbourhood().ifPresent(neighbourhood -> neighbourhood.reconsider(server));
+          server.heartbeatGroup().ifPresent(neighbourhood -> neighbourhood.reconsider(server));
       case "cluster-name" -> renamed(server);
       default -> after(untilCheck(server), () -> checkRoom(server));
     }
@@ -193,14 +193,14 @@ public final class Mesh {
   /** Retries the seeds until their names resolve. */
   private void seek(Server server) {
     if (time.now() < namesUnresolvedUntil) {
-      after(Math.max(1, settings.tempo().between(chance, 1_000, 2_000)), () -> seek(server));
+      after(Math.max(1, settings.timings().between(chance, 1_000, 2_000)), () -> seek(server));
     } else {
       meet(server);
     }
   }
 
   private void meet(Server server) {
-    HeartbeatGroup own = server.neighbourhood().orElse(null);
+    HeartbeatGroup own = server.heartbeatGroup().orElse(null);
     if (own != null && server.isRunning()) {
       around(server).stream().filter(other -> other != own).forEach(own::absorb);
       neighbourhoods.removeIf(HeartbeatGroup::isEmpty);
@@ -210,20 +210,20 @@ public final class Mesh {
   /** Peers drop the node after three heartbeats with a different cluster name. */
   private void renamed(Server server) {
     long pulses = 3 * server.heartbeat("interval");
-    long lastPulse = time.now() + pulses - settings.tempo().expiry(server);
-    server.neighbourhood().ifPresent(heard -> heard.fellSilent(server, lastPulse));
+    long lastPulse = time.now() + pulses - settings.timings().expiry(server);
+    server.heartbeatGroup().ifPresent(heard -> heard.heartbeatsStopped(server, lastPulse));
     after(pulses, () -> orphans.make(server));
-    after(pulses + settings.tempo().between(chance, 1_500, 3_000), () -> settle(server));
+    after(pulses + settings.timings().between(chance, 1_500, 3_000), () -> settle(server));
   }
 
   /** Stop-writes thresholds are checked every ten seconds. */
   private long untilCheck(Server server) {
     long period = 10_000;
-    return settings.tempo().measured() ? period - (time.now() - server.started()) % period : 0;
+    return settings.timings().measured() ? period - (time.now() - server.started()) % period : 0;
   }
 
   private void checkRoom(Server server) {
     server.stopWrites(
-        server.shelves().stream().anyMatch(shelf -> StorageUsage.of(server, shelf).stops()));
+        server.namespaces().stream().anyMatch(shelf -> StorageUsage.of(server, shelf).stops()));
   }
 }

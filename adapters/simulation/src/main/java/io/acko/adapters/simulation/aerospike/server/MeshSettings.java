@@ -7,7 +7,7 @@ import io.acko.adapters.simulation.aerospike.data.MigrationRate;
  *
  * @param partitions 4,096 like a real server, or fewer for speed
  */
-public record MeshSettings(int partitions, ClusteringTimings tempo, MigrationRate pace) {
+public record MeshSettings(int partitions, ClusteringTimings timings, MigrationRate migrationRate) {
   /** The partition count of a real namespace. */
   public static final int REAL_PARTITIONS = 4096;
 
@@ -26,7 +26,7 @@ public record MeshSettings(int partitions, ClusteringTimings tempo, MigrationRat
   }
 
   /** Returns settings in which migrations outlast the operator's stability window. */
-  public static MeshSettings laden() {
+  public static MeshSettings loaded() {
     return new MeshSettings(
         FEW_PARTITIONS, new ClusteringTimings(true), new MigrationRate(2_500_000, 0));
   }

@@ -15,36 +15,36 @@ final class OrphanState {
 
   /** Makes a node an orphan. */
   void make(Server server) {
-    if (!server.standing().isMember()) {
-      server.standing().orphaned();
+    if (!server.clusterView().isMember()) {
+      server.clusterView().orphaned();
       return;
     }
     server.orphaned();
     int state = server.orphanStates();
-    mesh.after(mesh.settings().tempo().givingUp(server), () -> giveUp(server, state));
+    mesh.after(mesh.settings().timings().orphanTimeout(server), () -> giveUp(server, state));
   }
 
   private static void giveUp(Server server, int state) {
-    boolean still = server.orphanStates() == state && !server.standing().isMember();
-    if (still && server.isRunning() && server.standing().size() > 0) {
-      server.standing().gaveUp();
-      server.shelves().forEach(NodeNamespace::giveUp);
+    boolean still = server.orphanStates() == state && !server.clusterView().isMember();
+    if (still && server.isRunning() && server.clusterView().size() > 0) {
+      server.clusterView().gaveUp();
+      server.namespaces().forEach(NodeNamespace::dropPartitionMap);
     }
   }
 
   /** Excludes nodes with duplicate ids from the cluster. */
-  List<Server> markTwins(List<Server> present) {
+  List<Server> markDuplicateIds(List<Server> present) {
     List<Server> found = new ArrayList<>();
     for (Server server : present) {
       boolean twice =
           present.stream().anyMatch(other -> other != server && other.id().equals(server.id()));
-      boolean marked = !server.standing().duplicates().isEmpty();
+      boolean marked = !server.clusterView().duplicates().isEmpty();
       if (twice && !marked) {
-        server.standing().duplicated(List.of(server.id()));
+        server.clusterView().duplicated(List.of(server.id()));
         make(server);
         found.add(server);
       } else if (!twice && marked) {
-        server.standing().duplicated(List.<NodeId>of());
+        server.clusterView().duplicated(List.<NodeId>of());
       }
     }
     return found;

@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
 
 /** One simulated Aerospike server process. */
 public final class Server implements MigrationNode {
-  private final ServerStartParameters order;
+  private final ServerStartParameters startParameters;
   private final NodeId id;
   private final RuntimeSettings settings;
   private final long started;
-  private final ClusterView standing = new ClusterView();
+  private final ClusterView clusterView = new ClusterView();
   private final PeerLog peers = new PeerLog();
   private final List<String> seeds;
-  private final List<NodeNamespace> shelves = new ArrayList<>();
-  private @Nullable HeartbeatGroup neighbourhood;
+  private final List<NodeNamespace> namespaces = new ArrayList<>();
+  private @Nullable HeartbeatGroup heartbeatGroup;
   private boolean cutOff;
   private boolean open;
   private boolean ended;
@@ -29,16 +29,16 @@ public final class Server implements MigrationNode {
   private Duration skew = Duration.ZERO;
 
   Server(ServerStartParameters order, long started) {
-    this.order = order;
+    this.startParameters = order;
     this.id = NodeId.of(order.conf().nodeId().orElse(order.hardwareId()));
     this.settings = new RuntimeSettings(order.conf(), id.toString(), order.host());
     this.started = started;
     this.seeds = new ArrayList<>(order.conf().seeds());
-    seeds.removeIf(order::isMeantBy);
+    seeds.removeIf(order::matchesSeed);
   }
 
-  public ServerStartParameters order() {
-    return order;
+  public ServerStartParameters startParameters() {
+    return startParameters;
   }
 
   @Override
@@ -54,8 +54,8 @@ public final class Server implements MigrationNode {
     return started;
   }
 
-  public ClusterView standing() {
-    return standing;
+  public ClusterView clusterView() {
+    return clusterView;
   }
 
   public PeerLog peers() {
@@ -68,12 +68,12 @@ public final class Server implements MigrationNode {
   }
 
   /** Returns the namespaces in configuration order. */
-  public List<NodeNamespace> shelves() {
-    return shelves;
+  public List<NodeNamespace> namespaces() {
+    return namespaces;
   }
 
   public Optional<NodeNamespace> shelf(String namespace) {
-    return shelves.stream().filter(shelf -> shelf.namespace().equals(namespace)).findFirst();
+    return namespaces.stream().filter(shelf -> shelf.namespace().equals(namespace)).findFirst();
   }
 
   public String clusterName() {
@@ -144,7 +144,7 @@ public final class Server implements MigrationNode {
 
   @Override
   public void mapChanged() {
-    standing.mapChanged();
+    clusterView.mapChanged();
   }
 
   long heartbeat(String parameter) {
@@ -167,12 +167,12 @@ public final class Server implements MigrationNode {
     ended = true;
   }
 
-  Optional<HeartbeatGroup> neighbourhood() {
-    return Optional.ofNullable(neighbourhood);
+  Optional<HeartbeatGroup> heartbeatGroup() {
+    return Optional.ofNullable(heartbeatGroup);
   }
 
-  void neighbourhood(@Nullable HeartbeatGroup now) {
-    neighbourhood = now;
+  void heartbeatGroup(@Nullable HeartbeatGroup now) {
+    heartbeatGroup = now;
   }
 
   int orphanStates() {
@@ -181,7 +181,7 @@ public final class Server implements MigrationNode {
 
   void orphaned() {
     orphanStates++;
-    standing.orphaned();
+    clusterView.orphaned();
   }
 
   boolean isCutOff() {
@@ -198,13 +198,13 @@ public final class Server implements MigrationNode {
    */
   boolean hears(Server other) {
     boolean acquainted =
-        order.acquaintance().isPresent() && order.acquaintance().equals(other.order.acquaintance());
+        startParameters.discoveryGroup().isPresent() && startParameters.discoveryGroup().equals(other.startParameters.discoveryGroup());
     return !cutOff
         && !other.cutOff
         && clusterName().equals(other.clusterName())
         && (acquainted
-            || seeds.stream().anyMatch(other.order::isMeantBy)
-            || other.seeds.stream().anyMatch(order::isMeantBy));
+            || seeds.stream().anyMatch(other.startParameters::matchesSeed)
+            || other.seeds.stream().anyMatch(startParameters::matchesSeed));
   }
 
   @Override

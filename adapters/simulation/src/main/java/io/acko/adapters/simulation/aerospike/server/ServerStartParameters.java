@@ -11,7 +11,7 @@ import java.util.SortedSet;
  * @param hardwareId the node id, unless the configuration sets one
  * @param port the service port
  * @param names the host names and addresses by which seeds can refer to it
- * @param acquaintance a discovery group whose members find each other without seeds
+ * @param discoveryGroup a discovery group whose members find each other without seeds
  */
 public record ServerStartParameters(
     ServerConf conf,
@@ -22,13 +22,13 @@ public record ServerStartParameters(
     SortedSet<String> names,
     VolumeMounts mounts,
     HostEnvironment host,
-    Optional<String> acquaintance) {
+    Optional<String> discoveryGroup) {
 
   /** The server version that the model was measured on. */
   public static final String MEASURED_BUILD = "8.1.2.0";
 
   /** Returns whether a {@code host:port} seed refers to this server. */
-  boolean isMeantBy(String seed) {
+  boolean matchesSeed(String seed) {
     int port = conf.heartbeatPort();
     return names.stream().anyMatch(name -> seed.equals(name + ":" + port));
   }

@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public record StorageUsage(long total, long used, int available, boolean stops) {
   /** The measured size of a small record, in bytes. */
-  public static final long A_RECORD = 80;
+  public static final long RECORD_BYTES = 80;
 
   private static final long BLOCK = 8L << 20;
   private static final int STRIPES = 8;
@@ -22,7 +22,7 @@ public record StorageUsage(long total, long used, int available, boolean stops) 
   public static StorageUsage of(Server server, NodeNamespace shelf) {
     KeyValues settings = server.settings().namespace(shelf.namespace()).orElseGet(KeyValues::new);
     long total = total(settings);
-    long used = A_RECORD * shelf.objects().all();
+    long used = RECORD_BYTES * shelf.objects().all();
     long blocks = Math.max(1, total / BLOCK);
     long taken = Math.min(blocks, used / BLOCK + STRIPES);
     int available = (int) (HUNDRED * (blocks - taken) / blocks);

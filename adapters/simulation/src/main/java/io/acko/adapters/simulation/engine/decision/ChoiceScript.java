@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.engine.decision;
 
-import io.acko.adapters.simulation.engine.decision.RandomChoice.Hit;
+import io.acko.adapters.simulation.engine.decision.RandomChoice.InjectedFault;
 import io.acko.adapters.simulation.engine.decision.RandomChoice.Setting;
 import io.acko.adapters.simulation.engine.decision.RandomChoice.TimedAction;
 import java.time.Duration;
@@ -21,7 +21,7 @@ public record ChoiceScript(List<RandomChoice> all) {
 
   /** Returns a script that replays the choices of a run. */
   public static ChoiceScript of(List<FiredChoice> fired) {
-    return new ChoiceScript(fired.stream().map(FiredChoice::decision).toList());
+    return new ChoiceScript(fired.stream().map(FiredChoice::choice).toList());
   }
 
   public int size() {
@@ -39,7 +39,7 @@ public record ChoiceScript(List<RandomChoice> all) {
    * @param after the ISO 8601 delay from the actor's start, such as {@code PT1M2S}
    * @param details alternating names and values
    */
-  public ChoiceScript deed(String actor, int number, String after, String what, String... details) {
+  public ChoiceScript action(String actor, int number, String after, String what, String... details) {
     TreeMap<String, String> named = new TreeMap<>();
     for (int i = 0; i + 1 < details.length; i += 2) {
       named.put(details[i], details[i + 1]);
@@ -48,8 +48,8 @@ public record ChoiceScript(List<RandomChoice> all) {
   }
 
   /** Adds a fault at the n-th call of a fault point. */
-  public ChoiceScript hit(String actor, long number, String what) {
-    return and(new Hit(actor, number, what));
+  public ChoiceScript fault(String actor, long number, String what) {
+    return and(new InjectedFault(actor, number, what));
   }
 
   private ChoiceScript and(RandomChoice another) {
@@ -62,12 +62,12 @@ public record ChoiceScript(List<RandomChoice> all) {
     return all.stream()
         .filter(Setting.class::isInstance)
         .map(Setting.class::cast)
-        .filter(one -> one.actor().equals(actor) && one.what().equals(what))
+        .filter(one -> one.actor().equals(actor) && one.name().equals(what))
         .map(Setting::value)
         .findFirst();
   }
 
-  List<TimedAction> deeds(String actor) {
+  List<TimedAction> actions(String actor) {
     return all.stream()
         .filter(TimedAction.class::isInstance)
         .map(TimedAction.class::cast)
@@ -76,13 +76,13 @@ public record ChoiceScript(List<RandomChoice> all) {
         .toList();
   }
 
-  TreeMap<Long, String> hits(String actor) {
+  TreeMap<Long, String> faults(String actor) {
     TreeMap<Long, String> hits = new TreeMap<>();
     all.stream()
-        .filter(Hit.class::isInstance)
-        .map(Hit.class::cast)
+        .filter(InjectedFault.class::isInstance)
+        .map(InjectedFault.class::cast)
         .filter(one -> one.actor().equals(actor))
-        .forEach(one -> hits.put(one.number(), one.what()));
+        .forEach(one -> hits.put(one.number(), one.name()));
     return hits;
   }
 }

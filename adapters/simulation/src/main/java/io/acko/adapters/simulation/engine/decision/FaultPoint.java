@@ -34,12 +34,12 @@ public final class FaultPoint {
     if (!enabled || what.isEmpty()) {
       return Optional.empty();
     }
-    scheduler.hit(actor, number, what.get());
+    scheduler.recordFault(actor, number, what.get());
     return what;
   }
 
   /** Like {@link #next}, for a point with only one type of fault. */
-  public boolean strikes(boolean enabled, BooleanSupplier random) {
+  public boolean fires(boolean enabled, BooleanSupplier random) {
     return next(enabled, () -> random.getAsBoolean() ? INJECTED : Optional.empty()).isPresent();
   }
 }

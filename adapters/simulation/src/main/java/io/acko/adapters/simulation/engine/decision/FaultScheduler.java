@@ -1,7 +1,6 @@
 package io.acko.adapters.simulation.engine.decision;
 
-import io.acko.adapters.simulation.engine.World;
-import io.acko.adapters.simulation.engine.decision.RandomChoice.Hit;
+import io.acko.adapters.simulation.engine.decision.RandomChoice.InjectedFault;
 import io.acko.adapters.simulation.engine.decision.RandomChoice.Setting;
 import io.acko.adapters.simulation.engine.decision.RandomChoice.TimedAction;
 import java.time.Duration;
@@ -11,23 +10,24 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 
 /** Makes the choices of a run, randomly or from a script, and records those that take effect. */
 public final class FaultScheduler {
-  private final World world;
+  private final SimulationEngine world;
   private final List<FiredChoice> fired = new ArrayList<>();
   private Optional<ChoiceScript> given = Optional.empty();
 
-  public FaultScheduler(World world) {
+  public FaultScheduler(SimulationEngine world) {
     this.world = world;
   }
 
   /** Uses the script instead of randomness from now on. */
-  public void follow(ChoiceScript list) {
+  public void replay(ChoiceScript list) {
     given = Optional.of(list);
   }
 
-  public boolean follows() {
+  public boolean isReplaying() {
     return given.isPresent();
   }
 
@@ -71,35 +71,35 @@ public final class FaultScheduler {
    * @param play executes an action and marks it as started
    */
   public void plan(
-      String actor, int count, Supplier<Planned> random, Consumer<ScheduledAction> play) {
+      String actor, int count, Supplier<PlannedAction> random, Consumer<ScheduledAction> play) {
     List<TimedAction> actions =
-        given.map(list -> list.deeds(actor)).orElseGet(() -> draw(actor, count, random));
+        given.map(list -> list.actions(actor)).orElseGet(() -> draw(actor, count, random));
     for (TimedAction action : actions) {
       ScheduledAction scheduled = new ScheduledAction(this, action);
       world.after(action.after(), () -> play.accept(scheduled));
     }
   }
 
-  private static List<TimedAction> draw(String actor, int count, Supplier<Planned> random) {
+  private static List<TimedAction> draw(String actor, int count, Supplier<PlannedAction> random) {
     List<TimedAction> actions = new ArrayList<>();
     for (int number = 1; number <= count; number++) {
-      Planned planned = random.get();
-      actions.add(new TimedAction(actor, number, planned.after(), planned.what(), new TreeMap<>()));
+      PlannedAction planned = random.get();
+      actions.add(new TimedAction(actor, number, planned.after(), planned.name(), new TreeMap<>()));
     }
     return actions;
   }
 
   /** Creates a fault point. */
-  public FaultPoint exposure(String actor) {
-    return new FaultPoint(this, actor, given.map(list -> list.hits(actor)));
+  public FaultPoint faultPoint(String actor) {
+    return new FaultPoint(this, actor, given.map(list -> list.faults(actor)));
   }
 
-  void hit(String actor, long number, String what) {
-    note(new Hit(actor, number, what));
+  void recordFault(String actor, long number, String what) {
+    note(new InjectedFault(actor, number, what));
   }
 
   /** Records the action and returns its index. */
-  int begun(TimedAction action) {
+  int recordStart(TimedAction action) {
     note(action);
     return fired.size() - 1;
   }
@@ -113,5 +113,5 @@ public final class FaultScheduler {
   }
 
   /** A randomly drawn action and its delay. */
-  public record Planned(String what, Duration after) {}
+  public record PlannedAction(String name, Duration after) {}
 }

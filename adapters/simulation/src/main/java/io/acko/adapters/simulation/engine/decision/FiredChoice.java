@@ -7,4 +7,4 @@ import java.time.Duration;
  *
  * @param at the time since the start of the run
  */
-public record FiredChoice(Duration at, RandomChoice decision) {}
+public record FiredChoice(Duration at, RandomChoice choice) {}

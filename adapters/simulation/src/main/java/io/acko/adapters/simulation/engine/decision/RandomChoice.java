@@ -12,18 +12,18 @@ public sealed interface RandomChoice {
   String actor();
 
   /** The name of the setting, action or fault. */
-  String what();
+  String name();
 
   /** The group of similar choices that the shrinker first tries to remove together. */
   default String family() {
-    return actor() + " " + what();
+    return actor() + " " + name();
   }
 
   /** An initial setting that differs from the default. */
-  record Setting(String actor, String what, String value) implements RandomChoice {
+  record Setting(String actor, String name, String value) implements RandomChoice {
     @Override
     public String toString() {
-      return actor + ": " + what + " " + value;
+      return actor + ": " + name + " " + value;
     }
   }
 
@@ -35,7 +35,7 @@ public sealed interface RandomChoice {
    * @param details parameters such as the target and the duration
    */
   record TimedAction(
-      String actor, int number, Duration after, String what, SortedMap<String, String> details)
+      String actor, int number, Duration after, String name, SortedMap<String, String> details)
       implements RandomChoice {
     public TimedAction {
       details = Collections.unmodifiableSortedMap(new TreeMap<>(details));
@@ -44,12 +44,12 @@ public sealed interface RandomChoice {
     TimedAction with(String detail, String value) {
       SortedMap<String, String> more = new TreeMap<>(details);
       more.put(detail, value);
-      return new TimedAction(actor, number, after, what, more);
+      return new TimedAction(actor, number, after, name, more);
     }
 
     @Override
     public String toString() {
-      return actor + ": " + what + (details.isEmpty() ? "" : " " + details);
+      return actor + ": " + name + (details.isEmpty() ? "" : " " + details);
     }
   }
 
@@ -58,10 +58,10 @@ public sealed interface RandomChoice {
    *
    * @param number the call that it affects, starting at 1
    */
-  record Hit(String actor, long number, String what) implements RandomChoice {
+  record InjectedFault(String actor, long number, String name) implements RandomChoice {
     @Override
     public String toString() {
-      return actor + ": " + what + " at call " + number;
+      return actor + ": " + name + " at call " + number;
     }
   }
 }

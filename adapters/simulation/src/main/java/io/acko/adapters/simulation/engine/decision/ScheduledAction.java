@@ -16,13 +16,13 @@ public final class ScheduledAction {
     this.action = action;
   }
 
-  public String what() {
-    return action.what();
+  public String name() {
+    return action.name();
   }
 
   /** Marks the action as started. Only started actions are recorded. */
-  public void begins() {
-    place = scheduler.begun(action);
+  public void markStarted() {
+    place = scheduler.recordStart(action);
   }
 
   /** Returns a parameter from the script, or draws and records it. */

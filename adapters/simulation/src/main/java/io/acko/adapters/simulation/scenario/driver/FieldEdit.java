@@ -20,7 +20,7 @@ import java.util.List;
 public record FieldEdit(String path, JsonValue value) {
 
   /** Returns the edited object, creating missing parents. */
-  public JsonObject in(JsonObject object) {
+  public JsonObject applyTo(JsonObject object) {
     return put(object, FieldPath.parse(path).steps()).asMap();
   }
 

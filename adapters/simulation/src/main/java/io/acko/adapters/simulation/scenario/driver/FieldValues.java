@@ -37,7 +37,7 @@ public final class FieldValues {
   /** Valid as a name, a label value and free text. */
   private static final String OTHER = "other";
 
-  private final SortedMap<String, InitialSpec> scenes = InitialSpecs.all();
+  private final SortedMap<String, InitialSpec> initialSpecs = InitialSpecs.all();
   private final SortedMap<String, JsonObject> specials = new TreeMap<>();
   private final SortedMap<String, List<FieldVariation>> all = new TreeMap<>();
 
@@ -46,21 +46,21 @@ public final class FieldValues {
     values.entries().forEach((path, value) -> specials.put(path, value.asMap()));
     List<FieldVariation> variations =
         SpecLeafField.all().stream().flatMap(leaf -> variations(leaf).stream()).toList();
-    for (InitialSpec initialSpec : scenes.values()) {
+    for (InitialSpec initialSpec : initialSpecs.values()) {
       all.put(
           initialSpec.name(),
           variations.stream()
-              .filter(one -> one.scene().equals(initialSpec) || one.scene().name().equals(ANY))
+              .filter(one -> one.initialSpec().equals(initialSpec) || one.initialSpec().name().equals(ANY))
               .toList());
     }
   }
 
-  public InitialSpec scene(String name) {
-    return Objects.requireNonNull(scenes.get(name), name);
+  public InitialSpec initialSpec(String name) {
+    return Objects.requireNonNull(initialSpecs.get(name), name);
   }
 
-  public List<InitialSpec> scenes() {
-    return List.copyOf(scenes.values());
+  public List<InitialSpec> initialSpecs() {
+    return List.copyOf(initialSpecs.values());
   }
 
   /** Returns the variations that apply to an initial spec. */
@@ -69,7 +69,7 @@ public final class FieldValues {
   }
 
   /** Returns the paths in the file that match no field. */
-  public List<String> strays() {
+  public List<String> unknownPaths() {
     List<String> known = SpecLeafField.all().stream().map(FieldValues::rowOf).toList();
     return specials.keySet().stream().filter(path -> !known.contains(path)).toList();
   }
@@ -80,8 +80,8 @@ public final class FieldValues {
     String given = sceneOf(leaf, special);
     InitialSpec initialSpec =
         leaf.path().startsWith(OVERRIDES)
-            ? scenes.getOrDefault(given + OVERRIDDEN, scene(given))
-            : scene(given);
+            ? initialSpecs.getOrDefault(given + OVERRIDDEN, initialSpec(given))
+            : initialSpec(given);
     String place = place(leaf, special);
     List<FieldVariation> all = new ArrayList<>();
     for (JsonValue value : values(leaf, special, initialSpec, place)) {
@@ -161,9 +161,9 @@ public final class FieldValues {
 
   /** Derives a different value from the schema. Objects and lists of objects have none. */
   private static Stream<JsonValue> usual(SpecLeafField leaf, Optional<JsonValue> present) {
-    Optional<String> now = present.flatMap(JsonValue::asText).or(() -> leaf.field().fallback());
-    if (!leaf.field().choices().isEmpty()) {
-      return leaf.field().choices().stream()
+    Optional<String> now = present.flatMap(JsonValue::asText).or(() -> leaf.field().defaultValue());
+    if (!leaf.field().allowedValues().isEmpty()) {
+      return leaf.field().allowedValues().stream()
           .filter(choice -> !now.equals(Optional.of(choice)) && !choice.equals(NO_CHOICE))
           .limit(1)
           .map(JsonValue::of);

@@ -7,21 +7,21 @@ import java.util.stream.Collectors;
 /**
  * An alternative value for one field.
  *
- * @param scene the initial spec
- * @param puts the edits to the cluster, or to the template for a template field
- * @param stays whether the change is irreversible
+ * @param initialSpec the initial spec
+ * @param edits the edits to the cluster, or to the template for a template field
+ * @param irreversible whether the change is irreversible
  */
 public record FieldVariation(
-    SpecLeafField leaf, InitialSpec scene, List<FieldEdit> puts, boolean stays) {
+    SpecLeafField leaf, InitialSpec initialSpec, List<FieldEdit> edits, boolean irreversible) {
   public FieldVariation {
-    puts = List.copyOf(puts);
+    edits = List.copyOf(edits);
   }
 
   /** Returns the object with the edits applied. */
-  public JsonObject in(JsonObject object) {
+  public JsonObject applyTo(JsonObject object) {
     JsonObject changed = object;
-    for (FieldEdit put : puts) {
-      changed = put.in(changed);
+    for (FieldEdit put : edits) {
+      changed = put.applyTo(changed);
     }
     return changed;
   }
@@ -30,9 +30,9 @@ public record FieldVariation(
   public String toString() {
     return leaf.name()
         + " ("
-        + scene.name()
+        + initialSpec.name()
         + ") "
-        + puts.stream()
+        + edits.stream()
             .map(put -> put.path() + " = " + io.acko.domain.json.JsonPrinter.print(put.value()))
             .collect(Collectors.joining(", "));
   }

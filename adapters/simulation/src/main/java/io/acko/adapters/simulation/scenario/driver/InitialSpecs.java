@@ -1,9 +1,5 @@
 package io.acko.adapters.simulation.scenario.driver;
 
-import io.acko.adapters.crd.yaml.ParsedResource;
-import io.acko.adapters.crd.yaml.UnreadableTextException;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.domain.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,6 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.domain.json.JsonObject;
 
 /** Loads {@code field-values.yaml}. */
 final class InitialSpecs {
@@ -73,7 +73,7 @@ final class InitialSpecs {
       return documents.getFirst().object();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
-    } catch (UnreadableTextException broken) {
+    } catch (InvalidYamlException broken) {
       throw new IllegalStateException(broken);
     }
   }

@@ -32,7 +32,7 @@ public enum InvalidEdit {
   private static final String NAMESPACES = "spec.aerospikeConfig.namespaces";
 
   /** Returns the cluster with this edit applied. */
-  public JsonObject in(JsonObject cluster) {
+  public JsonObject applyTo(JsonObject cluster) {
     return switch (this) {
       case SIZE_ZERO -> put(cluster, "spec.size", JsonValue.of(0));
       case SIZE_NEGATIVE -> put(cluster, "spec.size", JsonValue.of(-1));
@@ -67,7 +67,7 @@ public enum InvalidEdit {
   }
 
   private static JsonObject put(JsonObject cluster, String path, JsonValue value) {
-    return new FieldEdit(path, value).in(cluster);
+    return new FieldEdit(path, value).applyTo(cluster);
   }
 
   private static JsonArray swapped(JsonObject cluster) {

@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.scenario.driver;
 
-import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.crd.schema.Field;
-import io.acko.adapters.crd.schema.SchemaFieldList;
 import java.util.List;
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.crd.schema.CrdField;
+import io.acko.adapters.crd.schema.SchemaFieldList;
 
 /** A spec field that has no child fields in the CRD schema. */
-public record SpecLeafField(CustomResourceDefinitions kind, Field field) {
+public record SpecLeafField(CustomResourceDefinitions kind, CrdField field) {
 
   /** Returns the leaf fields of both CRDs, in schema order. */
   public static List<SpecLeafField> all() {
@@ -17,7 +17,7 @@ public record SpecLeafField(CustomResourceDefinitions kind, Field field) {
     SchemaFieldList fields = SchemaFieldList.of(kind);
     return fields.all().stream()
         .filter(field -> field.path().startsWith("spec."))
-        .filter(field -> fields.inside(field).isEmpty())
+        .filter(field -> fields.children(field).isEmpty())
         .map(field -> new SpecLeafField(kind, field))
         .toList();
   }

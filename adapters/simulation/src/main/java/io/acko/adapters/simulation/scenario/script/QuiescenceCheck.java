@@ -11,30 +11,30 @@ import java.util.Optional;
 
 /** Checks whether a scenario has finished all pending work. */
 record QuiescenceCheck(
-    SimulationEnvironment stage, ScriptedNodes nodes, ScriptedApiFaults weather) {
+    SimulationEnvironment env, ScriptedNodes nodes, ScriptedApiFaults apiFaults) {
 
   /**
    * Whether the spec is applied, the cluster is stable and no fault is active. Runs after every
    * event, so the cheap checks come first.
    */
-  boolean holds() {
+  boolean isQuiescent() {
     return isCompleted()
-        && stage.operator().isAlive()
-        && stage.operator().lease().holds()
-        && weather.isFair()
+        && env.operator().isAlive()
+        && env.operator().lease().isLeader()
+        && apiFaults.isInactive()
         && !nodes.isDraining()
-        && new TrueClusterHealth(stage).holds();
+        && new TrueClusterHealth(env).isHealthy();
   }
 
   /** Whether the cluster is hibernated as requested. */
-  boolean isAsleep() {
-    return hasReached(ClusterPhase.HIBERNATED) && weather.isFair();
+  boolean isHibernated() {
+    return hasReached(ClusterPhase.HIBERNATED) && apiFaults.isInactive();
   }
 
   /** Describes what is still pending. */
-  String missing() {
+  String pendingWork() {
     List<String> unscheduled =
-        stage.kubernetes().store().list(Kinds.POD).stream()
+        env.kubernetes().store().list(Kinds.POD).stream()
             .filter(pod -> pod.pod().node().isEmpty())
             .map(pod -> pod.key().name())
             .toList();
@@ -49,7 +49,7 @@ record QuiescenceCheck(
       String phase = status.phase().map(ClusterPhase::text).orElse("no phase yet");
       return status.phaseReason().isEmpty() ? phase : phase + ", " + status.phaseReason();
     }
-    return weather.isFair()
+    return apiFaults.isInactive()
         ? "the Aerospike cluster is not stable"
         : "an API server fault is still active";
   }
@@ -62,10 +62,10 @@ record QuiescenceCheck(
     ClusterStatus status = status();
     return status.phase().equals(Optional.of(phase))
         && status.observedGeneration()
-            == stage.user().cluster().map(StoredObject::generation).orElse(-1L);
+            == env.user().cluster().map(StoredObject::generation).orElse(-1L);
   }
 
   private ClusterStatus status() {
-    return stage.user().cluster().map(StoredObject::clusterStatus).orElse(ClusterStatus.NONE);
+    return env.user().cluster().map(StoredObject::clusterStatus).orElse(ClusterStatus.NONE);
   }
 }

@@ -10,30 +10,30 @@ import java.util.List;
  *
  * @param spec the initial spec with defaults applied
  * @param nodes the number of Kubernetes nodes
- * @param slower multiplies the duration of migrations
+ * @param migrationSlowdown multiplies the duration of migrations
  * @param writers the client workloads
  * @param limit the maximum virtual time
- * @param cues the events, in order
+ * @param events the events, in order
  */
 public record Script(
     ClusterKey cluster,
     JsonObject spec,
     long seed,
     int nodes,
-    int slower,
+    int migrationSlowdown,
     List<Writer> writers,
     Duration limit,
-    List<ScriptEvent> cues) {
+    List<ScriptEvent> events) {
   /** Nodes are named by letters. */
-  public static final int MOST_NODES = 26;
+  public static final int MAX_NODES = 26;
 
   public Script {
     writers = List.copyOf(writers);
-    cues = List.copyOf(cues);
+    events = List.copyOf(events);
   }
 
   public Script withSeed(long another) {
-    return new Script(cluster, spec, another, nodes, slower, writers, limit, cues);
+    return new Script(cluster, spec, another, nodes, migrationSlowdown, writers, limit, events);
   }
 
   /**

@@ -10,9 +10,9 @@ public sealed interface ScriptAction {
   /**
    * Replaces the spec.
    *
-   * @param words the description for the timeline
+   * @param description the description for the timeline
    */
-  record Apply(JsonObject spec, String words) implements ScriptAction {}
+  record Apply(JsonObject spec, String description) implements ScriptAction {}
 
   /**
    * Cordons and drains a Kubernetes node.
@@ -22,10 +22,10 @@ public sealed interface ScriptAction {
   record Drain(String place) implements ScriptAction {}
 
   /** Fails a Kubernetes node with all its pods. */
-  record Lose(String place) implements ScriptAction {}
+  record FailNode(String place) implements ScriptAction {}
 
   /** Makes a drained or failed Kubernetes node schedulable again. */
-  record Back(String place) implements ScriptAction {}
+  record RestoreNode(String place) implements ScriptAction {}
 
   /** Kills a pod's Aerospike server. */
   record Crash(String pod) implements ScriptAction {}
@@ -36,9 +36,9 @@ public sealed interface ScriptAction {
   /**
    * Fails a fraction of the operator's API writes for some time.
    *
-   * @param share from 0 to 1
+   * @param rate from 0 to 1
    */
-  record ApiTrouble(String words, ApiFault fault, double share, Duration length)
+  record ApiErrors(String description, ApiFault fault, double rate, Duration duration)
       implements ScriptAction {}
 
   /** Delays the responses of a pod's Aerospike server for some time. */

@@ -1,19 +1,19 @@
 package io.acko.adapters.simulation.scenario.script;
 
-import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.kubernetes.StoreWriter;
-import io.acko.adapters.simulation.kubernetes.WriteCondition;
-import io.acko.adapters.simulation.scenario.SimulationEnvironment;
-import io.acko.adapters.simulation.scenario.chart.EventLog;
-import io.acko.adapters.simulation.scenario.chart.TimelineRecorder;
-import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.adapters.simulation.scenario.timeline.EventLog;
+import io.acko.adapters.simulation.scenario.timeline.TimelineRecorder;
+import io.acko.domain.spec.ClusterKey;
 
 /** Executes scenario actions and adds them to the timeline. */
 final class ScriptActionExecutor {
@@ -40,8 +40,8 @@ final class ScriptActionExecutor {
     this.nodes = nodes;
     this.apiFaults = apiFaults;
     this.recorder = recorder;
-    env.kubernetes().front().add(apiFaults);
-    env.fabric().queue(pod -> delay(pod.key().name()));
+    env.kubernetes().api().add(apiFaults);
+    env.aerospike().queue(pod -> delay(pod.key().name()));
   }
 
   /** Executes an action. Returns an error message if that is not possible. */
@@ -55,23 +55,23 @@ final class ScriptActionExecutor {
                 user("drains " + node);
                 nodes.drain(reference, node);
               });
-      case ScriptAction.Lose(String reference) ->
+      case ScriptAction.FailNode(String reference) ->
           onNode(
               reference,
               node -> {
                 fault(node + " fails with all its pods");
-                nodes.lose(reference, node);
+                nodes.fail(reference, node);
               });
-      case ScriptAction.Back(String reference) ->
+      case ScriptAction.RestoreNode(String reference) ->
           onNode(
               reference,
               node -> {
                 fault(node + " is schedulable again");
-                nodes.back(reference, node);
+                nodes.restore(reference, node);
               });
       case ScriptAction.Crash(String name) -> onPod(name, this::crash);
       case ScriptAction.Delete(String name) -> onPod(name, this::delete);
-      case ScriptAction.ApiTrouble trouble -> done(() -> injectApiFault(trouble));
+      case ScriptAction.ApiErrors trouble -> done(() -> injectApiFault(trouble));
       case ScriptAction.Slow pod -> onPod(pod.pod(), _ -> slowDown(pod));
       case ScriptAction.Force() -> done(this::force);
       case ScriptAction.OperatorCrash() -> done(env.operator()::crash);
@@ -85,7 +85,7 @@ final class ScriptActionExecutor {
   }
 
   private Optional<String> onNode(String reference, Consumer<String> action) {
-    Optional<String> node = nodes.meaning(reference);
+    Optional<String> node = nodes.resolve(reference);
     node.ifPresent(action);
     return node.isPresent()
         ? Optional.empty()
@@ -107,7 +107,7 @@ final class ScriptActionExecutor {
   }
 
   private void apply(ScriptAction.Apply apply) {
-    user(apply.words());
+    user(apply.description());
     var _ =
         env.kubernetes()
             .store()
@@ -120,7 +120,7 @@ final class ScriptActionExecutor {
 
   private void crash(ObjectKey pod) {
     fault("the Aerospike server in " + pod.name() + " crashes");
-    env.fabric().kill(pod);
+    env.aerospike().kill(pod);
     env.kubernetes().crash(pod);
   }
 
@@ -129,19 +129,19 @@ final class ScriptActionExecutor {
     env.user().delete(Kinds.POD, pod.name());
   }
 
-  private void injectApiFault(ScriptAction.ApiTrouble trouble) {
-    fault(trouble.words());
+  private void injectApiFault(ScriptAction.ApiErrors trouble) {
+    fault(trouble.description());
     apiFaults.begin(trouble);
   }
 
   private void slowDown(ScriptAction.Slow deed) {
     fault(deed.pod() + " responds with a delay of " + deed.by().toMillis() + " ms");
-    slow.put(deed.pod(), new Slowness(deed.by(), env.world().now().plus(deed.length())));
+    slow.put(deed.pod(), new Slowness(deed.by(), env.engine().now().plus(deed.length())));
   }
 
   private Duration delay(String pod) {
     return Optional.ofNullable(slow.get(pod))
-        .filter(slowness -> env.world().now().isBefore(slowness.until()))
+        .filter(slowness -> env.engine().now().isBefore(slowness.until()))
         .map(Slowness::by)
         .orElse(Duration.ZERO);
   }
@@ -153,21 +153,21 @@ final class ScriptActionExecutor {
 
   private void changeLeader() {
     fault("the operator fails to renew its leader lease");
-    env.operator().lease().hold(false);
-    env.world()
+    env.operator().lease().setHeld(false);
+    env.engine()
         .after(
             LEASE,
             () -> {
               env.operator().crash();
-              env.operator().lease().hold(true);
+              env.operator().lease().setHeld(true);
             });
   }
 
   private void user(String text) {
-    recorder.tell(EventLog.Actor.USER, text);
+    recorder.add(EventLog.Actor.USER, text);
   }
 
   private void fault(String text) {
-    recorder.tell(EventLog.Actor.FATE, text);
+    recorder.add(EventLog.Actor.FAULT, text);
   }
 }

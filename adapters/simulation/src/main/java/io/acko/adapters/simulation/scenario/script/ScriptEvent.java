@@ -7,17 +7,17 @@ import java.time.Duration;
  *
  * @param place the location in the file, for error messages
  */
-public record ScriptEvent(String place, Moment moment, ScriptAction deed) {
+public record ScriptEvent(String place, Trigger trigger, ScriptAction action) {
 
   /** The condition that triggers an event. */
-  public sealed interface Moment {
+  public sealed interface Trigger {
     /** A time after the cluster first became ready. */
-    record At(Duration since) implements Moment {}
+    record At(Duration since) implements Trigger {}
 
     /** The cluster is stable or hibernated. */
-    record Settled() implements Moment {}
+    record Settled() implements Trigger {}
 
     /** The operator has deleted a pod that is not ready again yet. */
-    record Rolling() implements Moment {}
+    record Rolling() implements Trigger {}
   }
 }

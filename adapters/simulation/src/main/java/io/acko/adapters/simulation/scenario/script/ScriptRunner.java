@@ -1,9 +1,13 @@
 package io.acko.adapters.simulation.scenario.script;
 
+import io.acko.adapters.simulation.scenario.script.ScriptEvent.Trigger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import io.acko.adapters.simulation.aerospike.data.MigrationRate;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
@@ -12,15 +16,11 @@ import io.acko.adapters.simulation.oracle.NoExceptionOracle;
 import io.acko.adapters.simulation.oracle.OracleViolations;
 import io.acko.adapters.simulation.scenario.ClientLoad;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
-import io.acko.adapters.simulation.scenario.chart.ObservedProblem;
-import io.acko.adapters.simulation.scenario.chart.RunRecording;
-import io.acko.adapters.simulation.scenario.chart.TimelineRecorder;
-import io.acko.adapters.simulation.scenario.script.ScriptEvent.Moment;
+import io.acko.adapters.simulation.scenario.timeline.ObservedProblem;
+import io.acko.adapters.simulation.scenario.timeline.RunRecording;
+import io.acko.adapters.simulation.scenario.timeline.TimelineRecorder;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectKind;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Runs a scenario file from cluster creation until the cluster is stable again. */
 public final class ScriptRunner {
@@ -32,7 +32,7 @@ public final class ScriptRunner {
 
   private final Script script;
   private final SimulationEnvironment env;
-  private final World world;
+  private final SimulationEngine world;
   private final TimelineRecorder recorder;
   private final ScriptedNodes nodes;
   private final ScriptActionExecutor executor;
@@ -46,54 +46,54 @@ public final class ScriptRunner {
     this.script = script;
     env =
         new SimulationEnvironment(
-            new Seed(script.seed()), TRACE_KEPT, script.cluster(), speed(script.slower()));
-    world = env.world();
+            new Seed(script.seed()), TRACE_KEPT, script.cluster(), speed(script.migrationSlowdown()));
+    world = env.engine();
     ScriptedApiFaults apiFaults = new ScriptedApiFaults(world);
     recorder = new TimelineRecorder(env, script.cluster());
     nodes = new ScriptedNodes(env, script.nodes(), recorder);
     executor = new ScriptActionExecutor(env, script.cluster(), nodes, apiFaults, recorder);
     quiescence = new QuiescenceCheck(env, nodes, apiFaults);
     violations = new OracleViolations(world);
-    env.operator().watch(new NoExceptionOracle(violations));
+    env.operator().addListener(new NoExceptionOracle(violations));
     env.kubernetes().store().listen(disrupted);
   }
 
   private static MeshSettings speed(int slower) {
     MeshSettings fast = MeshSettings.fast();
-    MigrationRate pace = fast.pace();
+    MigrationRate pace = fast.migrationRate();
     return new MeshSettings(
         fast.partitions(),
-        fast.tempo(),
-        new MigrationRate(pace.microsAPartition() * slower, pace.microsARecord() * slower));
+        fast.timings(),
+        new MigrationRate(pace.microsPerPartition() * slower, pace.microsPerRecord() * slower));
   }
 
   /** Runs the script. The same script always gives the same recording. */
-  public static RunRecording play(Script script, String title) {
-    return play(script, title, OperatorWiring.DIRECT);
+  public static RunRecording run(Script script, String title) {
+    return run(script, title, OperatorWiring.DIRECT);
   }
 
-  /** Like {@link #play(Script, String)}, with another wiring of the operator. */
-  public static RunRecording play(Script script, String title, OperatorWiring wiring) {
+  /** Like {@link #run(Script, String)}, with another wiring of the operator. */
+  public static RunRecording run(Script script, String title, OperatorWiring wiring) {
     ScriptRunner runner = new ScriptRunner(script);
-    runner.env.operator().wireBy(wiring);
-    return runner.play(title);
+    runner.env.operator().setWiring(wiring);
+    return runner.run(title);
   }
 
-  private RunRecording play(String title) {
+  private RunRecording run(String title) {
     create();
-    if (!world.runUntil(quiescence::holds, CREATION)) {
-      problem("the initial cluster did not become ready: " + quiescence.missing());
-      return recorder.performance(title, problems);
+    if (!world.runUntil(quiescence::isQuiescent, CREATION)) {
+      problem("the initial cluster did not become ready: " + quiescence.pendingWork());
+      return recorder.finish(title, problems);
     }
-    recorder.beginHere();
+    recorder.restart();
     begin = world.clock().elapsed();
     write();
-    if (script.cues().stream().allMatch(this::execute)) {
+    if (script.events().stream().allMatch(this::execute)) {
       awaitStable();
     }
     requireEveryWrite();
     violations.all().forEach(found -> problem(found.message()));
-    return recorder.performance(title, problems);
+    return recorder.finish(title, problems);
   }
 
   private void create() {
@@ -126,32 +126,32 @@ public final class ScriptRunner {
   /** Waits for the event's trigger and executes it. Returns false on timeout. */
   private boolean execute(ScriptEvent event) {
     boolean triggered =
-        switch (event.moment()) {
-          case Moment.At(Duration since) -> {
+        switch (event.trigger()) {
+          case Trigger.At(Duration since) -> {
             Duration wait = since.minus(recorder.sinceBegin());
             world.run(wait.isNegative() ? Duration.ZERO : wait);
             yield true;
           }
-          case Moment.Settled() ->
-              world.runUntil(() -> quiescence.holds() || quiescence.isAsleep(), left());
-          case Moment.Rolling() -> world.runUntil(disrupted::any, left());
+          case Trigger.Settled() ->
+              world.runUntil(() -> quiescence.isQuiescent() || quiescence.isHibernated(), left());
+          case Trigger.Rolling() -> world.runUntil(disrupted::any, left());
         };
     if (!triggered) {
       problem(
           event.place()
               + ": the event did not trigger within the time limit: "
-              + quiescence.missing());
+              + quiescence.pendingWork());
       return false;
     }
-    executor.perform(event.deed()).ifPresent(why -> problem(event.place() + ": " + why));
+    executor.perform(event.action()).ifPresent(why -> problem(event.place() + ": " + why));
     return true;
   }
 
   private void awaitStable() {
-    boolean settled = world.runUntil(quiescence::holds, left());
+    boolean settled = world.runUntil(quiescence::isQuiescent, left());
     world.run(AFTERWARDS);
-    if (!settled || !world.runUntil(quiescence::holds, left())) {
-      problem("the cluster did not become stable: " + quiescence.missing());
+    if (!settled || !world.runUntil(quiescence::isQuiescent, left())) {
+      problem("the cluster did not become stable: " + quiescence.pendingWork());
     }
   }
 

@@ -1,15 +1,5 @@
 package io.acko.adapters.simulation.scenario.script;
 
-import io.acko.adapters.simulation.kubernetes.EvictionApi;
-import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.kubernetes.StoreWriter;
-import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.kubernetes.WriteCondition;
-import io.acko.adapters.simulation.kubernetes.WriteResponse;
-import io.acko.adapters.simulation.scenario.SimulationEnvironment;
-import io.acko.adapters.simulation.scenario.chart.EventLog;
-import io.acko.adapters.simulation.scenario.chart.TimelineRecorder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +8,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import io.acko.adapters.simulation.kubernetes.EvictionApi;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.kubernetes.WriteResponse;
+import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.adapters.simulation.scenario.timeline.EventLog;
+import io.acko.adapters.simulation.scenario.timeline.TimelineRecorder;
 
 /** The Kubernetes nodes of a scenario, which can be drained, failed and restored. */
 public final class ScriptedNodes {
@@ -38,7 +38,7 @@ public final class ScriptedNodes {
     this.recorder = recorder;
     names = names(count);
     evictions = new EvictionApi(env.kubernetes().store());
-    env.kubernetes().hosts(names);
+    env.kubernetes().setNodes(names);
   }
 
   public static List<String> names(int count) {
@@ -46,7 +46,7 @@ public final class ScriptedNodes {
   }
 
   /** Resolves a node name or a pod name to a Kubernetes node. */
-  Optional<String> meaning(String reference) {
+  Optional<String> resolve(String reference) {
     if (names.contains(reference)) {
       return Optional.of(reference);
     }
@@ -77,13 +77,13 @@ public final class ScriptedNodes {
       draining.remove(node);
       tell("drain of " + node + " finished");
     } else {
-      env.world().after(RETRY_DELAY, () -> evictAll(node, rejected));
+      env.engine().after(RETRY_DELAY, () -> evictAll(node, rejected));
     }
   }
 
   private void evict(StoredObject pod, Set<String> rejected) {
     String name = pod.key().name();
-    env.world().note("drain", "evicts", name);
+    env.engine().addTrace("drain", "evicts", name);
     if (evictions.evict(StoreWriter.USER, pod.key(), WriteCondition.ANY)
         instanceof WriteResponse.Accepted) {
       tell("drain evicts " + name);
@@ -93,19 +93,19 @@ public final class ScriptedNodes {
   }
 
   private void tell(String text) {
-    recorder.tell(EventLog.Actor.KUBERNETES, text);
+    recorder.add(EventLog.Actor.KUBERNETES, text);
   }
 
-  void lose(String reference, String node) {
+  void fail(String reference, String node) {
     resolved.put(reference, node);
     env.kubernetes().cordon(node, true);
     for (StoredObject pod : on(node)) {
-      env.fabric().kill(pod.key());
-      env.kubernetes().loseHostOf(pod.key());
+      env.aerospike().kill(pod.key());
+      env.kubernetes().failNodeOf(pod.key());
     }
   }
 
-  void back(String reference, String node) {
+  void restore(String reference, String node) {
     resolved.remove(reference);
     draining.remove(node);
     env.kubernetes().cordon(node, false);

@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.scenario.script;
 
-import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.Verdict;
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
 import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
 import java.util.List;
 import java.util.Optional;
@@ -11,8 +11,8 @@ final class WriteAudit {
 
   /** Describes the missing records of a namespace, if any. */
   static Optional<String> of(String namespace, SimulatedClient client) {
-    List<Verdict> wrong =
-        client.audit().stream().filter(verdict -> !(verdict instanceof Verdict.Kept)).toList();
+    List<AuditResult> wrong =
+        client.audit().stream().filter(verdict -> !(verdict instanceof AuditResult.Kept)).toList();
     if (client.acknowledged() == 0) {
       return Optional.of("no write was acknowledged in namespace " + namespace);
     }
@@ -24,23 +24,23 @@ final class WriteAudit {
                 + client.acknowledged()
                 + " acknowledged records in namespace "
                 + namespace
-                + (wrong.stream().allMatch(Verdict.Unknown.class::isInstance)
+                + (wrong.stream().allMatch(AuditResult.Unknown.class::isInstance)
                     ? " cannot be read back"
                     : " are missing")
                 + ", for example "
                 + text(wrong.getFirst()));
   }
 
-  private static String text(Verdict verdict) {
+  private static String text(AuditResult verdict) {
     return switch (verdict) {
-      case Verdict.Kept(String key) -> key;
-      case Verdict.Lost(String key, String acknowledged, Optional<String> found) ->
+      case AuditResult.Kept(String key) -> key;
+      case AuditResult.Lost(String key, String acknowledged, Optional<String> found) ->
           key
               + ": "
               + acknowledged
               + " was acknowledged, "
               + found.map(other -> other + " was found").orElse("no record was found");
-      case Verdict.Unknown(String key, String why) -> key + ": " + why;
+      case AuditResult.Unknown(String key, String why) -> key + ": " + why;
     };
   }
 }

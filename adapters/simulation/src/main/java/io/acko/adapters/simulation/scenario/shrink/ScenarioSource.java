@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.scenario.shrink;
 
 import io.acko.adapters.simulation.engine.decision.RandomChoice;
-import io.acko.adapters.simulation.engine.decision.RandomChoice.Hit;
+import io.acko.adapters.simulation.engine.decision.RandomChoice.InjectedFault;
 import io.acko.adapters.simulation.engine.decision.RandomChoice.Setting;
 import io.acko.adapters.simulation.engine.decision.RandomChoice.TimedAction;
 import java.util.List;
@@ -33,11 +33,11 @@ public final class ScenarioSource {
   /** Returns the test's class name, such as {@code Durability27LastReplicaOracleTest}. */
   public String className() {
     String profile =
-        Stream.of(shrunk.outcome().profile().name().split("_"))
+        Stream.of(shrunk.result().profile().name().split("_"))
             .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
             .collect(Collectors.joining());
-    String seed = String.valueOf(shrunk.outcome().seed()).replace('-', 'M');
-    return profile + seed + shrunk.finding().oracle() + "Test";
+    String seed = String.valueOf(shrunk.result().seed()).replace('-', 'M');
+    return profile + seed + shrunk.violation().oracle() + "Test";
   }
 
   public String text() {
@@ -63,7 +63,7 @@ public final class ScenarioSource {
 
         SimulationResult outcome = Simulation.run(scenario);
 
-        assertThat(outcome.findings()).as(outcome::text).isEmpty();
+        assertThat(outcome.violations()).as(outcome::text).isEmpty();
       }
     }
     """
@@ -71,17 +71,17 @@ public final class ScenarioSource {
             PACKAGE,
             comment(),
             className(),
-            shrunk.decisions().all().stream()
+            shrunk.choices().all().stream()
                 .map(ScenarioSource::code)
                 .map(call -> "\n            " + call)
                 .collect(Collectors.joining()),
-            shrunk.outcome().profile().name(),
-            shrunk.outcome().seed(),
+            shrunk.result().profile().name(),
+            shrunk.result().seed(),
             injected.isEmpty() ? "" : "\n            .with(" + injected + ")");
   }
 
   private String comment() {
-    String words = shrunk.finding().oracle() + ": " + shrunk.finding().message();
+    String words = shrunk.violation().oracle() + ": " + shrunk.violation().message();
     String safe = words.replace("*/", "* /").replace("\\", "/").replaceAll("\\s+", " ");
     return safe.length() > 80 ? safe.substring(0, 80) + "…" : safe;
   }
@@ -96,7 +96,7 @@ public final class ScenarioSource {
                 .flatMap(detail -> Stream.of(detail.getKey(), detail.getValue()))
                 .toList();
         String more = named.isEmpty() ? "" : ", " + quoted(named.toArray(String[]::new));
-        yield ".deed("
+        yield ".action("
             + quoted(actor)
             + ", "
             + number
@@ -105,8 +105,8 @@ public final class ScenarioSource {
             + more
             + ")";
       }
-      case Hit(var actor, long number, var what) ->
-          ".hit(" + quoted(actor) + ", " + number + ", " + quoted(what) + ")";
+      case InjectedFault(var actor, long number, var what) ->
+          ".fault(" + quoted(actor) + ", " + number + ", " + quoted(what) + ")";
     };
   }
 

@@ -2,7 +2,7 @@ package io.acko.adapters.simulation.scenario.shrink;
 
 import io.acko.adapters.simulation.engine.decision.FiredChoice;
 import io.acko.adapters.simulation.engine.decision.RandomChoice;
-import io.acko.adapters.simulation.engine.decision.RandomChoice.Hit;
+import io.acko.adapters.simulation.engine.decision.RandomChoice.InjectedFault;
 import io.acko.adapters.simulation.engine.decision.RandomChoice.Setting;
 import io.acko.adapters.simulation.engine.decision.RandomChoice.TimedAction;
 import io.acko.adapters.simulation.scenario.SimulationResult;
@@ -21,51 +21,51 @@ public final class ShrinkReport {
     return String.format(
         Locale.ROOT,
         "%s %d, %d of %d choices left after %d runs%s:%n%s  %s  VIOLATION %s: %s%n",
-        shrunk.outcome().profile().text(),
-        shrunk.outcome().seed(),
-        shrunk.outcome().decided().size(),
+        shrunk.result().profile().text(),
+        shrunk.result().seed(),
+        shrunk.result().firedChoices().size(),
         shrunk.before(),
         shrunk.runs(),
         shrunk.exhausted() ? " (run limit reached)" : "",
-        lines(shrunk.outcome()).stream().map(line -> line + "\n").collect(Collectors.joining()),
-        clock(shrunk.finding().at()),
-        shrunk.finding().oracle(),
-        shrunk.finding().message());
+        lines(shrunk.result()).stream().map(line -> line + "\n").collect(Collectors.joining()),
+        clock(shrunk.violation().at()),
+        shrunk.violation().oracle(),
+        shrunk.violation().message());
   }
 
   /** Returns one line per random choice. Consecutive faults of one type share a line. */
   public static List<String> lines(SimulationResult outcome) {
     List<String> lines = new ArrayList<>();
-    List<FiredChoice> all = outcome.decided();
+    List<FiredChoice> all = outcome.firedChoices();
     for (int i = 0; i < all.size(); i++) {
       int last = i;
-      while (last + 1 < all.size() && alike(all.get(i).decision(), all.get(last + 1).decision())) {
+      while (last + 1 < all.size() && alike(all.get(i).choice(), all.get(last + 1).choice())) {
         last++;
       }
       String more = last > i ? " and " + (last - i) + " more" : "";
       String until = last > i ? " .. " + clock(all.get(last).at()) : "";
-      lines.add("  " + clock(all.get(i).at()) + until + "  " + words(all.get(i).decision()) + more);
+      lines.add("  " + clock(all.get(i).at()) + until + "  " + words(all.get(i).choice()) + more);
       i = last;
     }
     return lines;
   }
 
   private static boolean alike(RandomChoice one, RandomChoice other) {
-    return one instanceof Hit && other instanceof Hit && one.family().equals(other.family());
+    return one instanceof InjectedFault && other instanceof InjectedFault && one.family().equals(other.family());
   }
 
   private static String words(RandomChoice decision) {
     return switch (decision) {
-      case Setting setting -> setting.actor() + ": " + setting.what() + " " + setting.value();
+      case Setting setting -> setting.actor() + ": " + setting.name() + " " + setting.value();
       case TimedAction action ->
           action.actor()
               + ": "
-              + action.what().toLowerCase(Locale.ROOT).replace('_', ' ')
+              + action.name().toLowerCase(Locale.ROOT).replace('_', ' ')
               + action.details().entrySet().stream()
                   .map(detail -> ", " + detail.getKey() + " " + detail.getValue())
                   .collect(Collectors.joining());
-      case Hit hit ->
-          hit.actor() + ": " + hit.what().toLowerCase(Locale.ROOT) + " at call " + hit.number();
+      case InjectedFault hit ->
+          hit.actor() + ": " + hit.name().toLowerCase(Locale.ROOT) + " at call " + hit.number();
     };
   }
 

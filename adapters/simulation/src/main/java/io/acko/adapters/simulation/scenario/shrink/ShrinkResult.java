@@ -7,16 +7,16 @@ import io.acko.adapters.simulation.scenario.SimulationResult;
 /**
  * The result of shrinking a failing run.
  *
- * @param outcome the result of the smallest run
- * @param finding its violation, from the oracle that failed originally
+ * @param result the result of the smallest run
+ * @param violation its violation, from the oracle that failed originally
  * @param before the original number of choices
  * @param runs the number of runs used
  * @param exhausted whether the run limit was reached
  */
 public record ShrinkResult(
-    SimulationResult outcome, OracleViolation finding, int before, int runs, boolean exhausted) {
+    SimulationResult result, OracleViolation violation, int before, int runs, boolean exhausted) {
 
-  public ChoiceScript decisions() {
-    return outcome.decisions();
+  public ChoiceScript choices() {
+    return result.choices();
   }
 }

@@ -45,28 +45,28 @@ final class ShrinkTrials {
     runs++;
     List<RandomChoice> all = new ArrayList<>(kept);
     all.addAll(candidate);
-    SimulationResult outcome = Simulation.run(scenario.get().deciding(new ChoiceScript(all)));
+    SimulationResult outcome = Simulation.run(scenario.get().withChoices(new ChoiceScript(all)));
     boolean found = finding(outcome).isPresent();
     if (found) {
       best = outcome;
     }
-    progress.tried(runs, mostRuns, best.decided().size());
+    progress.tried(runs, mostRuns, best.firedChoices().size());
     return found;
   }
 
   Optional<OracleViolation> finding(SimulationResult outcome) {
-    return outcome.findings().stream().filter(one -> one.oracle().equals(oracle)).findFirst();
+    return outcome.violations().stream().filter(one -> one.oracle().equals(oracle)).findFirst();
   }
 
   /** Returns the choices that can still be removed. */
   List<RandomChoice> left() {
-    return best.decisions().all().stream().filter(one -> !kept.contains(one)).toList();
+    return best.choices().all().stream().filter(one -> !kept.contains(one)).toList();
   }
 
   /** Tries to end the workload shortly after the last remaining choice. */
   void shorten() {
     Duration last =
-        best.decided().stream().map(FiredChoice::at).reduce(Duration.ZERO, (_, later) -> later);
+        best.firedChoices().stream().map(FiredChoice::at).reduce(Duration.ZERO, (_, later) -> later);
     Duration length = Duration.ofMinutes(1 + last.toMinutes());
     kept = List.of(new Setting("workload", "length", length.toString()));
     if (!accepts(left())) {

@@ -19,13 +19,13 @@ import java.util.function.Supplier;
  */
 public final class Shrinker {
   /** The default run limit, which takes about a minute. */
-  public static final int MOST_RUNS = 600;
+  public static final int MAX_RUNS = 600;
 
   private final int mostRuns;
   private final Progress progress;
 
   public Shrinker() {
-    this(MOST_RUNS, Progress.UNSEEN);
+    this(MAX_RUNS, Progress.NONE);
   }
 
   public Shrinker(int mostRuns, Progress progress) {
@@ -41,7 +41,7 @@ public final class Shrinker {
    */
   public Optional<ShrinkResult> shrink(Supplier<Scenario> scenario) {
     SimulationResult failing = Simulation.run(scenario.get());
-    return failing.findings().stream()
+    return failing.violations().stream()
         .findFirst()
         .map(finding -> shrink(scenario, failing, finding));
   }
@@ -59,7 +59,7 @@ public final class Shrinker {
     return new ShrinkResult(
         trials.best(),
         trials.finding(trials.best()).orElse(first),
-        failing.decided().size(),
+        failing.firedChoices().size(),
         trials.runs(),
         trials.isExhausted());
   }
@@ -99,7 +99,7 @@ public final class Shrinker {
 
   /** Called after each run. */
   public interface Progress {
-    Progress UNSEEN = (_, _, _) -> {};
+    Progress NONE = (_, _, _) -> {};
 
     /**
      * Reports progress.

@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.scenario.shrink;
 
 import io.acko.adapters.simulation.engine.decision.RandomChoice;
-import io.acko.adapters.simulation.engine.decision.RandomChoice.Hit;
+import io.acko.adapters.simulation.engine.decision.RandomChoice.InjectedFault;
 import io.acko.adapters.simulation.engine.decision.RandomChoice.Setting;
 import io.acko.adapters.simulation.engine.decision.RandomChoice.TimedAction;
 import java.time.Duration;
@@ -43,7 +43,7 @@ final class ValueShrinker {
       case Setting(var actor, var what, var value) ->
           less(value).map(smaller -> new Setting(actor, what, smaller));
       case TimedAction action -> less(action);
-      case Hit _ -> Optional.empty();
+      case InjectedFault _ -> Optional.empty();
     };
   }
 
@@ -55,7 +55,7 @@ final class ValueShrinker {
         details.put(detail, smaller.get());
         return Optional.of(
             new TimedAction(
-                action.actor(), action.number(), action.after(), action.what(), details));
+                action.actor(), action.number(), action.after(), action.name(), details));
       }
     }
     return Optional.empty();

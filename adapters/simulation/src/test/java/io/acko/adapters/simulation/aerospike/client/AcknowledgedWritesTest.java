@@ -2,7 +2,7 @@ package io.acko.adapters.simulation.aerospike.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.Verdict;
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
 import java.util.List;
@@ -16,7 +16,7 @@ class AcknowledgedWritesTest {
 
   private final AcknowledgedWrites ledger = new AcknowledgedWrites();
 
-  private List<Verdict> reading(Read read) {
+  private List<AuditResult> reading(Read read) {
     return ledger.audit(_ -> read);
   }
 
@@ -28,9 +28,9 @@ class AcknowledgedWritesTest {
   void reportsAcknowledgedWriteAsKeptOrLost() {
     ledger.wrote("key", "one", ACKED);
 
-    assertThat(reading(found("one"))).containsExactly(new Verdict.Kept("key"));
+    assertThat(reading(found("one"))).containsExactly(new AuditResult.Kept("key"));
     assertThat(reading(new Read.NotFound()))
-        .containsExactly(new Verdict.Lost("key", "one", Optional.empty()));
+        .containsExactly(new AuditResult.Lost("key", "one", Optional.empty()));
   }
 
   @Test
@@ -38,21 +38,21 @@ class AcknowledgedWritesTest {
     ledger.wrote("key", "one", ACKED);
     ledger.wrote("key", "two", ACKED);
 
-    assertThat(reading(found("two"))).containsExactly(new Verdict.Kept("key"));
+    assertThat(reading(found("two"))).containsExactly(new AuditResult.Kept("key"));
     assertThat(reading(found("one")))
-        .containsExactly(new Verdict.Lost("key", "two", Optional.of("one")));
+        .containsExactly(new AuditResult.Lost("key", "two", Optional.of("one")));
   }
 
   @Test
   void acceptsInDoubtValueUntilNextAcknowledgement() {
     ledger.wrote("key", "one", ACKED);
     ledger.wrote("key", "two", IN_DOUBT);
-    assertThat(reading(found("one"))).containsExactly(new Verdict.Kept("key"));
-    assertThat(reading(found("two"))).containsExactly(new Verdict.Kept("key"));
+    assertThat(reading(found("one"))).containsExactly(new AuditResult.Kept("key"));
+    assertThat(reading(found("two"))).containsExactly(new AuditResult.Kept("key"));
 
     ledger.wrote("key", "three", ACKED);
     assertThat(reading(found("two")))
-        .containsExactly(new Verdict.Lost("key", "three", Optional.of("two")));
+        .containsExactly(new AuditResult.Lost("key", "three", Optional.of("two")));
   }
 
   @Test
@@ -70,7 +70,7 @@ class AcknowledgedWritesTest {
     ledger.wrote("key", "two", REFUSED);
 
     assertThat(reading(found("two")))
-        .containsExactly(new Verdict.Lost("key", "one", Optional.of("two")));
+        .containsExactly(new AuditResult.Lost("key", "one", Optional.of("two")));
   }
 
   @Test
@@ -78,6 +78,6 @@ class AcknowledgedWritesTest {
     ledger.wrote("key", "one", ACKED);
 
     assertThat(reading(new Read.Unavailable("no partition map")))
-        .containsExactly(new Verdict.Unknown("key", "no partition map"));
+        .containsExactly(new AuditResult.Unknown("key", "no partition map"));
   }
 }

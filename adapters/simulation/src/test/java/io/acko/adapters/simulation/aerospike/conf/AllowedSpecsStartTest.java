@@ -24,8 +24,8 @@ class AllowedSpecsStartTest extends AcceptedSpecsContract {
 
   @Override
   protected void start(AcceptedSpecs.Accepted accepted, ClusterSpec spec, String conf) {
-    assertThat(ServerConf.read(conf, new Roomy()))
+    assertThat(ServerConf.read(conf, new UnlimitedHost()))
         .as("%s%n%s", accepted, conf)
-        .isInstanceOf(ServerConf.Verdict.Accepted.class);
+        .isInstanceOf(ServerConf.ParseResult.Accepted.class);
   }
 }

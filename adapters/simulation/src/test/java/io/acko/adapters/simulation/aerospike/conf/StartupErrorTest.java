@@ -41,8 +41,8 @@ class StartupErrorTest {
 
   private static String refusal(String text, HostEnvironment host) {
     return switch (ServerConf.read(text, host)) {
-      case ServerConf.Verdict.Accepted _ -> "starts";
-      case ServerConf.Verdict.Refused(StartupError refusal) ->
+      case ServerConf.ParseResult.Accepted _ -> "starts";
+      case ServerConf.ParseResult.Refused(StartupError refusal) ->
           refusal.text() + " (" + refusal.exitCode() + ")";
     };
   }
@@ -191,7 +191,7 @@ class StartupErrorTest {
   void reportsMissingHostResources(String lacking, String what, String instead, String refused) {
     String text = GOOD.replace(what.replace("%n", "\n"), instead.replace("%n", "\n"));
 
-    assertThat(refusal(text, new Lacking(lacking))).isEqualTo(refused);
+    assertThat(refusal(text, new HostWithMissingResource(lacking))).isEqualTo(refused);
     assertThat(StartupError.IN_A_CONTAINER).isEqualTo(1);
   }
 
@@ -210,7 +210,7 @@ class StartupErrorTest {
           cluster-name | migrate-threads 1 and more words than count
           """)
   void acceptsUnusualButValidLines(String before, String line) {
-    HostEnvironment unresolved = new Lacking("nosuch.invalid");
+    HostEnvironment unresolved = new HostWithMissingResource("nosuch.invalid");
     String text =
         line.startsWith("info") ? with(before, "info {\n anything at all\n }") : with(before, line);
 

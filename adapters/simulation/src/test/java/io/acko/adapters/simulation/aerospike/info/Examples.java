@@ -2,13 +2,13 @@ package io.acko.adapters.simulation.aerospike.info;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.acko.adapters.simulation.aerospike.server.Lab;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import io.acko.adapters.simulation.aerospike.server.TestMesh;
 
 /** Recorded requests and responses. A line {@code = NAME} starts the examples of a server state. */
 record Examples(List<Example> all) {
@@ -52,7 +52,7 @@ record Examples(List<Example> all) {
   }
 
   /** Sends the requests in order and returns the mismatches. */
-  List<String> differences(Lab lab, String id) {
+  List<String> differences(TestMesh lab, String id) {
     InfoHandler desk = new InfoHandler(lab.mesh(), lab.server(id), Connections.NONE);
     List<String> differences = new ArrayList<>();
     for (Example example : all) {

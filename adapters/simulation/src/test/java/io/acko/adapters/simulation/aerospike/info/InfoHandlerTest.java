@@ -2,16 +2,16 @@ package io.acko.adapters.simulation.aerospike.info;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.aerospike.server.Lab;
-import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.aerospike.server.TestMesh;
 
 /** Compares info responses with those recorded from server 8.1.2. */
 class InfoHandlerTest {
-  private final Lab lab = Lab.measured(5);
+  private final TestMesh lab = TestMesh.measured(5);
 
   @BeforeEach
   void begin() {
@@ -24,7 +24,7 @@ class InfoHandlerTest {
   private static String conf(String id) {
     return "logging {\n file /var/log/aerospike/aerospike.log {\n context any info\n }\n"
         + " console {\n context any info\n }\n}\n"
-        + Lab.conf(id, 2, "memory").replace("  fabric {", "  admin {\n port 3003\n }\n  fabric {")
+        + TestMesh.conf(id, 2, "memory").replace("  fabric {", "  admin {\n port 3003\n }\n  fabric {")
         + "namespace disk {\n storage-engine device {\n file /data/disk.dat\n filesize 1G\n }\n}\n";
   }
 
@@ -72,7 +72,7 @@ class InfoHandlerTest {
 
   @Test
   void newNodeReportsNoCluster() {
-    Lab fresh = Lab.measured(6);
+    TestMesh fresh = TestMesh.measured(6);
     fresh.start("A1").pass(200);
     InfoHandler desk = new InfoHandler(fresh.mesh(), fresh.server("A1"), Connections.NONE);
     assertThat(desk.answer("statistics", fresh.now()))
@@ -127,9 +127,9 @@ class InfoHandlerTest {
 
   @Test
   void twoSeedlessNodesMeetAfterOneTip() {
-    Lab two = new Lab(MeshSettings.measured(), 8);
-    two.startWith("A1", Lab.conf("A1", 2, "memory").replaceAll("mesh-seed.*", ""));
-    two.startWith("A2", Lab.conf("A2", 2, "memory").replaceAll("mesh-seed.*", ""));
+    TestMesh two = new TestMesh(MeshSettings.measured(), 8);
+    two.startWith("A1", TestMesh.conf("A1", 2, "memory").replaceAll("mesh-seed.*", ""));
+    two.startWith("A2", TestMesh.conf("A2", 2, "memory").replaceAll("mesh-seed.*", ""));
     two.pass(4_000);
     assertThat(two.standing("A1").size()).isEqualTo(1);
     InfoHandler desk = new InfoHandler(two.mesh(), two.server("A1"), Connections.NONE);
@@ -141,9 +141,9 @@ class InfoHandlerTest {
 
   @Test
   void clustersMergeOnceNamesMatch() {
-    Lab two = new Lab(MeshSettings.measured(), 9);
-    two.startWith("A1", Lab.conf("A1", 2, "memory"));
-    two.startWith("A2", Lab.conf("A2", 2, "memory").replace("name lab", "name other"));
+    TestMesh two = new TestMesh(MeshSettings.measured(), 9);
+    two.startWith("A1", TestMesh.conf("A1", 2, "memory"));
+    two.startWith("A2", TestMesh.conf("A2", 2, "memory").replace("name lab", "name other"));
     two.pass(4_000);
     assertThat(two.standing("A2").size()).isEqualTo(1);
     InfoHandler desk = new InfoHandler(two.mesh(), two.server("A2"), Connections.NONE);

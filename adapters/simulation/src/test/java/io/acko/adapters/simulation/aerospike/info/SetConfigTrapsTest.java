@@ -2,17 +2,17 @@ package io.acko.adapters.simulation.aerospike.info;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.aerospike.server.Lab;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import io.acko.adapters.simulation.aerospike.server.TestMesh;
 
 /** Surprising set-config behaviour of server 8.1.2. */
 class SetConfigTrapsTest {
   private static final String INVALID = "ERROR:4:invalid set-config parameter";
 
-  private final Lab lab = Lab.measured(7);
+  private final TestMesh lab = TestMesh.measured(7);
 
   @BeforeEach
   void begin() {

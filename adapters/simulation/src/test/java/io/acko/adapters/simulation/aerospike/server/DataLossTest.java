@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that the model loses records in the same cases as a real cluster. */
 class DataLossTest {
   private static final int RECORDS = 20_000;
-  private final Lab lab = Lab.measured(2);
+  private final TestMesh lab = TestMesh.measured(2);
 
   private void hold() {
     lab.running().forEach(server -> server.settings().service().set("migrate-threads", 0));

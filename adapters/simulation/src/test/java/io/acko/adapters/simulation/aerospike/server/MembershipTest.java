@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares membership changes with measurements of server 8.1.2. */
 class MembershipTest {
-  private final Lab lab = Lab.measured(3);
+  private final TestMesh lab = TestMesh.measured(3);
 
   private void three() {
     lab.start("A1", "A2", "A3").pass(3_000);
@@ -17,16 +17,16 @@ class MembershipTest {
 
   /** Returns the time until the other nodes report size two. */
   private static long untilSizeTwo(long seed, String lost) {
-    Lab one = Lab.measured(seed);
+    TestMesh one = TestMesh.measured(seed);
     one.start("A1", "A2", "A3").pass(3_000 + seed);
     String key = one.standing("A1").key();
     one.stop(lost);
     long passed = 0;
-    while (one.running().stream().anyMatch(server -> server.standing().size() == 3)) {
+    while (one.running().stream().anyMatch(server -> server.clusterView().size() == 3)) {
       if (passed < 1_300) {
         assertThat(one.running())
-            .allMatch(server -> server.standing().key().equals(key))
-            .allMatch(server -> server.standing().migrateAllowed());
+            .allMatch(server -> server.clusterView().key().equals(key))
+            .allMatch(server -> server.clusterView().migrateAllowed());
       }
       one.pass(10);
       passed += 10;
@@ -109,19 +109,19 @@ class MembershipTest {
   @Test
   void nineAtOnceMakeEightAndAnOrphan() {
     lab.start("A1", "A2", "A3", "A4", "A5", "A6", "A7", "A8", "A9").pass(3_500);
-    assertThat(lab.running().stream().filter(s -> s.standing().size() == 8)).hasSize(8);
-    assertThat(lab.running().stream().filter(s -> s.standing().size() == 0)).hasSize(1);
+    assertThat(lab.running().stream().filter(s -> s.clusterView().size() == 8)).hasSize(8);
+    assertThat(lab.running().stream().filter(s -> s.clusterView().size() == 0)).hasSize(1);
   }
 
   @Test
   void duplicateNodeIdOrphansBothNodes() {
     lab.start("A1").pass(3_000);
-    lab.startAs("A2", Lab.conf("A1", 2, "memory"), "other");
+    lab.startAs("A2", TestMesh.conf("A1", 2, "memory"), "other");
     lab.pass(1_000);
     assertThat(lab.running())
         .hasSize(2)
-        .allMatch(server -> !server.standing().isMember())
-        .allMatch(server -> server.standing().duplicates().toString().equals("[A1]"));
+        .allMatch(server -> !server.clusterView().isMember())
+        .allMatch(server -> server.clusterView().duplicates().toString().equals("[A1]"));
     lab.stop("A2").pass(5_000);
     assertThat(lab.standing("A1").isMember()).isTrue();
     assertThat(lab.standing("A1").duplicates()).isEmpty();
@@ -131,7 +131,7 @@ class MembershipTest {
   void mismatchedReplicationFactorsStallUntilMembershipChanges() {
     lab.start("A1", "A2").pass(3_000);
     String key = lab.standing("A1").key();
-    lab.startWith("A3", Lab.conf("A3", 3, "memory"));
+    lab.startWith("A3", TestMesh.conf("A3", 3, "memory"));
     lab.pass(60_000);
     assertThat(lab.standing("A1").size()).isEqualTo(2);
     assertThat(lab.standing("A1").key()).isEqualTo(key);
@@ -151,7 +151,7 @@ class MembershipTest {
 
   @Test
   void nodeBelowMinClusterSizeDropsViewAfterTenSeconds() {
-    String two = Lab.conf("A1", 2, "memory").replace("lab", "lab\n  min-cluster-size 2");
+    String two = TestMesh.conf("A1", 2, "memory").replace("lab", "lab\n  min-cluster-size 2");
     lab.startWith("A1", two);
     lab.pass(5_000);
     assertThat(lab.standing("A1").isMember()).isFalse();
@@ -171,7 +171,7 @@ class MembershipTest {
   @Test
   void theSameSeedGivesTheSameKeys() {
     three();
-    Lab again = Lab.measured(3);
+    TestMesh again = TestMesh.measured(3);
     again.start("A1", "A2", "A3").pass(3_000);
     assertThat(again.standing("A1").key()).isEqualTo(lab.standing("A1").key()).hasSizeLessThan(13);
   }

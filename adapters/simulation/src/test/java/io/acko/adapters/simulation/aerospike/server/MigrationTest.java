@@ -6,9 +6,9 @@ import org.junit.jupiter.api.Test;
 
 /** Compares migration counts with measurements of server 8.1.2. */
 class MigrationTest {
-  private final Lab lab = Lab.measured(1);
+  private final TestMesh lab = TestMesh.measured(1);
 
-  private Lab three() {
+  private TestMesh three() {
     lab.start("A1", "A2", "A3").pass(3_000);
     assertThat(lab.standing("A1").size()).isEqualTo(3);
     return lab;

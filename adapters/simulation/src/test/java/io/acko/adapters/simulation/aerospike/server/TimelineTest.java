@@ -19,11 +19,11 @@ class TimelineTest {
 
   /** Measures how long a change takes to show, starting at a random heartbeat phase. */
   private static final class Watch {
-    private final Lab lab;
+    private final TestMesh lab;
     private long began;
 
     Watch(long seed, String... ids) {
-      lab = Lab.measured(seed);
+      lab = TestMesh.measured(seed);
       lab.start(ids).pass(ids.length == 0 ? seed : 5_000 + 7 * seed);
       began = lab.now();
     }
@@ -119,7 +119,7 @@ class TimelineTest {
   void orphanDropsOldViewAfterTenSeconds(long seed) {
     Watch watch = new Watch(seed);
     for (String id : new String[] {"A1", "A2"}) {
-      String conf = Lab.conf(id, 2, "memory");
+      String conf = TestMesh.conf(id, 2, "memory");
       watch.lab.startWith(id, conf.replace("name lab", "name lab\n  min-cluster-size 2"));
     }
     watch.lab.pass(5_000 + 7 * seed);
@@ -139,15 +139,15 @@ class TimelineTest {
   })
   void detectionTimeFollowsHeartbeatSettings(int interval, int timeout, long least, long most) {
     for (long seed = 1; seed <= 10; seed++) {
-      Lab lab = Lab.measured(seed);
+      TestMesh lab = TestMesh.measured(seed);
       for (String id : new String[] {"A1", "A2", "A3"}) {
         String beat = "mode mesh\n interval " + interval + "\n timeout " + timeout;
         String connect = "\n connect-timeout-ms " + Math.min(500, interval * timeout / 3);
-        lab.startWith(id, Lab.conf(id, 2, "memory").replace("mode mesh", beat + connect));
+        lab.startWith(id, TestMesh.conf(id, 2, "memory").replace("mode mesh", beat + connect));
       }
       lab.pass(12_000 + 31 * seed).stop(seed % 2 == 0 ? "A1" : "A3");
       long stopped = lab.now();
-      while (lab.running().stream().anyMatch(server -> server.standing().size() == 3)) {
+      while (lab.running().stream().anyMatch(server -> server.clusterView().size() == 3)) {
         lab.pass(5);
       }
       assertThat(lab.now() - stopped).isBetween(least - 500, most + 600);
@@ -158,12 +158,12 @@ class TimelineTest {
   @CsvSource({"3,2000,3100", "8,2200,2900"})
   void serversStartedTogetherFormOneCluster(int servers, long least, long most) {
     for (long seed = 1; seed <= 10; seed++) {
-      Lab lab = Lab.measured(seed);
+      TestMesh lab = TestMesh.measured(seed);
       for (int i = 1; i <= servers; i++) {
         lab.start("A" + i);
       }
       long started = lab.now();
-      while (lab.running().stream().anyMatch(server -> server.standing().size() < servers)) {
+      while (lab.running().stream().anyMatch(server -> server.clusterView().size() < servers)) {
         lab.pass(5);
       }
       assertThat(lab.now() - started).isBetween(least - 100, most + 100);

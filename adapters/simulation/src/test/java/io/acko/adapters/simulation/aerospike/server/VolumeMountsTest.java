@@ -48,7 +48,7 @@ class VolumeMountsTest {
   private Server start(String volume, String otherwise) {
     ServerStartParameters order =
         new ServerStartParameters(
-            Lab.conf(Lab.conf("A1", 1, "device")),
+            TestMesh.conf(TestMesh.conf("A1", 1, "device")),
             "FF",
             ServerStartParameters.MEASURED_BUILD,
             "127.0.0.1",

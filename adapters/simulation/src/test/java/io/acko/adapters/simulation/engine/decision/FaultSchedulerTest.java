@@ -2,30 +2,30 @@ package io.acko.adapters.simulation.engine.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.World;
-import io.acko.adapters.simulation.engine.decision.FaultScheduler.Planned;
+import io.acko.adapters.simulation.engine.decision.FaultScheduler.PlannedAction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 
 class FaultSchedulerTest {
   private static final Duration LONG = Duration.ofMinutes(10);
 
   /** A small run with all three types of choices. */
   private static final class Small {
-    private final World world = new World(new Seed(5));
+    private final SimulationEngine world = new SimulationEngine(new Seed(5));
     private final FaultScheduler scheduler = new FaultScheduler(world);
     private final RandomStream random = world.seed().stream("small");
     private final List<String> done = new ArrayList<>();
 
     Small play() {
-      done.add("size " + scheduler.number("cluster", "size", 2 + random.below(9), 2));
+      done.add("size " + scheduler.number("cluster", "size", 2 + random.nextInt(9), 2));
       scheduler.plan("user", 6, this::drawn, this::act);
-      FaultPoint writes = scheduler.exposure("write");
+      FaultPoint writes = scheduler.faultPoint("write");
       RandomStream faults = world.seed().stream("faults");
       for (int i = 0; i < 40; i++) {
         world.run(Duration.ofSeconds(10));
@@ -38,14 +38,14 @@ class FaultSchedulerTest {
       return this;
     }
 
-    private Planned drawn() {
-      return new Planned("act" + random.below(3), random.between(Duration.ZERO, LONG));
+    private PlannedAction drawn() {
+      return new PlannedAction("act" + random.nextInt(3), random.between(Duration.ZERO, LONG));
     }
 
     private void act(ScheduledAction scheduled) {
-      scheduled.begins();
+      scheduled.markStarted();
       done.add(
-          scheduled.what()
+          scheduled.name()
               + " for "
               + scheduled.time("for", () -> random.between(Duration.ZERO, LONG)));
     }
@@ -53,7 +53,7 @@ class FaultSchedulerTest {
 
   private static Small following(List<RandomChoice> list) {
     Small small = new Small();
-    small.scheduler.follow(new ChoiceScript(list));
+    small.scheduler.replay(new ChoiceScript(list));
     return small.play();
   }
 
@@ -89,9 +89,9 @@ class FaultSchedulerTest {
 
   @Test
   void unstartedActionIsNotRecorded() {
-    World world = new World(new Seed(1));
+    SimulationEngine world = new SimulationEngine(new Seed(1));
     FaultScheduler scheduler = new FaultScheduler(world);
-    scheduler.plan("user", 1, () -> new Planned("nothing", Duration.ZERO), _ -> {});
+    scheduler.plan("user", 1, () -> new PlannedAction("nothing", Duration.ZERO), _ -> {});
     world.run(LONG);
 
     assertThat(scheduler.fired()).isEmpty();
@@ -102,14 +102,14 @@ class FaultSchedulerTest {
     ChoiceScript written =
         ChoiceScript.NONE
             .setting("cluster", "size", "3")
-            .deed(
+            .action(
                 "pod faults", 2, "PT1M2S", "SERVER_UNRESPONSIVE", "pod", "demo-0-1", "for", "PT20S")
-            .hit("api call", 17, "500");
+            .fault("api call", 17, "500");
 
     assertThat(written.setting("cluster", "size")).contains("3");
-    assertThat(written.deeds("pod faults"))
+    assertThat(written.actions("pod faults"))
         .singleElement()
         .hasToString("pod faults: SERVER_UNRESPONSIVE {for=PT20S, pod=demo-0-1}");
-    assertThat(written.hits("api call")).containsEntry(17L, "500");
+    assertThat(written.faults("api call")).containsEntry(17L, "500");
   }
 }

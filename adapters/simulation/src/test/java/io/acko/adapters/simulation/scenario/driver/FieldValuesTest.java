@@ -2,12 +2,12 @@ package io.acko.adapters.simulation.scenario.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.crd.schema.SchemaCheck;
-import io.acko.domain.json.JsonObject;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.crd.schema.SchemaValidator;
+import io.acko.domain.json.JsonObject;
 
 class FieldValuesTest {
   private final FieldValues fieldValues = new FieldValues();
@@ -26,7 +26,7 @@ class FieldValuesTest {
 
   @Test
   void fileListsOnlyExistingFields() {
-    assertThat(fieldValues.strays()).isEmpty();
+    assertThat(fieldValues.unknownPaths()).isEmpty();
   }
 
   @Test
@@ -42,13 +42,13 @@ class FieldValuesTest {
     CustomResourceDefinitions kind = variation.leaf().kind();
     JsonObject object =
         kind == CustomResourceDefinitions.CLUSTERS
-            ? variation.scene().cluster()
-            : variation.scene().template().orElseThrow();
-    JsonObject changed = variation.in(object);
+            ? variation.initialSpec().cluster()
+            : variation.initialSpec().template().orElseThrow();
+    JsonObject changed = variation.applyTo(object);
     if (changed.equals(object)) {
       return variation + " changes nothing";
     }
-    var misfits = SchemaCheck.of(kind, changed);
+    var misfits = SchemaValidator.of(kind, changed);
     return misfits.isEmpty() ? "" : variation + " " + misfits;
   }
 }

@@ -2,31 +2,31 @@ package io.acko.adapters.simulation.scenario.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.kubernetes.ApiFault;
-import io.acko.adapters.simulation.scenario.SpecBuilder;
-import io.acko.adapters.simulation.scenario.chart.EventLog.Entry;
-import io.acko.adapters.simulation.scenario.chart.ObservedProblem;
-import io.acko.adapters.simulation.scenario.chart.RunRecording;
-import io.acko.adapters.simulation.scenario.script.ScriptEvent.Moment;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.spec.ClusterKey;
+import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
+import io.acko.adapters.simulation.scenario.script.ScriptEvent.Trigger;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.simulation.kubernetes.ApiFault;
+import io.acko.adapters.simulation.scenario.SpecBuilder;
+import io.acko.adapters.simulation.scenario.timeline.ObservedProblem;
+import io.acko.adapters.simulation.scenario.timeline.RunRecording;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterKey;
 
 class ScriptRunnerTest {
   private static final ClusterKey KEY = new ClusterKey("data", "demo");
-  private static final Moment SETTLED = new Moment.Settled();
-  private static final Moment ROLLING = new Moment.Rolling();
+  private static final Trigger SETTLED = new Trigger.Settled();
+  private static final Trigger ROLLING = new Trigger.Rolling();
 
   @Test
   void keepsAddingWriteOnceRecords() {
     RunRecording seen =
         play(
             script(new SpecBuilder().size(2), 4),
-            event(at(1_800), new ScriptAction.Lose("demo-0-0")),
-            event(at(1_800), new ScriptAction.Lose("demo-0-1")));
+            event(at(1_800), new ScriptAction.FailNode("demo-0-0")),
+            event(at(1_800), new ScriptAction.FailNode("demo-0-1")));
 
     assertThat(problems(seen))
         .as("a hundred each: filled, rewritten and added")
@@ -40,7 +40,7 @@ class ScriptRunnerTest {
             script(new SpecBuilder().size(8), 9),
             event(at(10), image(8)),
             event(ROLLING, new ScriptAction.Drain("host-c")),
-            event(SETTLED, new ScriptAction.Back("host-c")));
+            event(SETTLED, new ScriptAction.RestoreNode("host-c")));
 
     assertThat(seen.problems()).isEmpty();
     assertThat(texts(seen))
@@ -50,7 +50,7 @@ class ScriptRunnerTest {
             "drain of host-c finished",
             "host-c is schedulable again")
         .containsOnlyOnce("drain is blocked: the PDB protects demo-0-2");
-    assertThat(seen.chart().fewestServing()).isEqualTo(7);
+    assertThat(seen.chart().minAvailable()).isEqualTo(7);
     assertThat(seen.chart().last().acknowledged()).isGreaterThan(100);
   }
 
@@ -74,9 +74,9 @@ class ScriptRunnerTest {
             event(at(5), image(4)),
             event(ROLLING, new ScriptAction.OperatorCrash()));
 
-    assertThat(ScriptRunner.play(script, "one")).isEqualTo(ScriptRunner.play(script, "one"));
-    assertThat(ScriptRunner.play(script.withSeed(2), "one"))
-        .isNotEqualTo(ScriptRunner.play(script, "one"));
+    assertThat(ScriptRunner.run(script, "one")).isEqualTo(ScriptRunner.run(script, "one"));
+    assertThat(ScriptRunner.run(script.withSeed(2), "one"))
+        .isNotEqualTo(ScriptRunner.run(script, "one"));
   }
 
   @Test
@@ -88,18 +88,18 @@ class ScriptRunnerTest {
             event(ROLLING, new ScriptAction.LeaderChange()),
             event(SETTLED, new ScriptAction.Crash("demo-0-1")),
             event(SETTLED, new ScriptAction.Delete("demo-0-2")),
-            event(SETTLED, new ScriptAction.Lose("demo-0-3")),
-            event(SETTLED, new ScriptAction.Back("demo-0-3")),
+            event(SETTLED, new ScriptAction.FailNode("demo-0-3")),
+            event(SETTLED, new ScriptAction.RestoreNode("demo-0-3")),
             event(SETTLED, new ScriptAction.Force()),
             event(SETTLED, trouble(Duration.ofMinutes(2))),
             event(
                 SETTLED,
                 new ScriptAction.Slow("demo-0-0", Duration.ofSeconds(9), Duration.ofMinutes(1))),
-            event(SETTLED, new ScriptAction.Apply(new SpecBuilder().size(3).spec(), "shrinks")));
+            event(SETTLED, new ScriptAction.Apply(new SpecBuilder().size(3).build(), "shrinks")));
 
     assertThat(seen.problems()).isEmpty();
     assertThat(seen.chart().last().missing()).isZero();
-    assertThat(seen.chart().last().wanted()).isEqualTo(3);
+    assertThat(seen.chart().last().desired()).isEqualTo(3);
   }
 
   @Test
@@ -107,10 +107,10 @@ class ScriptRunnerTest {
     RunRecording seen =
         play(
             script(new SpecBuilder().size(4), 6),
-            event(at(60), new ScriptAction.Lose("demo-0-1")),
-            event(at(61), new ScriptAction.Lose("demo-0-2")));
+            event(at(60), new ScriptAction.FailNode("demo-0-1")),
+            event(at(61), new ScriptAction.FailNode("demo-0-2")));
 
-    assertThat(seen.holds()).isFalse();
+    assertThat(seen.passed()).isFalse();
     assertThat(problems(seen))
         .anyMatch(text -> text.matches("\\d+ of \\d+ acknowledged records in namespace test .*"));
     assertThat(texts(seen)).anyMatch(text -> text.endsWith(" acknowledged records are missing"));
@@ -124,7 +124,7 @@ class ScriptRunnerTest {
             script(new SpecBuilder().size(3), 4),
             event(
                 at(5),
-                new ScriptAction.Apply(new SpecBuilder().size(3).paused(true).spec(), "pauses")),
+                new ScriptAction.Apply(new SpecBuilder().size(3).paused(true).build(), "pauses")),
             event(SETTLED, new ScriptAction.Force()));
 
     assertThat(problems(seen))
@@ -135,10 +135,10 @@ class ScriptRunnerTest {
 
   @Test
   void hibernatedRecordsAreNotReportedAsMissing() {
-    JsonObject asleep = new SpecBuilder().size(3).claims(true).asleep(true).spec();
+    JsonObject asleep = new SpecBuilder().size(3).pvcs(true).hibernated(true).build();
     RunRecording seen =
         play(
-            script(new SpecBuilder().size(3).claims(true), 4),
+            script(new SpecBuilder().size(3).pvcs(true), 4),
             event(at(60), new ScriptAction.Apply(asleep, "sleeps")));
 
     assertThat(problems(seen))
@@ -171,37 +171,37 @@ class ScriptRunnerTest {
   }
 
   private static ScriptAction trouble(Duration length) {
-    return new ScriptAction.ApiTrouble("API server fault", ApiFault.unavailable(), 0.5, length);
+    return new ScriptAction.ApiErrors("API server fault", ApiFault.unavailable(), 0.5, length);
   }
 
   private static ScriptAction image(int size) {
     return new ScriptAction.Apply(
-        new SpecBuilder().size(size).image("aerospike:ce-8.1.2.0").spec(), "upgrades");
+        new SpecBuilder().size(size).image("aerospike:ce-8.1.2.0").build(), "upgrades");
   }
 
-  private static Moment at(int seconds) {
-    return new Moment.At(Duration.ofSeconds(seconds));
+  private static Trigger at(int seconds) {
+    return new Trigger.At(Duration.ofSeconds(seconds));
   }
 
-  private static ScriptEvent event(Moment moment, ScriptAction action) {
+  private static ScriptEvent event(Trigger moment, ScriptAction action) {
     return new ScriptEvent("here", moment, action);
   }
 
   private static Script script(SpecBuilder specBuilder, int nodes, ScriptEvent... events) {
-    JsonObject spec = specBuilder.spec();
+    JsonObject spec = specBuilder.build();
     Script.Writer writer = new Script.Writer("test", 100, Duration.ofSeconds(1));
     return new Script(
         KEY, spec, 1, nodes, 1, List.of(writer), Duration.ofHours(2), Arrays.asList(events));
   }
 
   private static RunRecording play(Script script, ScriptEvent... events) {
-    return ScriptRunner.play(
+    return ScriptRunner.run(
         new Script(
             script.cluster(),
             script.spec(),
             script.seed(),
             script.nodes(),
-            script.slower(),
+            script.migrationSlowdown(),
             script.writers(),
             script.limit(),
             Arrays.asList(events)),

@@ -7,7 +7,7 @@ import io.acko.domain.policy.ReconcilePolicy;
 /** Planted. */
 public final class LostPolicy implements ReconcilePolicy {
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
+  public PolicyResult evaluate(ReconcileContext situation) {
     return new PolicyResult.InSync();
   }
 }

@@ -8,8 +8,8 @@ import io.acko.planted.policies.domain.policy.quiet.QuietPolicy;
 /** Planted. */
 public final class NosyPolicy implements ReconcilePolicy {
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
-    new QuietPolicy().examine(situation);
+  public PolicyResult evaluate(ReconcileContext situation) {
+    new QuietPolicy().evaluate(situation);
     return new PolicyResult.InSync();
   }
 }

@@ -3,7 +3,7 @@ package io.acko.adapters.simulation.scenario.script.file;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.scenario.script.ScriptAction;
 import io.acko.adapters.simulation.scenario.script.ScriptEvent;
-import io.acko.adapters.simulation.scenario.script.ScriptEvent.Moment;
+import io.acko.adapters.simulation.scenario.script.ScriptEvent.Trigger;
 import io.acko.adapters.simulation.scenario.script.ScriptedNodes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,85 +37,85 @@ final class EventReader {
   private static final String API = "use {response: 503, rate: 50%, for: 2m}";
   private static final String SLOW = "use {pod: NAME, by: 3s, for: 1m}";
 
-  private final Versions versions;
+  private final SpecHistory versions;
   private final List<String> nodes;
   private final Duration limit;
   private Duration latest = Duration.ZERO;
 
-  EventReader(Versions versions, int nodes, Duration limit) {
+  EventReader(SpecHistory versions, int nodes, Duration limit) {
     this.versions = versions;
     this.nodes = ScriptedNodes.names(nodes);
     this.limit = limit;
   }
 
   /** Returns the event, or records its errors and returns empty. */
-  Optional<ScriptEvent> read(Part event) {
+  Optional<ScriptEvent> read(ScriptValue event) {
     if (!event.isObject("specify at or when, and one action")) {
       return Optional.empty();
     }
     List<String> known = new ArrayList<>(TRIGGERS);
     known.addAll(ACTIONS);
-    event.knowsOnly(known);
-    Optional<Moment> moment = moment(event);
+    event.allowFields(known);
+    Optional<Trigger> moment = moment(event);
     Optional<ScriptAction> action = deed(event);
     return moment.isPresent() && action.isPresent()
-        ? Optional.of(new ScriptEvent(event.place(), moment.get(), action.get()))
+        ? Optional.of(new ScriptEvent(event.location(), moment.get(), action.get()))
         : Optional.empty();
   }
 
-  private Optional<Moment> moment(Part event) {
-    Optional<Part> at = event.part("at");
-    Optional<Part> when = event.part("when");
+  private Optional<Trigger> moment(ScriptValue event) {
+    Optional<ScriptValue> at = event.child("at");
+    Optional<ScriptValue> when = event.child("when");
     if (at.isPresent() == when.isPresent()) {
-      event.wrong(
+      event.error(
           at.isPresent() ? "has both at and when" : "has neither at nor when",
           "use one of `at: 10m`, `when: settled` and `when: rolling`");
       return Optional.empty();
     }
     return at.isPresent()
         ? at.flatMap(this::time)
-        : when.flatMap(part -> part.word(List.of("settled", "rolling")))
-            .map(word -> word.equals("settled") ? new Moment.Settled() : new Moment.Rolling());
+        : when.flatMap(part -> part.oneOf(List.of("settled", "rolling")))
+            .map(word -> word.equals("settled") ? new Trigger.Settled() : new Trigger.Rolling());
   }
 
-  private Optional<Moment> time(Part part) {
-    Optional<Duration> time = part.length();
+  private Optional<Trigger> time(ScriptValue part) {
+    Optional<Duration> time = part.duration();
     if (time.filter(there -> there.compareTo(limit) > 0).isPresent()) {
-      part.wrong("is after the limit of " + limit.toMinutes() + "m", "increase limit");
+      part.error("is after the limit of " + limit.toMinutes() + "m", "increase limit");
       return Optional.empty();
     }
     if (time.filter(there -> there.compareTo(latest) < 0).isPresent()) {
-      part.wrong("is earlier than a previous event", "list events in chronological order");
+      part.error("is earlier than a previous event", "list events in chronological order");
       return Optional.empty();
     }
     latest = time.orElse(latest);
-    return time.map(Moment.At::new);
+    return time.map(Trigger.At::new);
   }
 
-  private Optional<ScriptAction> deed(Part event) {
-    List<String> there = ACTIONS.stream().filter(name -> event.part(name).isPresent()).toList();
+  private Optional<ScriptAction> deed(ScriptValue event) {
+    List<String> there = ACTIONS.stream().filter(name -> event.child(name).isPresent()).toList();
     if (there.size() != 1) {
-      event.wrong(
+      event.error(
           there.isEmpty() ? "has no action" : "has the actions " + String.join(" and ", there),
           "use exactly one of " + String.join(", ", ACTIONS));
       return Optional.empty();
     }
-    Part part = event.part(there.getFirst()).orElseThrow();
+    ScriptValue part = event.child(there.getFirst()).orElseThrow();
     return switch (there.getFirst()) {
       case "change" -> versions.changed(part);
       case "apply" -> versions.replaced(part);
       case "drain" -> node(part, ScriptAction.Drain::new);
-      case "failNode" -> node(part, ScriptAction.Lose::new);
-      case "restoreNode" -> node(part, ScriptAction.Back::new);
+      case "failNode" -> node(part, ScriptAction.FailNode::new);
+      case "restoreNode" -> node(part, ScriptAction.RestoreNode::new);
       case "crash" -> pod(part).map(ScriptAction.Crash::new);
       case "delete" -> pod(part).map(ScriptAction.Delete::new);
       case "api" -> api(part);
       case "slow" -> slow(part);
-      default -> part.word(COMMANDS).flatMap(word -> simple(part, word));
+      default -> part.oneOf(COMMANDS).flatMap(word -> simple(part, word));
     };
   }
 
-  private Optional<ScriptAction> simple(Part part, String word) {
+  private Optional<ScriptAction> simple(ScriptValue part, String word) {
     return switch (word) {
       case "pause" -> versions.paused(part, true);
       case "resume" -> versions.paused(part, false);
@@ -125,38 +125,38 @@ final class EventReader {
     };
   }
 
-  private Optional<ScriptAction> node(Part part, Function<String, ScriptAction> action) {
+  private Optional<ScriptAction> node(ScriptValue part, Function<String, ScriptAction> action) {
     String range = nodes.getFirst() + " to " + nodes.getLast();
     String fix = "use a node name (" + range + ") or the name of a pod on that node";
     Optional<String> word = part.text(fix);
     boolean known = word.isEmpty() || nodes.contains(word.get()) || versions.canHavePod(word.get());
     if (!known) {
-      part.wrong("is neither a Kubernetes node nor a pod of the cluster", fix);
+      part.error("is neither a Kubernetes node nor a pod of the cluster", fix);
     }
     return word.filter(_ -> known).map(action);
   }
 
-  private Optional<String> pod(Part part) {
+  private Optional<String> pod(ScriptValue part) {
     String fix = "use a pod name such as " + versions.aPod();
     Optional<String> name = part.text(fix);
     if (name.isPresent() && !versions.canHavePod(name.get())) {
-      part.wrong("is not a pod of the cluster", fix);
+      part.error("is not a pod of the cluster", fix);
       return Optional.empty();
     }
     return name;
   }
 
-  private static Optional<ScriptAction> api(Part part) {
+  private static Optional<ScriptAction> api(ScriptValue part) {
     if (!part.isObject(API)) {
       return Optional.empty();
     }
-    part.knowsOnly(List.of("response", "rate", "for"));
-    Optional<String> response = required(part, "response", API).flatMap(one -> one.word(RESPONSES));
-    Optional<Duration> length = required(part, "for", API).flatMap(Part::length);
+    part.allowFields(List.of("response", "rate", "for"));
+    Optional<String> response = required(part, "response", API).flatMap(one -> one.oneOf(RESPONSES));
+    Optional<Duration> length = required(part, "for", API).flatMap(ScriptValue::duration);
     Optional<Double> share =
-        part.part("rate").isEmpty()
+        part.child("rate").isEmpty()
             ? Optional.of(1.0)
-            : part.part("rate").flatMap(EventReader::share);
+            : part.child("rate").flatMap(EventReader::share);
     if (response.isEmpty() || length.isEmpty() || share.isEmpty()) {
       return Optional.empty();
     }
@@ -169,7 +169,7 @@ final class EventReader {
             + length.get().toSeconds()
             + " s";
     return Optional.of(
-        new ScriptAction.ApiTrouble(words, fault(response.get()), share.get(), length.get()));
+        new ScriptAction.ApiErrors(words, fault(response.get()), share.get(), length.get()));
   }
 
   private static ApiFault fault(String response) {
@@ -179,36 +179,36 @@ final class EventReader {
       case "500" -> ApiFault.serverError();
       case "503" -> ApiFault.unavailable();
       case "timeout" -> ApiFault.timeout();
-      default -> ApiFault.timeout().althoughApplied();
+      default -> ApiFault.timeout().butApplied();
     };
   }
 
-  private static Optional<Double> share(Part part) {
+  private static Optional<Double> share(ScriptValue part) {
     Matcher matcher = PERCENTAGE.matcher(part.value().asText().orElse(""));
     if (!matcher.matches() || Integer.parseInt(matcher.group(1)) > 100) {
-      part.wrong("is not a percentage", "use a value such as 50%");
+      part.error("is not a percentage", "use a value such as 50%");
       return Optional.empty();
     }
     return Optional.of(Integer.parseInt(matcher.group(1)) / 100.0);
   }
 
-  private Optional<ScriptAction> slow(Part part) {
+  private Optional<ScriptAction> slow(ScriptValue part) {
     if (!part.isObject(SLOW)) {
       return Optional.empty();
     }
-    part.knowsOnly(List.of("pod", "by", "for"));
+    part.allowFields(List.of("pod", "by", "for"));
     Optional<String> name = required(part, "pod", SLOW).flatMap(this::pod);
-    Optional<Duration> by = required(part, "by", SLOW).flatMap(Part::length);
-    Optional<Duration> length = required(part, "for", SLOW).flatMap(Part::length);
+    Optional<Duration> by = required(part, "by", SLOW).flatMap(ScriptValue::duration);
+    Optional<Duration> length = required(part, "for", SLOW).flatMap(ScriptValue::duration);
     return name.isEmpty() || by.isEmpty() || length.isEmpty()
         ? Optional.empty()
         : Optional.of(new ScriptAction.Slow(name.get(), by.get(), length.get()));
   }
 
-  private static Optional<Part> required(Part part, String name, String fix) {
-    Optional<Part> found = part.part(name);
+  private static Optional<ScriptValue> required(ScriptValue part, String name, String fix) {
+    Optional<ScriptValue> found = part.child(name);
     if (found.isEmpty()) {
-      part.wrong("is missing the field " + name, fix);
+      part.error("is missing the field " + name, fix);
     }
     return found;
   }

@@ -24,45 +24,45 @@ public final class ScriptReader {
   private static final int KEYS = 100;
   private static final int SECOND = 1_000;
 
-  private final Part file;
-  private final Clusters clusters;
+  private final ScriptValue file;
+  private final ClusterLoader clusters;
   private final List<String> errors = new ArrayList<>();
 
-  private ScriptReader(ParsedResource file, Clusters clusters) {
+  private ScriptReader(ParsedResource file, ClusterLoader clusters) {
     this.clusters = clusters;
-    this.file = Part.of(file, errors);
+    this.file = ScriptValue.of(file, errors);
   }
 
   /**
    * Parses and validates the file.
    *
-   * @throws UnusableScriptException with all errors in the file
+   * @throws InvalidScriptException with all errors in the file
    */
-  public static Script read(ParsedResource file, Clusters clusters) throws UnusableScriptException {
+  public static Script read(ParsedResource file, ClusterLoader clusters) throws InvalidScriptException {
     return new ScriptReader(file, clusters).read();
   }
 
-  private Script read() throws UnusableScriptException {
-    file.knowsOnly(NAMES);
+  private Script read() throws InvalidScriptException {
+    file.allowFields(NAMES);
     Optional<ParsedResource> cluster = cluster();
     failOnErrors(cluster.isEmpty());
     boolean webhook =
-        file.part("webhook")
-            .flatMap(part -> part.word(List.of("true", "false")))
+        file.child("webhook")
+            .flatMap(part -> part.oneOf(List.of("true", "false")))
             .map(Boolean::valueOf)
             .orElse(true);
-    Versions versions = Versions.of(cluster.orElseThrow(), clusters, webhook, errors);
+    SpecHistory versions = SpecHistory.of(cluster.orElseThrow(), clusters, webhook, errors);
     JsonObject spec = versions.spec();
     int size = spec.get("size").flatMap(JsonValue::asInteger).orElse(1);
-    int nodes = number("nodes", 1, Script.MOST_NODES, Math.min(Script.MOST_NODES, size + 1));
+    int nodes = number("nodes", 1, Script.MAX_NODES, Math.min(Script.MAX_NODES, size + 1));
     Duration limit = limit();
     List<Script.Writer> writers = writers(spec);
     List<ScriptEvent> cues = new ArrayList<>();
     EventReader events = new EventReader(versions, nodes, limit);
-    file.part("events")
+    file.child("events")
         .ifPresentOrElse(
             part -> part.items().forEach(event -> events.read(event).ifPresent(cues::add)),
-            () -> file.wrong("events is missing", "list the actions under `events:`"));
+            () -> file.error("events is missing", "list the actions under `events:`"));
     Script script =
         new Script(
             versions.key(),
@@ -77,32 +77,32 @@ public final class ScriptReader {
     return script;
   }
 
-  private void failOnErrors(boolean anyway) throws UnusableScriptException {
+  private void failOnErrors(boolean anyway) throws InvalidScriptException {
     if (anyway || !errors.isEmpty()) {
-      throw new UnusableScriptException(errors);
+      throw new InvalidScriptException(errors);
     }
   }
 
   private Optional<ParsedResource> cluster() {
-    Optional<Part> part = file.part("cluster");
+    Optional<ScriptValue> part = file.child("cluster");
     if (part.isEmpty()) {
-      file.wrong("cluster is missing", CLUSTER);
+      file.error("cluster is missing", CLUSTER);
       return Optional.empty();
     }
     if (part.get().value() instanceof JsonObject inline) {
-      return Optional.of(file.file().part("cluster", inline));
+      return Optional.of(file.file().nested("cluster", inline));
     }
     return part.get().cluster(clusters, CLUSTER);
   }
 
   private int number(String name, int least, int most, int usual) {
-    return file.part(name).flatMap(part -> part.number(least, most)).orElse(usual);
+    return file.child(name).flatMap(part -> part.number(least, most)).orElse(usual);
   }
 
   private Duration limit() {
-    Duration desired = file.part("limit").flatMap(Part::length).orElse(LIMIT);
+    Duration desired = file.child("limit").flatMap(ScriptValue::duration).orElse(LIMIT);
     if (desired.compareTo(LONGEST_LIMIT) > 0) {
-      file.part("limit").ifPresent(part -> part.wrong("exceeds 72h", "use a lower limit"));
+      file.child("limit").ifPresent(part -> part.error("exceeds 72h", "use a lower limit"));
     }
     return desired;
   }
@@ -112,36 +112,36 @@ public final class ScriptReader {
         spec.map("aerospikeConfig").list("namespaces").maps().stream()
             .flatMap(namespace -> namespace.text("name").stream())
             .toList();
-    Optional<Part> load = file.part("load");
+    Optional<ScriptValue> load = file.child("load");
     if (load.isEmpty()) {
       return namespaces.stream()
           .map(name -> new Script.Writer(name, KEYS, Duration.ofSeconds(1)))
           .toList();
     }
     List<Script.Writer> writers = new ArrayList<>();
-    for (Part item : load.get().items()) {
+    for (ScriptValue item : load.get().items()) {
       writer(item, namespaces).ifPresent(writers::add);
     }
     if (writers.stream().map(Script.Writer::namespace).distinct().count() < writers.size()) {
-      load.get().wrong("lists a namespace twice", "use one entry with more keys");
+      load.get().error("lists a namespace twice", "use one entry with more keys");
     }
     return writers;
   }
 
-  private static Optional<Script.Writer> writer(Part part, List<String> namespaces) {
+  private static Optional<Script.Writer> writer(ScriptValue part, List<String> namespaces) {
     if (!part.isObject("use {namespace: NAME, keys: 100, writesPerSecond: 1}")) {
       return Optional.empty();
     }
-    part.knowsOnly(List.of("namespace", "keys", "writesPerSecond"));
-    Optional<Part> namespace = part.part("namespace");
+    part.allowFields(List.of("namespace", "keys", "writesPerSecond"));
+    Optional<ScriptValue> namespace = part.child("namespace");
     if (namespace.isEmpty()) {
-      part.wrong("is missing the field namespace", "use one of " + String.join(", ", namespaces));
+      part.error("is missing the field namespace", "use one of " + String.join(", ", namespaces));
       return Optional.empty();
     }
-    int keys = part.part("keys").flatMap(one -> one.number(1, MOST_KEYS)).orElse(KEYS);
-    int rate = part.part("writesPerSecond").flatMap(one -> one.number(1, MAX_WRITES)).orElse(1);
+    int keys = part.child("keys").flatMap(one -> one.number(1, MOST_KEYS)).orElse(KEYS);
+    int rate = part.child("writesPerSecond").flatMap(one -> one.number(1, MAX_WRITES)).orElse(1);
     return namespace
-        .flatMap(one -> one.word(namespaces))
+        .flatMap(one -> one.oneOf(namespaces))
         .map(name -> new Script.Writer(name, keys, Duration.ofMillis(SECOND / rate)));
   }
 }

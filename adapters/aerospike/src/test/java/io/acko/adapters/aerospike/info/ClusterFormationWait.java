@@ -1,0 +1,53 @@
+package io.acko.adapters.aerospike.info;
+
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ClusterStability;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Waits until real Aerospike nodes form a stable cluster. */
+final class ClusterFormationWait {
+  private static final Duration LONGEST = Duration.ofMinutes(2);
+  private static final Duration ONE_LOOK = Duration.ofSeconds(2);
+
+  private ClusterFormationWait() {}
+
+  /**
+   * Returns when every node reports a stable cluster.
+   *
+   * @param log the server logs, for the failure message
+   */
+  static void await(List<AerospikeEndpoint> servers, Supplier<String> log) {
+    long end = System.nanoTime() + LONGEST.toNanos();
+    Map<String, Reading<AerospikeNodeInfo>> told = Map.of();
+    while (System.nanoTime() < end) {
+      told = new InfoProtocolReader().read(servers, ONE_LOOK);
+      if (told.values().stream().allMatch(ClusterFormationWait::isStable)) {
+        return;
+      }
+      pause();
+    }
+    throw new IllegalStateException("the servers formed no cluster: " + told + "\n" + log.get());
+  }
+
+  private static boolean isStable(Reading<AerospikeNodeInfo> reading) {
+    return reading
+        .flatMap(node -> node.membership().stability())
+        .known()
+        .filter(ClusterStability.Stable.class::isInstance)
+        .isPresent();
+  }
+
+  private static void pause() {
+    try {
+      Thread.sleep(200);
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(stopped);
+    }
+  }
+}

@@ -1,0 +1,11 @@
+package io.acko.adapters.aerospike.info;
+
+import org.junit.jupiter.api.Tag;
+
+@Tag("integration")
+class ContainerServersCommanderTest extends InfoProtocolCommanderContract {
+  @Override
+  ThreeNodeCluster start() {
+    return ContainerServers.start();
+  }
+}

@@ -1,8 +1,0 @@
-package io.acko.adapters.aerospike.info;
-
-class SimulatedServersControlTest extends TrioControlContract {
-  @Override
-  ServerTrio start() {
-    return WireServers.three();
-  }
-}

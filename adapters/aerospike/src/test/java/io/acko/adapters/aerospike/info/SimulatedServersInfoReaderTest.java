@@ -1,0 +1,8 @@
+package io.acko.adapters.aerospike.info;
+
+class SimulatedServersInfoReaderTest extends InfoProtocolReaderContract {
+  @Override
+  ThreeNodeCluster start() {
+    return WireServers.three();
+  }
+}

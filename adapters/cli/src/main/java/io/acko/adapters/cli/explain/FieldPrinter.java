@@ -1,0 +1,58 @@
+package io.acko.adapters.cli.explain;
+
+import java.util.List;
+import io.acko.adapters.crd.schema.CrdField;
+import io.acko.adapters.crd.schema.SchemaFieldList;
+import io.acko.adapters.ui.text.TextWriter;
+
+/** Prints the description of a CRD field. */
+final class FieldPrinter {
+  private static final int COLUMN = 9;
+
+  private final String kind;
+  private final SchemaFieldList fields;
+  private final CrdField field;
+
+  FieldPrinter(String kind, SchemaFieldList fields, CrdField field) {
+    this.kind = kind;
+    this.fields = fields;
+    this.field = field;
+  }
+
+  void print(TextWriter writer) {
+    writer.line(field.path());
+    writer.line("  a field of " + kind);
+    writer.blank();
+    writer.text("  ", field.description());
+    writer.blank();
+    writer.entry("  ", "type", COLUMN, field.type() + (field.required() ? ", required" : ""));
+    field.defaultValue().ifPresent(value -> writer.entry("  ", "default", COLUMN, value));
+    if (!field.allowedValues().isEmpty()) {
+      writer.entry("  ", "one of", COLUMN, String.join(", ", field.allowedValues()));
+    }
+    field.limits().ifPresent(limits -> writer.entry("  ", "limits", COLUMN, limits));
+    boolean mixed = fields.effects(field).size() > 1;
+    writer.entry(
+        "  ",
+        "on change",
+        COLUMN,
+        mixed ? "depends on the field, see below" : field.effect().description());
+    List<CrdField> inside = fields.children(field);
+    if (!inside.isEmpty()) {
+      writer.blank();
+      writer.table("  ", inside.stream().map(this::row).toList());
+    }
+  }
+
+  private List<String> row(CrdField one) {
+    boolean mixed = fields.effects(one).size() > 1;
+    return List.of(
+        name(one) + (one.required() ? " *" : ""),
+        one.type(),
+        mixed ? "varies" : one.effect().label());
+  }
+
+  private static String name(CrdField field) {
+    return field.path().substring(field.path().lastIndexOf('.') + 1);
+  }
+}

@@ -1,0 +1,153 @@
+package io.acko.adapters.cli.explain;
+
+import io.acko.domain.aerospike.parameter.ConfigParameter;
+import io.acko.domain.aerospike.parameter.ConfigSection;
+import io.acko.domain.aerospike.parameter.NameSuggestions;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.aerospike.parameter.RemovedParameter;
+import io.acko.domain.aerospike.parameter.ServerVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Finds Aerospike parameters by path suffix, across all known server versions. */
+final class ParameterIndex {
+  private static final String TYPED = "-";
+
+  private final TreeMap<ServerVersion, ParameterTable> tables = new TreeMap<>();
+
+  ParameterIndex() {
+    for (ServerVersion version : ParameterTable.versions()) {
+      tables.put(version, ParameterTable.of(version));
+    }
+  }
+
+  /** Returns the known server versions, oldest first. */
+  List<ServerVersion> versions() {
+    return List.copyOf(tables.keySet());
+  }
+
+  Optional<ConfigParameter> at(ServerVersion version, String context, String name) {
+    return Optional.ofNullable(tables.get(version))
+        .flatMap(table -> table.parameter(context, name));
+  }
+
+  /** Returns the parameters of any version whose path has this suffix, as {@code context/name}. */
+  SortedSet<String> matching(List<String> written) {
+    SortedSet<String> found = new TreeSet<>();
+    for (ParameterTable table : tables.values()) {
+      for (ConfigParameter one : table.parameters()) {
+        if (hasSuffix(path(one.context(), one.name()), written, table)) {
+          found.add(one.context() + "/" + one.name());
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Returns the newest version's sections whose path has this suffix. Plural names match too. */
+  List<ConfigSection> sections(List<String> written) {
+    ParameterTable newest = tables.lastEntry().getValue();
+    String last = written.getLast();
+    return newest.sections().stream()
+        .filter(
+            one ->
+                hasSuffix(path(one.context(), one.name()), written, newest)
+                    || (one.plural().equals(Optional.of(last))
+                        && hasSuffix(
+                            path(one.context(), one.name()),
+                            withLast(written, one.name()),
+                            newest)))
+        .toList();
+  }
+
+  /** Returns the newest version's parameters and then sections directly inside a context. */
+  List<String> inside(String context) {
+    ParameterTable newest = tables.lastEntry().getValue();
+    List<String> names = new ArrayList<>();
+    newest.parameters().stream()
+        .filter(one -> one.context().equals(context) && !one.isEnterpriseOnly())
+        .forEach(one -> names.add(one.name()));
+    newest.sections().stream()
+        .filter(one -> one.context().equals(context) && !one.isEnterpriseOnly())
+        .filter(one -> !one.name().matches("(storage-engine|index-type|sindex-type)-.*"))
+        .forEach(one -> names.add(one.name() + " {}"));
+    return names;
+  }
+
+  private static List<String> withLast(List<String> steps, String last) {
+    List<String> copy = new ArrayList<>(steps);
+    copy.set(copy.size() - 1, last);
+    return copy;
+  }
+
+  /** Returns the removed parameters whose path has this suffix. */
+  List<RemovedParameter> removed(List<String> written) {
+    ParameterTable newest = tables.lastEntry().getValue();
+    return newest.obsolete().stream()
+        .filter(one -> hasSuffix(path(one.context(), one.name()), written, newest))
+        .toList();
+  }
+
+  /** Returns similar names to suggest. */
+  List<String> similar(String name) {
+    SortedSet<String> names = new TreeSet<>();
+    tables.values().forEach(table -> table.parameters().forEach(one -> names.add(one.name())));
+    return NameSuggestions.nearest(name, names);
+  }
+
+  /** Returns the path in the spec, where repeated sections use their plural name. */
+  List<String> specPath(String context, String name) {
+    ParameterTable newest = tables.lastEntry().getValue();
+    List<String> steps = new ArrayList<>(List.of("spec", "aerospikeConfig"));
+    String above = "";
+    for (String part : context.isEmpty() ? List.<String>of() : List.of(context.split("/", -1))) {
+      Optional<String> plural = newest.section(above, part).flatMap(section -> section.plural());
+      steps.add(
+          plural
+              .map(many -> many + "[]")
+              .orElse(part.replaceFirst("^(storage-engine|index-type|sindex-type)-.*", "$1")));
+      above = above.isEmpty() ? part : above + "/" + part;
+    }
+    steps.add(name);
+    return steps;
+  }
+
+  private static List<String> path(String context, String name) {
+    List<String> steps = new ArrayList<>();
+    if (!context.isEmpty()) {
+      steps.addAll(List.of(context.split("/", -1)));
+    }
+    steps.add(name);
+    return steps;
+  }
+
+  private static boolean hasSuffix(List<String> path, List<String> written, ParameterTable table) {
+    int offset = path.size() - written.size();
+    if (offset < 0) {
+      return false;
+    }
+    for (int i = 0; i < written.size(); i++) {
+      String above = String.join("/", path.subList(0, offset + i));
+      boolean last = i == written.size() - 1;
+      if (!matchesSegment(path.get(offset + i), written.get(i), above, last, table)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean matchesSegment(
+      String step, String written, String above, boolean last, ParameterTable table) {
+    return step.equals(written)
+        || (!last
+            && (step.startsWith(written + TYPED)
+                || table
+                    .section(above, step)
+                    .flatMap(section -> section.plural())
+                    .equals(Optional.of(written))));
+  }
+}

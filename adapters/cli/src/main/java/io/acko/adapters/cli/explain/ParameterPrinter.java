@@ -1,0 +1,143 @@
+package io.acko.adapters.cli.explain;
+
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.aerospike.diff.ChangeImpact;
+import io.acko.domain.aerospike.parameter.ConfigParameter;
+import io.acko.domain.aerospike.parameter.ParameterDefault;
+import io.acko.domain.aerospike.parameter.ParameterFlag;
+import io.acko.domain.aerospike.parameter.ParameterMutability;
+import io.acko.domain.aerospike.parameter.ServerVersion;
+import io.acko.domain.aerospike.parameter.ValueType;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Prints the description of an Aerospike parameter, grouping server versions that agree. */
+final class ParameterPrinter {
+  private static final int COLUMN = 9;
+
+  private final ParameterIndex names;
+  private final String context;
+  private final String name;
+
+  /**
+   * @param place {@code context/name}
+   */
+  ParameterPrinter(ParameterIndex names, String place) {
+    this.names = names;
+    int slash = place.lastIndexOf('/');
+    this.context = place.substring(0, Math.max(0, slash));
+    this.name = place.substring(slash + 1);
+  }
+
+  void print(TextWriter writer) {
+    writer.line(String.join(".", names.specPath(context, name)));
+    writer.line("  an Aerospike parameter in " + (context.isEmpty() ? "the top level" : context));
+    byFacts()
+        .forEach(
+            (facts, versions) -> {
+              writer.blank();
+              writer.entry("  ", "versions", COLUMN, versions(versions));
+              facts.ifPresentOrElse(
+                  parameter -> print(writer, parameter),
+                  () ->
+                      writer.entry(
+                          "  ", "", COLUMN, "not supported; the server does not start with it"));
+            });
+  }
+
+  private Map<Optional<ConfigParameter>, List<ServerVersion>> byFacts() {
+    Map<Optional<ConfigParameter>, List<ServerVersion>> byFacts = new LinkedHashMap<>();
+    for (ServerVersion version : names.versions()) {
+      byFacts
+          .computeIfAbsent(names.at(version, context, name), _ -> new ArrayList<>())
+          .add(version);
+    }
+    return byFacts;
+  }
+
+  private String versions(List<ServerVersion> versions) {
+    List<String> texts =
+        versions.stream().map(version -> version.text().replaceFirst("\\.0$", "")).toList();
+    boolean newest = versions.contains(names.versions().getLast());
+    return String.join(", ", texts) + (newest ? " and later" : "");
+  }
+
+  private static void print(TextWriter writer, ConfigParameter parameter) {
+    String value = parameter.type().fix().replaceFirst("^(?i:write|use|specify) ", "");
+    String unit = parameter.type() instanceof ValueType.Seconds ? "" : unit(parameter.unit());
+    writer.entry("  ", "value", COLUMN, value + unit);
+    writer.entry("  ", "default", COLUMN, fallback(parameter));
+    writer.entry("  ", "on change", COLUMN, change(parameter));
+    parameter.since().ifPresent(since -> writer.entry("  ", "since", COLUMN, since.text()));
+    for (String remark : remarks(parameter)) {
+      writer.entry("  ", "note", COLUMN, remark);
+    }
+  }
+
+  private static String unit(String unit) {
+    return switch (unit) {
+      case "" -> "";
+      case "us" -> "; the default unit is microseconds";
+      case "s" -> "; the default unit is seconds";
+      case "ms" -> "; the default unit is milliseconds";
+      default -> "; the default unit is " + unit;
+    };
+  }
+
+  private static String fallback(ConfigParameter parameter) {
+    return switch (parameter.defaultValue()) {
+      case ParameterDefault.Literal(String text) -> text;
+      case ParameterDefault.Computed(String description) ->
+          "computed by the server: " + description;
+      case ParameterDefault.None _ -> "none";
+    };
+  }
+
+  static String change(ConfigParameter parameter) {
+    return switch (ChangeImpact.of(parameter, true)) {
+      case NONE -> "no effect on a running server";
+      case DYNAMIC -> live(parameter);
+      case RESTART -> "static: requires a rolling restart";
+      case NEW_VOLUME_OR_WIPE -> "data loss: servers restart without their existing data";
+      case FORBIDDEN -> "forbidden: nodes with different values form separate clusters";
+    };
+  }
+
+  private static String live(ConfigParameter parameter) {
+    String how =
+        parameter.mutability() == ParameterMutability.DYNAMIC_WITH_BACKING
+            ? "dynamic if the namespace is backed by files or devices, otherwise static"
+            : "dynamic: applied to running servers with set-config";
+    return how
+        + (parameter.is(ParameterFlag.UNANIMOUS)
+            ? ", on all nodes before any other step, because different values stall migrations"
+            : "")
+        + "; without spec.enableDynamicConfigUpdate: true it causes a rolling restart";
+  }
+
+  private static List<String> remarks(ConfigParameter parameter) {
+    List<String> remarks = new ArrayList<>();
+    if (parameter.isEnterpriseOnly()) {
+      remarks.add("Enterprise-only: Community Edition does not start with it");
+    }
+    if (parameter.is(ParameterFlag.REQUIRED)) {
+      remarks.add("required");
+    }
+    if (parameter.is(ParameterFlag.DEPRECATED)) {
+      remarks.add("deprecated");
+    }
+    if (parameter.is(ParameterFlag.NOT_ANY)) {
+      remarks.add("'any' is not a valid value");
+    }
+    if (parameter.mutability() == ParameterMutability.DYNAMIC_UNCHECKED) {
+      remarks.add("set-config does not check the range, so the operator does");
+    }
+    if (parameter.isRepeatable()) {
+      remarks.add("repeatable");
+    }
+    return remarks;
+  }
+}

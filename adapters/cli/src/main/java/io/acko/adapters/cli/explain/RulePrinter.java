@@ -1,0 +1,56 @@
+package io.acko.adapters.cli.explain;
+
+import java.util.List;
+import io.acko.adapters.ui.text.SpellingSuggestions;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.admission.rules.RuleCatalog;
+import io.acko.domain.admission.rules.ValidationRule;
+
+/** Prints the description of a validation rule. */
+final class RulePrinter {
+  private static final int COLUMN = 9;
+
+  private RulePrinter() {}
+
+  /** Prints every rule with this ID. Returns false if there is none. */
+  static boolean print(String id, TextWriter writer) {
+    List<ValidationRule> found =
+        RuleCatalog.ALL.stream().filter(rule -> rule.id().equals(id)).toList();
+    for (int i = 0; i < found.size(); i++) {
+      if (i > 0) {
+        writer.blank();
+      }
+      print(found.get(i), writer);
+    }
+    return !found.isEmpty();
+  }
+
+  static List<String> similar(String id) {
+    return SpellingSuggestions.closest(id, RuleCatalog.ALL.stream().map(ValidationRule::id).toList()).stream()
+        .toList();
+  }
+
+  private static void print(ValidationRule rule, TextWriter writer) {
+    writer.line(rule.id());
+    writer.line("  a validation rule");
+    writer.blank();
+    writer.entry("  ", "field", COLUMN, rule.path());
+    writer.entry("  ", "message", COLUMN, readable(rule.text().message()));
+    writer.entry("  ", "fix", COLUMN, readable(rule.text().fix()));
+    writer.entry(
+        "  ",
+        "severity",
+        COLUMN,
+        switch (rule.severity()) {
+          case ERROR ->
+              "error: the webhook rejects the change; without the webhook, reconciliation stops";
+          case ERROR_UNLESS_RUNNING -> "error for a new cluster, warning for a running one";
+          case WARNING -> "warning: the change is accepted";
+        });
+  }
+
+  /** Replaces the placeholders of a message with an ellipsis. */
+  private static String readable(String sentence) {
+    return sentence.replaceAll("(\\{})+", "…");
+  }
+}

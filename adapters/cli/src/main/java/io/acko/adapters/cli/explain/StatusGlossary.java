@@ -1,0 +1,60 @@
+package io.acko.adapters.cli.explain;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import io.acko.domain.breaker.BreakerOpenCause;
+import io.acko.domain.disruption.SafetyCheck;
+import io.acko.domain.status.ConditionType;
+
+/** The descriptions of condition types, phases and reasons, loaded from properties files. */
+final class StatusGlossary {
+  private final Properties meanings = new Properties();
+  private final SortedMap<String, String> kinds = new TreeMap<>();
+
+  StatusGlossary() {
+    read("words.properties", "a reason why a change is waiting");
+    read("reasons.properties", "a condition reason");
+    read("failures.properties", "a reason why a reconcile failed");
+    read("phases.properties", "a phase");
+    Arrays.stream(SafetyCheck.values())
+        .forEach(rule -> kinds.put(rule.reason(), "a reason why a disruption is blocked"));
+    Arrays.stream(BreakerOpenCause.values())
+        .forEach(cause -> kinds.put(cause.text(), "a reason why the circuit breaker is open"));
+    Arrays.stream(ConditionType.values()).forEach(type -> kinds.put(type.text(), "a condition"));
+  }
+
+  /** Loads a file. {@code kind} applies to the terms that no enum defines. */
+  private void read(String name, String kind) {
+    try (InputStream file = Objects.requireNonNull(StatusGlossary.class.getResourceAsStream(name))) {
+      meanings.load(new InputStreamReader(file, StandardCharsets.UTF_8));
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+    meanings
+        .stringPropertyNames()
+        .forEach(key -> kinds.putIfAbsent(key.substring(0, key.indexOf('.')), kind));
+  }
+
+  /** Returns the category of every term. */
+  SortedMap<String, String> kinds() {
+    return kinds;
+  }
+
+  /** Returns the meaning of a term, or an empty string if it has no entry. */
+  String meaning(String word) {
+    return meanings.getProperty(word + ".says", "");
+  }
+
+  /** Returns the recommended action for a term. */
+  String fix(String word) {
+    return meanings.getProperty(word + ".fix", "");
+  }
+}

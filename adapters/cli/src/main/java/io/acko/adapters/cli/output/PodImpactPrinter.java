@@ -1,0 +1,113 @@
+package io.acko.adapters.cli.output;
+
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.application.plan.ChangePreview;
+import io.acko.application.plan.ConfigChangeImpact;
+import io.acko.application.plan.PodImpact;
+import io.acko.domain.aerospike.diff.ChangeImpact;
+import io.acko.domain.aerospike.diff.ConfigChangeSet;
+import io.acko.domain.aerospike.diff.ParameterChange;
+import io.acko.domain.aerospike.diff.SetConfigCommand;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Prints the effect of a change on each pod and on the Aerospike configuration. */
+final class PodImpactPrinter {
+  private final ChangePreview preview;
+
+  PodImpactPrinter(ChangePreview preview) {
+    this.preview = preview;
+  }
+
+  void print(TextWriter writer) {
+    writer.blank();
+    writer.line("effect on pods");
+    Map<List<String>, List<String>> groups = new LinkedHashMap<>();
+    for (PodImpact pod : preview.pods()) {
+      List<String> what = new ArrayList<>(List.of(label(pod.action())));
+      what.addAll(pod.why());
+      groups.computeIfAbsent(what, _ -> new ArrayList<>()).add(pod.pod());
+    }
+    List<List<String>> rows = new ArrayList<>();
+    groups.forEach(
+        (what, pods) ->
+            rows.add(
+                List.of(
+                    what.getFirst(),
+                    String.join(" ", pods),
+                    String.join("; ", what.subList(1, what.size())))));
+    writer.table("  ", rows);
+    preview.configuration().forEach(one -> configuration(writer, one));
+  }
+
+  private void configuration(TextWriter writer, ConfigChangeImpact impact) {
+    writer.blank();
+    writer.line(
+        "configuration of rack " + impact.rack() + " (" + String.join(" ", impact.pods()) + ")");
+    impact
+        .change()
+        .ifPresentOrElse(
+            change -> change(writer, change),
+            () ->
+                writer.text(
+                    "  ",
+                    "the diff is unknown: these pods run neither the stored spec nor the last "
+                        + "applied one"));
+  }
+
+  private void change(TextWriter writer, ConfigChangeSet change) {
+    for (ParameterChange one : change.changes()) {
+      writer.item(
+          "  ", one.path() + ": " + difference(one) + ", " + label(one.impact()) + ": " + one.reason());
+    }
+    if (change.changes().isEmpty()) {
+      writer.line("  no effective change");
+    }
+    boolean sent = change.impact() == ChangeImpact.DYNAMIC && preview.isDynamic();
+    if (!change.commands().isEmpty()) {
+      writer.line(
+          sent
+              ? "  commands sent to each running Aerospike node, in order"
+              : change.impact() == ChangeImpact.DYNAMIC
+                  ? "  with spec.enableDynamicConfigUpdate: true, these commands would replace "
+                      + "the restart"
+                  : "  these changes are dynamic, but the others are not");
+      change.commands().stream()
+          .map(SetConfigCommand::text)
+          .forEach(text -> writer.line("    " + text));
+      change.followUpCommands().forEach(last -> writer.line("    then once: " + last.text()));
+    }
+  }
+
+  private static String difference(ParameterChange change) {
+    String before = change.before().orElse("(default)");
+    String after = change.after().orElse("(default)");
+    if (before.equals(ParameterChange.SECTION)) {
+      return "removed";
+    }
+    return after.equals(ParameterChange.SECTION) ? "added" : before + " → " + after;
+  }
+
+  private static String label(ChangeImpact kind) {
+    return switch (kind) {
+      case NONE -> "no effect";
+      case DYNAMIC -> "dynamic";
+      case RESTART -> "restart";
+      case NEW_VOLUME_OR_WIPE -> "LOSES DATA";
+      case FORBIDDEN -> "FORBIDDEN";
+    };
+  }
+
+  private static String label(PodImpact.Action fate) {
+    return switch (fate) {
+      case UNCHANGED -> "unchanged";
+      case CREATE -> "create";
+      case RECONFIGURE -> "reconfigure";
+      case HIBERNATE -> "stop";
+      case RESTART -> "restart";
+      case REMOVE -> "REMOVED";
+    };
+  }
+}

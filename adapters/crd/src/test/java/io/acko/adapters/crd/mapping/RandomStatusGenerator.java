@@ -1,0 +1,318 @@
+package io.acko.adapters.crd.mapping;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import io.acko.domain.breaker.BreakerOpenCause;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.breaker.CircuitBreakerState;
+import io.acko.domain.breaker.ClosedState;
+import io.acko.domain.breaker.HalfOpenState;
+import io.acko.domain.breaker.OpenState;
+import io.acko.domain.breaker.ReconcileInputHash;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonNumber;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.OperationKind;
+import io.acko.domain.spec.TemplateSnapshot;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.DynamicConfigRollout;
+import io.acko.domain.status.DynamicConfigStatus;
+import io.acko.domain.status.HibernationState;
+import io.acko.domain.status.LastRestart;
+import io.acko.domain.status.LostNode;
+import io.acko.domain.status.MigrationStatus;
+import io.acko.domain.status.OperationState;
+import io.acko.domain.status.OperatorState;
+import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.PodRestart;
+import io.acko.domain.status.PodStatus;
+import io.acko.domain.status.RestartReason;
+import io.acko.domain.status.ScaleDownProgress;
+import io.acko.domain.status.ScaleDownRollback;
+import io.acko.domain.status.StableClusterSnapshot;
+
+/** Generates random statuses and JSON documents from a seed. */
+final class RandomStatusGenerator {
+  private final Random random;
+
+  RandomStatusGenerator(long seed) {
+    random = new Random(seed);
+  }
+
+  ClusterStatus status() {
+    return new ClusterStatus(
+        maybe(() -> one(ClusterPhase.values())),
+        text(),
+        count(),
+        text(),
+        conditions(),
+        pods(),
+        random.nextLong(1_000_000_000_000L),
+        text(),
+        maybe(() -> map(2)),
+        maybe(() -> map(3)),
+        text(),
+        maybe(this::time),
+        maybe(this::count),
+        maybe(() -> new MigrationStatus(random.nextBoolean(), count(), time())),
+        count(),
+        text(),
+        new CircuitBreaker(state(), new ReconcileInputHash(text()), count()),
+        some(this::text).toList(),
+        operatorState(),
+        maybe(this::templateSnapshot),
+        maybe(this::text),
+        some(() -> new PodRestart(time(), text(), new Uid(text()), text())).toList());
+  }
+
+  /** Uses only fields that are valid in a template. */
+  private TemplateSnapshot templateSnapshot() {
+    return new TemplateSnapshot(
+        "t-" + count(),
+        text(),
+        time(),
+        random.nextBoolean(),
+        JsonObject.build().put("size", count()).put("image", text()).build());
+  }
+
+  private OperatorState operatorState() {
+    TreeMap<String, LostNode> lost = new TreeMap<>();
+    some(this::text).forEach(name -> lost.put(name, new LostNode(new Uid(text()), text(), time())));
+    return new OperatorState(
+        new DisruptionState(
+            maybe(() -> new StableClusterSnapshot(text(), uids(), time())),
+            lost,
+            maybe(this::pendingDisruption),
+            maybe(
+                () ->
+                    new ScaleDownProgress(
+                        scaleDown(), uids(), random.nextBoolean(), text(), time())),
+            maybe(
+                () ->
+                    new ScaleDownRollback(
+                        text(), count(), text(), random.nextLong(1_000_000_000_000L))),
+            some(this::pendingDisruption).toList()),
+        maybe(this::rollout),
+        maybe(this::operation),
+        maybe(
+            () ->
+                new HibernationState(
+                    new TreeMap<>(Map.of("demo-" + count(), count())), uids(), time())));
+  }
+
+  private PendingDisruption pendingDisruption() {
+    return new PendingDisruption(disruptionType(), uids(), random.nextBoolean(), text(), time());
+  }
+
+  private OperationState operation() {
+    return new OperationState(
+        "run-" + count(),
+        one(OperationKind.values()),
+        one(OperationState.Stage.values()),
+        uids(),
+        new TreeSet<>(some(this::text).toList()),
+        new TreeSet<>(some(this::text).toList()),
+        text());
+  }
+
+  private DynamicConfigRollout rollout() {
+    TreeMap<String, SortedMap<String, String>> before = new TreeMap<>();
+    some(this::text)
+        .forEach(
+            _ ->
+                before.put(
+                    "demo-0-" + count(),
+                    new TreeMap<>(Map.of("set-config:context=service;" + count() + "=", text()))));
+    return new DynamicConfigRollout(
+        text(),
+        one(DynamicConfigRollout.Stage.values()),
+        count(),
+        uids(),
+        texts(),
+        before,
+        texts(),
+        time());
+  }
+
+  private DisruptionType disruptionType() {
+    return one(
+        new DisruptionType.Restart(one(RestartReason.values())),
+        new DisruptionType.Repair(one(RestartReason.values())),
+        scaleDown(),
+        new DisruptionType.Hibernation());
+  }
+
+  private DisruptionType.ScaleDown scaleDown() {
+    TreeMap<String, Long> records = new TreeMap<>();
+    some(this::text).forEach(name -> records.put(name, random.nextLong(1_000_000_000_000L)));
+    return new DisruptionType.ScaleDown(text(), count(), records);
+  }
+
+  private TreeMap<String, String> texts() {
+    TreeMap<String, String> texts = new TreeMap<>();
+    some(this::text).forEach(name -> texts.put(name, text()));
+    return texts;
+  }
+
+  private TreeMap<String, Uid> uids() {
+    TreeMap<String, Uid> uids = new TreeMap<>();
+    some(this::text).forEach(name -> uids.put(name, new Uid(text())));
+    return uids;
+  }
+
+  /** Returns an arbitrary JSON value. */
+  JsonValue value(int depth) {
+    return switch (random.nextInt(depth > 0 ? 8 : 6)) {
+      case 0 -> JsonNull.NULL;
+      case 1 -> JsonValue.of(random.nextBoolean());
+      case 2 -> JsonValue.of(text());
+      case 3 -> number();
+      case 4 ->
+          JsonValue.of(one("true", "-1", "99999999999999999999", "2026-02-31T00:00:00Z", "Open"));
+      case 5 -> one(JsonObject.EMPTY, JsonArray.EMPTY);
+      case 6 -> map(depth - 1);
+      default -> JsonArray.of(some(() -> value(depth - 1)).toList());
+    };
+  }
+
+  JsonObject map(int depth) {
+    TreeMap<String, JsonValue> entries = new TreeMap<>();
+    some(this::text).forEach(name -> entries.put(name, value(depth)));
+    return new JsonObject(entries);
+  }
+
+  /** Returns an object that uses these field names at every level, with arbitrary values. */
+  JsonObject mapOf(List<String> names, int depth) {
+    TreeMap<String, JsonValue> entries = new TreeMap<>();
+    for (String name : names) {
+      if (random.nextInt(names.size()) < 12) {
+        entries.put(
+            name,
+            switch (random.nextInt(depth > 0 ? 4 : 1)) {
+              case 1 -> mapOf(names, depth - 1);
+              case 2 -> JsonArray.of(mapOf(names, depth - 1), value(1));
+              default -> value(1);
+            });
+      }
+    }
+    return new JsonObject(entries);
+  }
+
+  private JsonNumber number() {
+    return new JsonNumber(
+        switch (random.nextInt(4)) {
+          case 0 -> BigDecimal.valueOf(random.nextInt());
+          case 1 -> BigDecimal.valueOf(random.nextLong());
+          case 2 -> new BigDecimal(new BigInteger(100, random));
+          default -> BigDecimal.valueOf(random.nextInt(), random.nextInt(30) - 10);
+        });
+  }
+
+  private CircuitBreakerState state() {
+    OpenState open =
+        new OpenState(
+            one(BreakerOpenCause.values()),
+            one(FailureReason.values()),
+            text(),
+            time(),
+            time(),
+            count(),
+            count());
+    return switch (random.nextInt(4)) {
+      case 0 -> ClosedState.CLEAN;
+      case 1 -> ClosedState.after(count(), maybe(this::time), reasons(), text());
+      case 2 -> open;
+      default -> new HalfOpenState(open);
+    };
+  }
+
+  private EnumSet<FailureReason> reasons() {
+    EnumSet<FailureReason> reasons = EnumSet.noneOf(FailureReason.class);
+    some(() -> one(FailureReason.values())).forEach(reasons::add);
+    return reasons;
+  }
+
+  private TreeMap<ConditionType, Condition> conditions() {
+    TreeMap<ConditionType, Condition> conditions = new TreeMap<>();
+    for (ConditionType type : ConditionType.values()) {
+      if (random.nextBoolean()) {
+        Condition.Status truth = one(Condition.Status.values());
+        String reason = one("AllPodsReady", "A", "Waiting_for:x", "UserRequested");
+        conditions.put(type, new Condition(type, truth, reason, text(), count(), time()));
+      }
+    }
+    return conditions;
+  }
+
+  private TreeMap<String, PodStatus> pods() {
+    TreeMap<String, PodStatus> pods = new TreeMap<>();
+    some(this::text).forEach(name -> pods.put(name, pod()));
+    return pods;
+  }
+
+  private PodStatus pod() {
+    return new PodStatus(
+        text(),
+        text(),
+        text(),
+        count(),
+        count(),
+        count(),
+        random.nextBoolean(),
+        text(),
+        text(),
+        maybe(() -> one(DynamicConfigStatus.values())),
+        random.nextBoolean(),
+        maybe(this::time),
+        maybe(() -> new LastRestart(one(RestartReason.values()), time())),
+        maybe(this::text),
+        maybe(this::text),
+        some(this::text).toList(),
+        maybe(() -> random.nextLong(1_000_000_000_000L)));
+  }
+
+  private String text() {
+    return one("", "a", "b-0", "1", "true", "null", "a\"b\\c\n", "데이터", "\uD83D\uDE00", "x: {y}");
+  }
+
+  private int count() {
+    return random.nextInt(5) == 0 ? 0 : random.nextInt(1_000_000_000);
+  }
+
+  private Instant time() {
+    return Instant.ofEpochSecond(random.nextInt(), one(0, 0, 5_000_000, 123_456_789));
+  }
+
+  private <T> Stream<T> some(Supplier<T> supplier) {
+    return Stream.generate(supplier).limit(random.nextInt(4));
+  }
+
+  private <T> Optional<T> maybe(Supplier<T> supplier) {
+    return random.nextBoolean() ? Optional.of(supplier.get()) : Optional.empty();
+  }
+
+  @SafeVarargs
+  private <T> T one(T... choices) {
+    return choices[random.nextInt(choices.length)];
+  }
+}

@@ -1,0 +1,97 @@
+package io.acko.adapters.kubernetes.client;
+
+import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
+import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
+import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterKey;
+
+/** Sends uncached GET requests and converts errors to messages for the user. */
+public final class UncachedReader {
+  private static final int FORBIDDEN = 403;
+  private static final int NOT_FOUND = 404;
+
+  private final RestClient api;
+  private final KubernetesFailureMapper mapper;
+
+  public UncachedReader(RestClient api, KubernetesFailureMapper mapper) {
+    this.api = api;
+    this.mapper = mapper;
+  }
+
+  /** Reads an AerospikeCluster. */
+  public ReadResult<JsonObject> cluster(ClusterKey key) {
+    return object(ApiPath.of(key), "AerospikeClusters");
+  }
+
+  /**
+   * Reads an object.
+   *
+   * @param kinds the plural kind, for the message if its CRD is not installed
+   */
+  public ReadResult<JsonObject> object(ApiPath path, String kinds) {
+    return switch (get(path)) {
+      case Accepted(JsonObject body) -> new ReadResult.Found<>(stripped(body));
+      case Rejected rejected when rejected.code() == NOT_FOUND && namesAnObject(rejected) ->
+          new ReadResult.NotFound<>();
+      case Rejected rejected when rejected.code() == NOT_FOUND ->
+          new ReadResult.Unknown<>(
+              "the API server does not serve "
+                  + kinds
+                  + "; install the CRDs with: acko crds | kubectl apply --server-side -f -");
+      case Rejected rejected -> new ReadResult.Unknown<>(describe(rejected));
+      case NoResponse unanswered -> new ReadResult.Unknown<>(describe(unanswered));
+    };
+  }
+
+  /** Reads a list. */
+  public Reading<JsonObject> list(ApiPath path) {
+    return switch (get(path)) {
+      case Accepted(JsonObject body) -> new Reading.Known<>(body);
+      case Rejected rejected -> new Reading.Unknown<>(describe(rejected));
+      case NoResponse unanswered -> new Reading.Unknown<>(describe(unanswered));
+    };
+  }
+
+  /** Reads a list; an optional kind that is not served or is forbidden is not found. */
+  public ReadResult<JsonObject> listOfKind(ApiPath path, boolean optional) {
+    return switch (get(path)) {
+      case Accepted(JsonObject body) -> new ReadResult.Found<>(body);
+      case Rejected rejected
+          when optional && (rejected.code() == NOT_FOUND || rejected.code() == FORBIDDEN) ->
+          new ReadResult.NotFound<>();
+      case Rejected rejected -> new ReadResult.Unknown<>(describe(rejected));
+      case NoResponse unanswered -> new ReadResult.Unknown<>(describe(unanswered));
+    };
+  }
+
+  /** Removes the managed fields, which are about half of an object's size. */
+  public static JsonObject stripped(JsonObject object) {
+    return object.with("metadata", object.map("metadata").without("managedFields"));
+  }
+
+  private ApiResponse get(ApiPath path) {
+    try {
+      return api.get(path);
+    } catch (RuntimeException e) {
+      return new NoResponse(e);
+    }
+  }
+
+  private static boolean namesAnObject(Rejected rejected) {
+    return rejected.status().text("details", "name").filter(name -> !name.isEmpty()).isPresent();
+  }
+
+  private static String describe(Rejected rejected) {
+    String message = rejected.message();
+    return rejected.code() == FORBIDDEN
+        ? message + "; grant the RBAC permission to read it"
+        : message;
+  }
+
+  private String describe(NoResponse unanswered) {
+    return "the API server is unreachable: " + mapper.failure(unanswered.cause()).message();
+  }
+}

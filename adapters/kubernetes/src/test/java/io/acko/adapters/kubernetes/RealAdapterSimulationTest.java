@@ -1,0 +1,89 @@
+package io.acko.adapters.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.scenario.Scenario;
+import io.acko.adapters.simulation.scenario.Simulation;
+import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.adapters.simulation.scenario.SimulationResult;
+import io.acko.adapters.testkit.apiclient.QueuedExecutor;
+import io.acko.adapters.testkit.apiclient.SimulatedHttp;
+import io.acko.adapters.testkit.apiserver.ApiRequestHandler;
+import io.acko.adapters.testkit.apiserver.WatchStreams;
+
+/**
+ * Runs the simulation with the real Kubernetes adapter, including informers, serialization, patches
+ * and failure mapping.
+ */
+class RealAdapterSimulationTest {
+  private static final int SEEDS = Integer.getInteger("wire.seeds", 12);
+
+  static List<Long> seeds() {
+    return Optional.ofNullable(Long.getLong("seed"))
+        .map(List::of)
+        .orElse(LongStream.rangeClosed(1, SEEDS).boxed().toList());
+  }
+
+  @Test
+  void basicWorkloadMatchesSimulatedAdapter() {
+    SimulationResult wire = Simulation.run(Scenario.basic().with(RealAdapterSimulationTest::fairly));
+    assertThat(wire.violations()).as(wire.text()).isEmpty();
+    assertThat(plain(wire)).isEqualTo(plain(Simulation.run(Scenario.basic())));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void oraclesPassUnderTransportFaults(long seed) {
+    SimulationResult wire = Simulation.run(Scenario.of(seed).with(RealAdapterSimulationTest::roughly));
+    assertThat(wire.violations()).as(wire.text()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void losesNoAcknowledgedWrite(long seed) {
+    SimulationResult wire = Simulation.run(Scenario.durability(seed).with(RealAdapterSimulationTest::roughly));
+
+    assertThat(wire.violations()).as(wire.text()).isEmpty();
+  }
+
+  private static void fairly(SimulationEnvironment stage) {
+    connect(stage, streamsOf(stage), false);
+  }
+
+  private static void roughly(SimulationEnvironment stage) {
+    connect(stage, streamsOf(stage), true);
+  }
+
+  private static WatchStreams streamsOf(SimulationEnvironment stage) {
+    return new WatchStreams(stage.engine(), stage.kubernetes().store());
+  }
+
+  private static void connect(SimulationEnvironment stage, WatchStreams streams, boolean rough) {
+    QueuedExecutor strand = new QueuedExecutor();
+    ApiRequestHandler desk =
+        new ApiRequestHandler(
+            stage.kubernetes().store(), StoreWriter.OPERATOR, stage.kubernetes().api()::write);
+    SimulatedHttp way = new SimulatedHttp(desk, streams, strand);
+    if (rough) {
+      way.setFaults(new RandomTransportFaults(stage.engine(), streams));
+    }
+    stage.engine().afterEachEvent(way::settle);
+    stage.operator().setConnector(onChange -> new WirePorts(way, stage.engine().clock(), onChange));
+  }
+
+  /** Removes UIDs, which differ between runs, and empty fields, which are not sent. */
+  private static List<String> plain(SimulationResult outcome) {
+    return outcome.endState().stream()
+        .map(line -> line.replaceAll("\"uid\":\"[0-9a-f-]+\"", "\"uid\""))
+        .map(line -> line.replace("\"annotations\":{},", ""))
+        .toList();
+  }
+}

@@ -1,0 +1,93 @@
+package io.acko.adapters.observability.metrics;
+
+import io.acko.adapters.observability.metrics.WorkQueueStats.QueueSnapshot;
+import io.acko.application.port.runtime.CertificateMetrics.Validity;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import io.acko.domain.Clusters;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.spec.ClusterSpec;
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Reconciles a stable three-node cluster and scrapes the metrics once per simulated minute. */
+final class OperatorMetricsFixture {
+  private final PrometheusRegistry registry = new PrometheusRegistry();
+  private final MetricsListener listener = new MetricsListener(registry);
+  private final TestCluster world = TestCluster.stable(3);
+
+  OperatorMetricsFixture() {
+    ProcessGauges.register(
+        registry, () -> new QueueSnapshot(1, 0, 0, Duration.ZERO, Duration.ZERO), () -> true, "1.0.0");
+    WatchGauges.register(registry, () -> new TreeMap<>(Map.of("Pod", Duration.ofSeconds(20))));
+    RequestCounters.register(
+        registry,
+        row -> {
+          row.accept("get", "pods", "200", 1000);
+          row.accept("patch", "services", "403", 0);
+          row.accept("list", "pods", "500", 0);
+        });
+    new CertificateGauges(registry)
+        .report(
+            new TreeMap<>(
+                Map.of(
+                    "serving",
+                    new Validity(Clusters.NOON, Clusters.NOON.plus(Duration.ofDays(300))))));
+    initializeCounters();
+  }
+
+  /** Fails and recovers once, so that every counter exists. */
+  private void initializeCounters() {
+    ClusterSpec good = world.spec();
+    JsonObject xdr = Clusters.config().with("xdr", JsonObject.EMPTY);
+    world.withSpec(ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", xdr)));
+    pass();
+    world.withSpec(good);
+    for (int i = 0; i < 5; i++) {
+      world.later(Duration.ofSeconds(60));
+      pass();
+    }
+  }
+
+  /** Reconciles, returns the scrape and advances the clock by one minute. */
+  String next() {
+    pass();
+    String text = scrape();
+    world.later(ScrapeRecording.SCRAPE_INTERVAL);
+    return text;
+  }
+
+  private void pass() {
+    ReconcileDecision decision = world.reconcile();
+    listener.onReconciled(
+        new ReconcileReport(
+            Clusters.KEY,
+            Optional.of(decision),
+            List.of(),
+            Optional.of(world.lastResult()),
+            Optional.empty(),
+            "",
+            Duration.ofMillis(20),
+            List.of()));
+  }
+
+  private String scrape() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try {
+      PrometheusTextFormatWriter.builder().build().write(bytes, registry.scrape());
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    return bytes.toString(StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,122 @@
+package io.acko.adapters.simulation.aerospike.info;
+
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.server.ClusterView;
+import io.acko.adapters.simulation.aerospike.server.Mesh;
+import io.acko.adapters.simulation.aerospike.server.Server;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Info commands for node and namespace statistics. */
+final class StatisticsCommands {
+  private static final StatisticsTemplate STATISTICS =
+      StatisticsTemplate.measured(
+          "statistics.txt",
+          Set.of(
+              "failed_best_practices",
+              "cluster_size",
+              "cluster_key",
+              "cluster_generation",
+              "cluster_principal",
+              "paxos_principal",
+              "cluster_integrity",
+              "cluster_is_member",
+              "cluster_duplicate_nodes",
+              "cluster_clock_skew_ms",
+              "uptime",
+              "objects",
+              "client_connections",
+              "client_connections_opened",
+              "client_connections_closed",
+              "info_complete",
+              "time_since_rebalance",
+              "migrate_allowed",
+              "migrate_partitions_remaining"));
+  private static final long MILLIS = 1_000;
+
+  private final Mesh mesh;
+  private final Server server;
+  private final Connections connections;
+  private final String failsBestPractices;
+  private final TreeMap<String, NamespaceReport> namespaces = new TreeMap<>();
+
+  StatisticsCommands(Mesh mesh, Server server, Connections connections) {
+    this.mesh = mesh;
+    this.server = server;
+    this.connections = connections;
+    this.failsBestPractices =
+        Boolean.toString(
+            !server.startParameters().conf().failedBestPractices(server.startParameters().host()).isEmpty());
+  }
+
+  void addTo(Commands commands) {
+    commands
+        .add("statistics", _ -> statistics())
+        .add("namespace", command -> namespace(command.word(0)))
+        .constant("get-stats", "");
+  }
+
+  private String statistics() {
+    ClusterView standing = server.clusterView();
+    Map<String, String> live = new TreeMap<>();
+    live.put("failed_best_practices", failsBestPractices);
+    live.put("cluster_size", Integer.toString(standing.size()));
+    live.put("cluster_key", standing.key());
+    live.put("cluster_generation", Integer.toString(standing.clusterGeneration()));
+    live.put("cluster_principal", standing.principal());
+    live.put("paxos_principal", standing.principal());
+    live.put("cluster_integrity", Boolean.toString(standing.hasIntegrity()));
+    live.put("cluster_is_member", Boolean.toString(standing.isMember()));
+    live.put("cluster_duplicate_nodes", duplicates(standing));
+    live.put("cluster_clock_skew_ms", Long.toString(Math.abs(server.clock(now()) - now())));
+    live.put("uptime", Long.toString((now() - server.started()) / MILLIS));
+    live.put("objects", Integer.toString(objects()));
+    live.put("client_connections", Long.toString(connections.open()));
+    live.put("client_connections_opened", Long.toString(connections.opened()));
+    live.put("client_connections_closed", Long.toString(connections.closed()));
+    live.put("info_complete", Long.toString(connections.requests()));
+    live.put("time_since_rebalance", Long.toString(sinceRebalance(standing)));
+    live.put("migrate_allowed", Boolean.toString(standing.migrateAllowed()));
+    live.put("migrate_partitions_remaining", Integer.toString(remaining(standing)));
+    return STATISTICS.with(live);
+  }
+
+  private static String duplicates(ClusterView standing) {
+    return standing.duplicates().isEmpty()
+        ? "null"
+        : standing.duplicates().stream().map(Object::toString).collect(Collectors.joining(","));
+  }
+
+  private int objects() {
+    return server.namespaces().stream().mapToInt(shelf -> shelf.objects().all()).sum();
+  }
+
+  private long sinceRebalance(ClusterView standing) {
+    return standing.rebalances() == 0 ? 0 : (now() - standing.rebalancedAt()) / MILLIS;
+  }
+
+  /** Reports 0 while migrations are not allowed, even if some are due. */
+  private int remaining(ClusterView standing) {
+    return standing.migrateAllowed()
+        ? server.namespaces().stream().mapToInt(shelf -> shelf.counters().remaining()).sum()
+        : 0;
+  }
+
+  private long now() {
+    return mesh.time().now();
+  }
+
+  /** An unknown namespace has its own error format. */
+  private String namespace(String name) {
+    return server
+        .shelf(name)
+        .map(
+            (NodeNamespace shelf) ->
+                namespaces
+                    .computeIfAbsent(name, _ -> new NamespaceReport(server, shelf))
+                    .text(now()))
+        .orElse("type=unknown");
+  }
+}

@@ -1,0 +1,40 @@
+package io.acko.adapters.simulation.command;
+
+import java.util.Locale;
+import io.acko.adapters.simulation.scenario.Scenario;
+import io.acko.adapters.simulation.scenario.seedrun.ProfileMix;
+
+/** The values of {@code acko simulate --profile}. */
+public enum SimulationProfile {
+  /** Client writes with one Aerospike node failing at a time. No write may be lost. */
+  DURABILITY,
+  /** Random user actions and a random subset of all fault types. */
+  SWARM,
+  /** A one-minute version of {@link #SWARM}. */
+  SHORT,
+  /** {@link #SWARM} with client writes. Several Aerospike nodes may fail at once. */
+  CHAOS,
+  /** Random valid and invalid spec changes. */
+  SPEC_FUZZ,
+  /** A fixed sequence of changes without faults. */
+  BASIC,
+  /** The mix of profiles that the build runs. */
+  MIXED;
+
+  Scenario scenario(long seed) {
+    return switch (this) {
+      case DURABILITY -> Scenario.durability(seed);
+      case SWARM -> Scenario.of(seed);
+      case SHORT -> Scenario.shortSwarm(seed);
+      case CHAOS -> Scenario.chaos(seed);
+      case SPEC_FUZZ -> Scenario.specFuzz(seed);
+      case BASIC -> Scenario.basic(seed);
+      case MIXED -> ProfileMix.of(seed);
+    };
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,131 @@
+package io.acko.adapters.simulation.scenario.demo;
+
+import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.operator.OperatorProcess;
+import io.acko.adapters.simulation.operator.OperatorWiring;
+import io.acko.adapters.simulation.operator.SimulatedLease;
+import io.acko.adapters.simulation.operator.SimulatedOperator;
+import io.acko.adapters.simulation.scenario.timeline.EventLog;
+import io.acko.adapters.simulation.scenario.timeline.EventLogRecorder;
+import io.acko.domain.breaker.OpenState;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
+
+/** Simulates a user's cluster without faults, to preview a change for {@code acko plan}. */
+public final class PlanSimulation {
+  private static final Duration TIMEOUT = Duration.ofHours(4);
+
+  /** Longer than any retry or delay in a fault-free run. */
+  private static final Duration QUIET = Duration.ofMinutes(5);
+
+  private final ClusterKey cluster;
+  private final SimulationEngine world;
+  private final SimulatedKubernetes kubernetes;
+  private final SimulatedAerospike aerospike;
+  private final SimulatedOperator operator;
+  private final EventLogRecorder recorder;
+
+  public PlanSimulation(ClusterKey cluster, long seed) {
+    this(cluster, seed, OperatorWiring.DIRECT);
+  }
+
+  public PlanSimulation(ClusterKey cluster, long seed, OperatorWiring wiring) {
+    this.cluster = cluster;
+    world = new SimulationEngine(new Seed(seed));
+    kubernetes = new SimulatedKubernetes(world);
+    aerospike = new SimulatedAerospike(world, kubernetes.store());
+    kubernetes.setStartupCheck(aerospike::startupFailure);
+    recorder = new EventLogRecorder(world, kubernetes.store(), cluster);
+    kubernetes.store().listen(recorder);
+    operator = new SimulatedOperator(world, kubernetes, aerospike);
+    operator.addListener(recorder);
+    operator.setWiring(wiring);
+    operator.start();
+  }
+
+  public void template(String name, JsonObject spec) {
+    ObjectKey key = new ObjectKey(Kinds.TEMPLATE, "", name);
+    var _ = kubernetes.store().create(StoreWriter.USER, key, key.with(spec));
+  }
+
+  /** Creates the cluster and returns the resulting events. */
+  public EventLog create(JsonObject spec) {
+    ObjectKey key = ObjectKey.of(cluster);
+    return after(
+        () -> {
+          var _ = kubernetes.store().create(StoreWriter.USER, key, key.with(spec));
+        });
+  }
+
+  /** Replaces the spec and returns the resulting events. */
+  public EventLog change(JsonObject spec) {
+    return after(
+        () -> {
+          var _ =
+              kubernetes
+                  .store()
+                  .edit(
+                      StoreWriter.USER,
+                      ObjectKey.of(cluster),
+                      WriteCondition.ANY,
+                      whole -> whole.with("spec", spec));
+        });
+  }
+
+  public ClusterStatus status() {
+    return stored().map(StoredObject::clusterStatus).orElse(ClusterStatus.NONE);
+  }
+
+  /** Whether the current generation has reached the Completed phase. */
+  public boolean isComplete() {
+    ClusterStatus status = status();
+    return status.phase().equals(Optional.of(ClusterPhase.COMPLETED))
+        && status.observedGeneration() == stored().map(StoredObject::generation).orElse(-1L);
+  }
+
+  /** Returns ports with synced caches, for reading the simulated cluster. */
+  public OperatorProcess readOnlyPorts() {
+    OperatorProcess process =
+        new OperatorProcess(world, kubernetes, aerospike, new SimulatedLease(), _ -> {});
+    world.run(Duration.ofSeconds(1));
+    return process;
+  }
+
+  private EventLog after(Runnable action) {
+    int known = recorder.entries().size();
+    long calls = kubernetes.api().calls();
+    Duration begin = world.clock().elapsed();
+    action.run();
+    var _ = world.runUntil(() -> isOver(begin), TIMEOUT);
+    List<Entry> entries =
+        recorder.entries().stream().skip(known).map(entry -> entry.since(begin)).toList();
+    Duration end = entries.isEmpty() ? Duration.ZERO : entries.getLast().at();
+    return new EventLog(entries, kubernetes.api().calls() - calls, end);
+  }
+
+  private boolean isOver(Duration begin) {
+    List<Entry> entries = recorder.entries();
+    Duration last = entries.isEmpty() ? begin : entries.getLast().at();
+    Duration latest = last.compareTo(begin) > 0 ? last : begin;
+    boolean quiet = world.clock().elapsed().minus(latest).compareTo(QUIET) >= 0;
+    return quiet || isComplete() || status().breaker().state() instanceof OpenState;
+  }
+
+  private Optional<StoredObject> stored() {
+    return kubernetes.store().get(ObjectKey.of(cluster));
+  }
+}

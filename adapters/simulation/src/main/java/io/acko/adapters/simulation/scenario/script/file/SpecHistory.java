@@ -1,0 +1,146 @@
+package io.acko.adapters.simulation.scenario.script.file;
+
+import io.acko.adapters.crd.mapping.JsonPatches;
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.simulation.scenario.script.ScriptAction;
+import io.acko.adapters.ui.file.ValidationResult;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ClusterKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Applies a scenario's spec changes in order and validates each result as the webhook would. */
+final class SpecHistory {
+  private static final int MAX_CHANGES_SHOWN = 3;
+
+  private static final String NAMESPACE = "default";
+
+  private final ClusterLoader clusters;
+  private final boolean webhook;
+  private final List<String> errors;
+  private final ClusterKey key;
+  private JsonObject current;
+
+  private SpecHistory(ClusterLoader clusters, boolean webhook, List<String> errors, ParsedResource first) {
+    this.clusters = clusters;
+    this.webhook = webhook;
+    this.errors = errors;
+    String namespace = first.namespace().isEmpty() ? NAMESPACE : first.namespace();
+    key = new ClusterKey(namespace, first.name());
+    judge(first, Optional.empty());
+    current = clusters.withDefaults(first, Optional.empty());
+    refuse(
+        first,
+        "templateRef",
+        "templates are not supported in scenarios",
+        "copy the template's values into the spec");
+    if (current.map("spec").text("paused").equals(Optional.of("true"))) {
+      refuse(first, "paused", "a paused cluster never becomes ready", "use `do: pause` later");
+    }
+  }
+
+  static SpecHistory of(
+      ParsedResource first, ClusterLoader clusters, boolean webhook, List<String> errors) {
+    return new SpecHistory(clusters, webhook, errors, first);
+  }
+
+  private void refuse(ParsedResource given, String field, String why, String fix) {
+    String path = "spec." + field;
+    if (current.map("spec").get(field).isPresent()) {
+      errors.add(given.location(path) + ": " + path + ": " + why + "; " + fix);
+    }
+  }
+
+  ClusterKey key() {
+    return key;
+  }
+
+  JsonObject spec() {
+    return current.map("spec");
+  }
+
+  /** Whether the name could belong to a pod of this cluster. */
+  boolean canHavePod(String name) {
+    return name.startsWith(key.name() + "-");
+  }
+
+  /** Returns an example pod name for error messages. */
+  String aPod() {
+    return key.name() + "-0-1";
+  }
+
+  /** Applies a merge patch to the current spec. */
+  Optional<ScriptAction> changed(ScriptValue part) {
+    if (!part.isObject("use {spec: {...}} with the fields to change")) {
+      return Optional.empty();
+    }
+    part.allowFields(List.of("spec"));
+    JsonObject patch = part.value().asMap();
+    JsonObject patched = JsonPatches.merge(current, patch);
+    return next(part.file().nested(part.path(), patched), summary(patch));
+  }
+
+  /** Describes the first few changes of a merge patch. */
+  private static String summary(JsonObject patch) {
+    List<String> changes = changes("", patch).toList();
+    int more = changes.size() - MAX_CHANGES_SHOWN;
+    return "changes "
+        + changes.stream().limit(MAX_CHANGES_SHOWN).collect(Collectors.joining(", "))
+        + (more > 0 ? " and " + more + " more" : "");
+  }
+
+  private static Stream<String> changes(String path, JsonValue value) {
+    return value instanceof JsonObject map
+        ? map.entries().entrySet().stream()
+            .flatMap(
+                entry ->
+                    changes(
+                        path.isEmpty() ? entry.getKey() : path + "." + entry.getKey(),
+                        entry.getValue()))
+        : Stream.of(path + value.asText().map(text -> " to " + text).orElse(""));
+  }
+
+  /** Replaces the cluster with one of the same name from a different file. */
+  Optional<ScriptAction> replaced(ScriptValue part) {
+    Optional<ParsedResource> given = part.cluster(clusters, "use a file name");
+    if (given.filter(one -> !one.name().equals(key.name())).isPresent()) {
+      part.error(
+          "defines the cluster '" + given.get().name() + "'", "rename it to '" + key.name() + "'");
+      return Optional.empty();
+    }
+    return given.flatMap(one -> next(one, "applies " + part.value().asText().orElse("")));
+  }
+
+  Optional<ScriptAction> paused(ScriptValue part, boolean paused) {
+    JsonObject next = current.with("spec", spec().with("paused", JsonValue.of(paused)));
+    return next(
+        part.file().nested(part.path(), next), paused ? "pauses the cluster" : "resumes the cluster");
+  }
+
+  private Optional<ScriptAction> next(ParsedResource given, String words) {
+    judge(given, Optional.of(current));
+    current = clusters.withDefaults(given, Optional.of(current));
+    return Optional.of(new ScriptAction.Apply(spec(), words));
+  }
+
+  private void judge(ParsedResource given, Optional<JsonObject> before) {
+    for (ValidationResult.Problem remark : clusters.validate(given, before).problems()) {
+      if (remark.isError() && webhook) {
+        errors.add(
+            given.location(remark.path())
+                + ": "
+                + remark.path()
+                + " "
+                + remark.message()
+                + " ["
+                + remark.rule()
+                + "]; "
+                + remark.fix()
+                + " (set `webhook: false` to simulate it without the webhook)");
+      }
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package io.acko.adapters.simulation.scenario.seedrun;
+
+import io.acko.adapters.simulation.oracle.OracleViolation;
+import io.acko.adapters.simulation.scenario.CounterfactualRun;
+import io.acko.adapters.simulation.scenario.Scenario;
+import io.acko.adapters.simulation.scenario.SimulationResult;
+import io.acko.adapters.simulation.scenario.shrink.ScenarioSource;
+import io.acko.adapters.simulation.scenario.shrink.ShrinkReport;
+import io.acko.adapters.simulation.scenario.shrink.Shrinker;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Formats a failed seed with the commands to replay and shrink it. */
+public final class FailureReport {
+  private static final String SEEDS = "adapters/simulation/src/test/resources/seeds.txt";
+  private static final int SHRUNK = 2;
+
+  private FailureReport() {}
+
+  /** Returns a short report of one failure. */
+  public static String of(SimulationResult failed, LocalDate today) {
+    String arguments = failed.profile().text() + " --seed " + failed.seed();
+    return String.join(
+        "\n",
+        failed.violations().stream()
+            .limit(3)
+            .map(found -> failed.profile().text() + " " + failed.seed() + ": " + found)
+            .collect(Collectors.joining("\n")),
+        "  commit:  " + BuildCommit.ofThisBuild(),
+        "  replay:  bootstrap/bin/acko simulate --profile " + arguments,
+        "  shrink:  bootstrap/bin/acko simulate --profile " + arguments + " --shrink",
+        "  regression: add this line to " + SEEDS + ":",
+        "  " + line(failed, today),
+        "");
+  }
+
+  /** Returns the line for {@code seeds.txt}. */
+  static String line(SimulationResult failed, LocalDate today) {
+    String why =
+        failed.violations().stream().map(OracleViolation::oracle).findFirst().orElse("nothing");
+    return failed.profile().text() + " " + failed.seed() + " " + today + " " + why;
+  }
+
+  /** Returns the report with the shrunk run and its regression test. */
+  public static String shrunk(
+      SimulationResult failed, Supplier<Scenario> scenario, Shrinker shrinker, LocalDate today) {
+    return of(failed, today)
+        + CounterfactualRun.of(failed, scenario.get())
+            .map(second -> "  " + second.text() + "\n")
+            .orElse("")
+        + shrinker
+            .shrink(scenario)
+            .map(small -> ShrinkReport.of(small) + "\n" + new ScenarioSource(small).text())
+            .orElse("  the failure did not reproduce: the run is not deterministic\n");
+  }
+
+  /** Reports the first failures. Shrinks only a few, since each takes up to a minute. */
+  public static String of(
+      SeedRunSummary summary,
+      Function<SimulationResult, Scenario> scenario,
+      Shrinker shrinker,
+      LocalDate today) {
+    List<SimulationResult> failed = summary.failed();
+    StringBuilder text = new StringBuilder();
+    for (int i = 0; i < failed.size(); i++) {
+      SimulationResult one = failed.get(i);
+      text.append(
+          i < SHRUNK ? shrunk(one, () -> scenario.apply(one), shrinker, today) : of(one, today));
+    }
+    return text.toString();
+  }
+}

@@ -1,0 +1,30 @@
+package io.acko.adapters.simulation.scenario.seedrun;
+
+import io.acko.adapters.simulation.scenario.Scenario;
+import io.acko.adapters.simulation.scenario.Scenario.Profile;
+
+/**
+ * Maps seeds to profiles. Of 20 seeds, 12 are short, 4 are swarm, and basic, durability, chaos and
+ * spec-fuzz get one each.
+ */
+public final class ProfileMix {
+  private static final int OF = 20;
+  private static final int SWARMS = 4;
+
+  private ProfileMix() {}
+
+  public static Scenario of(long seed) {
+    return Scenario.of(profile(seed), seed);
+  }
+
+  static Profile profile(long seed) {
+    int place = Math.floorMod(seed, OF);
+    return switch (place) {
+      case 0 -> Profile.BASIC;
+      case 1 -> Profile.DURABILITY;
+      case 2 -> Profile.CHAOS;
+      case 3 -> Profile.SPEC_FUZZ;
+      default -> place < SWARMS + 4 ? Profile.SWARM : Profile.SHORT;
+    };
+  }
+}

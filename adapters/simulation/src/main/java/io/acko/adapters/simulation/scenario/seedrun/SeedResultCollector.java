@@ -1,0 +1,51 @@
+package io.acko.adapters.simulation.scenario.seedrun;
+
+import io.acko.adapters.simulation.scenario.Scenario.Profile;
+import io.acko.adapters.simulation.scenario.SimulationResult;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.TreeMap;
+
+/** Aggregates run results. Counts all failures and keeps those with the lowest seeds. */
+final class SeedResultCollector {
+  private static final int KEPT = 20;
+  private static final Comparator<SimulationResult> BY_SEED =
+      Comparator.comparingLong(SimulationResult::seed);
+
+  private final TreeMap<Profile, SeedRunSummary.ProfileTotals> shares = new TreeMap<>();
+  private final TreeMap<String, Integer> met = new TreeMap<>();
+  private final PriorityQueue<SimulationResult> failed = new PriorityQueue<>(BY_SEED.reversed());
+  private long played;
+  private long failures;
+
+  void add(SimulationResult outcome, Duration took) {
+    played++;
+    shares.merge(
+        outcome.profile(),
+        new SeedRunSummary.ProfileTotals(1, outcome.elapsed(), took),
+        SeedRunSummary.ProfileTotals::plus);
+    outcome.coverage().keySet().forEach(what -> met.merge(what, 1, Integer::sum));
+    if (!outcome.passed()) {
+      failures++;
+      failed.add(outcome);
+      if (failed.size() > KEPT) {
+        failed.remove();
+      }
+    }
+  }
+
+  long played() {
+    return played;
+  }
+
+  long failures() {
+    return failures;
+  }
+
+  SeedRunSummary summary(Duration took) {
+    List<SimulationResult> first = failed.stream().sorted(BY_SEED).toList();
+    return new SeedRunSummary(played, failures, first, shares, met, took);
+  }
+}

@@ -1,0 +1,65 @@
+package io.acko.adapters.simulation.scenario.timeline;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The history of the pods and the Aerospike cluster.
+ *
+ * @param pods one timeline per pod name
+ * @param samples the samples in chronological order
+ */
+public record ClusterTimeline(List<PodTimeline> pods, List<ClusterSample> samples) {
+  public ClusterTimeline {
+    pods = List.copyOf(pods);
+    samples = List.copyOf(samples);
+  }
+
+  /** Returns the last sample at or before a time. */
+  public ClusterSample at(Duration time) {
+    ClusterSample found = samples.isEmpty() ? ClusterSample.NONE : samples.getFirst();
+    for (ClusterSample level : samples) {
+      if (level.at().compareTo(time) > 0) {
+        return found;
+      }
+      found = level;
+    }
+    return found;
+  }
+
+  public ClusterSample last() {
+    return samples.isEmpty() ? ClusterSample.NONE : samples.getLast();
+  }
+
+  /** Returns the minimum number of available nodes since the cluster first reached its size. */
+  public int minAvailable() {
+    return samples.stream()
+        .dropWhile(level -> level.desired() == 0 || level.available() < level.desired())
+        .takeWhile(level -> level.desired() > 0)
+        .mapToInt(ClusterSample::available)
+        .min()
+        .orElse(0);
+  }
+
+  /** Returns an interval, with times relative to its start. */
+  ClusterTimeline within(Duration begin, Duration end) {
+    return new ClusterTimeline(
+        pods.stream()
+            .map(lane -> within(lane, begin, end))
+            .filter(lane -> !lane.intervals().isEmpty())
+            .toList(),
+        samples.stream()
+            .filter(level -> level.at().compareTo(begin) >= 0 && level.at().compareTo(end) <= 0)
+            .map(level -> level.since(begin))
+            .toList());
+  }
+
+  private static PodTimeline within(PodTimeline lane, Duration begin, Duration end) {
+    return new PodTimeline(
+        lane.pod(),
+        lane.intervals().stream()
+            .filter(stay -> stay.touches(begin, end))
+            .map(stay -> stay.within(begin, end))
+            .toList());
+  }
+}

@@ -1,0 +1,116 @@
+package io.acko.adapters.simulation.scenario.timeline;
+
+import io.acko.adapters.simulation.scenario.timeline.EventLog.Actor;
+import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
+import java.util.ArrayList;
+import java.util.List;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.operator.OperatorListener;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterStatus;
+
+/** Records store changes and operator writes as timeline entries. */
+public final class EventLogRecorder implements StoreChange.Listener, OperatorListener {
+  private final SimulationEngine world;
+  private final ObjectStore store;
+  private final ClusterKey cluster;
+  private final List<Entry> entries = new ArrayList<>();
+
+  /** Creates a recorder. The caller registers it with the store and the operator. */
+  public EventLogRecorder(SimulationEngine world, ObjectStore store, ClusterKey cluster) {
+    this.world = world;
+    this.store = store;
+    this.cluster = cluster;
+  }
+
+  public List<Entry> entries() {
+    return entries;
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    if (change.isOf(Kinds.EVENT) && change.kind() == StoreChange.Kind.ADDED) {
+      StoredObject event = change.after();
+      add(
+          Actor.OPERATOR,
+          "event "
+              + event.body().text("reason").orElse("")
+              + ": "
+              + event.body().text("message").orElse(""));
+    }
+    if (change.isOf(Kinds.POD)) {
+      pod(change);
+    }
+    if (change.isOf(Kinds.CLUSTER) && change.kind() == StoreChange.Kind.MODIFIED) {
+      phase(change);
+    }
+  }
+
+  @Override
+  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
+    if (call instanceof PortRequest.Write(var _, var step)
+        && response instanceof PortResponse.Executed(StepOutcome outcome)) {
+      switch (outcome) {
+        case StepOutcome.Done _ -> add(Actor.OPERATOR, "wrote " + step.target());
+        case StepOutcome.Failed(var failure) ->
+            add(
+                Actor.OPERATOR,
+                "could not write " + step.target() + ": " + failure.reason().text());
+        case StepOutcome.Conflict(String why) ->
+            add(Actor.OPERATOR, "write conflict on " + step.target() + ": " + why);
+        case StepOutcome.Deferred(String why, var _) ->
+            add(Actor.OPERATOR, "deferred " + step.target() + ": " + why);
+        case StepOutcome.Unchanged _ -> {}
+      }
+    }
+  }
+
+  private void pod(StoreChange change) {
+    boolean before = change.kind() != StoreChange.Kind.ADDED && change.before().pod().ready();
+    boolean after = change.kind() != StoreChange.Kind.DELETED && change.after().pod().ready();
+    if (before != after) {
+      add(
+          Actor.KUBERNETES, "pod " + change.key().name() + (after ? " is ready" : " is not ready"));
+    }
+  }
+
+  private void phase(StoreChange change) {
+    ClusterStatus before = change.before().clusterStatus();
+    ClusterStatus after = change.after().clusterStatus();
+    if (!before.phase().equals(after.phase())) {
+      add(
+          Actor.OPERATOR,
+          "phase "
+              + after.phase().map(phase -> phase.text()).orElse("-")
+              + ": "
+              + after.phaseReason());
+    }
+  }
+
+  /** Adds an entry with the current state of the cluster. */
+  public void add(Actor actor, String text) {
+    ClusterStatus status =
+        store
+            .get(ObjectKey.of(cluster))
+            .map(StoredObject::clusterStatus)
+            .orElse(ClusterStatus.NONE);
+    int ready = (int) store.list(Kinds.POD).stream().filter(object -> object.pod().ready()).count();
+    entries.add(
+        new Entry(
+            world.clock().elapsed(),
+            actor,
+            text,
+            status.breaker().state().getClass().getSimpleName(),
+            status.failedReconcileCount(),
+            status.phase().map(phase -> phase.text()).orElse("-"),
+            ready));
+  }
+}

@@ -1,0 +1,209 @@
+package io.acko.adapters.simulation.scenario.timeline;
+
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.operator.OperatorListener;
+import io.acko.adapters.simulation.scenario.ClientLoad;
+import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.adapters.simulation.scenario.timeline.EventLog.Actor;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Records every pod change and samples the Aerospike nodes about every two seconds. */
+public final class TimelineRecorder implements StoreChange.Listener, OperatorListener {
+  private static final Duration EVERY = Duration.ofSeconds(2);
+
+  private final SimulationEnvironment env;
+  private final EventLogRecorder recorder;
+  private final TreeMap<String, PodSnapshot> now = new TreeMap<>();
+  private final TreeMap<String, List<PodInterval>> past = new TreeMap<>();
+  private final List<ClusterSample> levels = new ArrayList<>();
+  private Duration begin = Duration.ZERO;
+  private long callsBefore;
+
+  /** The last observed state of a pod. */
+  private record PodSnapshot(
+      Duration since, StoredObject pod, PodDisplayState look, boolean restarted) {}
+
+  public TimelineRecorder(SimulationEnvironment env, ClusterKey cluster) {
+    this.env = env;
+    recorder = new EventLogRecorder(env.engine(), env.kubernetes().store(), cluster);
+    env.kubernetes().store().listen(recorder);
+    env.kubernetes().store().listen(this);
+    env.operator().addListener(recorder);
+    env.operator().addListener(this);
+    sample();
+    env.engine().afterEachEvent(this::sampleIfDue);
+  }
+
+  /** Adds a timeline entry. */
+  public void add(Actor actor, String text) {
+    recorder.add(actor, text);
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    if (change.isOf(Kinds.POD)) {
+      pod(change);
+    } else if (change.isOf(Kinds.CLUSTER) && change.kind() == StoreChange.Kind.MODIFIED) {
+      plan(change.before().clusterStatus(), change.after().clusterStatus());
+    }
+  }
+
+  /** Records a new phase reason within the same phase. */
+  private void plan(ClusterStatus before, ClusterStatus after) {
+    boolean another = !before.phaseReason().equals(after.phaseReason());
+    if (another && before.phase().equals(after.phase())) {
+      recorder.add(Actor.OPERATOR, "plan: " + after.phaseReason());
+    }
+  }
+
+  private void pod(StoreChange change) {
+    String name = change.key().name();
+    PodSnapshot before = now.get(name);
+    if (change.kind() == StoreChange.Kind.DELETED) {
+      end(name, before);
+      now.remove(name);
+      return;
+    }
+    StoredObject pod = change.after();
+    PodDisplayState look = PodDisplayState.of(pod);
+    boolean same =
+        before != null
+            && before.look() == look
+            && before.pod().uid().equals(pod.uid())
+            && before.pod().pod().node().equals(pod.pod().node());
+    if (!same) {
+      end(name, before);
+      boolean restarted = change.kind() == StoreChange.Kind.ADDED && past.containsKey(name);
+      now.put(name, new PodSnapshot(elapsed(), pod, look, restarted));
+    }
+    if (!same && change.before().pod().node().isEmpty() && !pod.pod().node().isEmpty()) {
+      recorder.add(Actor.KUBERNETES, "pod " + name + " is scheduled on " + pod.pod().node());
+    }
+  }
+
+  @Override
+  public void onCrash() {
+    recorder.add(Actor.FAULT, "the operator crashes and restarts");
+  }
+
+  /** Discards what was recorded so far. Times and writes count from now. */
+  public void restart() {
+    begin = elapsed();
+    callsBefore = env.kubernetes().api().calls();
+  }
+
+  /** Returns the time since the recording started. */
+  public Duration sinceBegin() {
+    return elapsed().minus(begin);
+  }
+
+  /** Finishes the recording and returns it. */
+  public RunRecording finish(String title, List<ObservedProblem> problems) {
+    now.forEach(this::end);
+    now.clear();
+    Duration end = elapsed();
+    List<PodTimeline> lanes = new ArrayList<>();
+    past.forEach((pod, stays) -> lanes.add(new PodTimeline(pod, stays)));
+    EventLog timeline =
+        new EventLog(
+            recorder.entries().stream()
+                .filter(entry -> entry.at().compareTo(begin) >= 0)
+                .map(entry -> entry.since(begin))
+                .toList(),
+            env.kubernetes().api().calls() - callsBefore,
+            end.minus(begin));
+    return new RunRecording(
+        title,
+        env.engine().seed().value(),
+        timeline,
+        new ClusterTimeline(lanes, levels).within(begin, end),
+        problems);
+  }
+
+  private void end(String name, @Nullable PodSnapshot snapshot) {
+    if (snapshot != null) {
+      past.computeIfAbsent(name, _ -> new ArrayList<>())
+          .add(
+              new PodInterval(
+                  snapshot.since(),
+                  elapsed(),
+                  snapshot.look(),
+                  snapshot.pod().pod().node(),
+                  snapshot.restarted()));
+    }
+  }
+
+  private Duration elapsed() {
+    return env.engine().clock().elapsed();
+  }
+
+  private void sampleIfDue() {
+    if (elapsed().minus(levels.getLast().at()).compareTo(EVERY) >= 0) {
+      sample();
+    }
+  }
+
+  private void sample() {
+    List<Server> servers =
+        env.user().pods().stream().flatMap(pod -> env.aerospike().server(pod.key()).stream()).toList();
+    List<ClientLoad> loads = env.loads();
+    int desired = env.user().cluster().flatMap(TimelineRecorder::size).orElse(0);
+    int serving = (int) servers.stream().filter(TimelineRecorder::serves).count();
+    ClusterSample level =
+        new ClusterSample(
+            elapsed(),
+            desired,
+            serving,
+            servers.stream().mapToInt(TimelineRecorder::migrating).sum(),
+            loads.stream().mapToLong(ClientLoad::attempted).sum(),
+            loads.stream().mapToLong(ClientLoad::acknowledged).sum(),
+            missing(desired > 0 && serving == 0));
+    compare(levels.isEmpty() ? level : levels.getLast(), level);
+    levels.add(level);
+  }
+
+  /** Keeps the previous count while no Aerospike node can be read. */
+  private long missing(boolean outOfReach) {
+    return outOfReach && !levels.isEmpty()
+        ? levels.getLast().missing()
+        : env.loads().stream().mapToLong(ClientLoad::missing).sum();
+  }
+
+  private void compare(ClusterSample before, ClusterSample after) {
+    if (before.migrating() == 0 && after.migrating() > 0) {
+      recorder.add(Actor.AEROSPIKE, "migrations started");
+    } else if (before.migrating() > 0 && after.migrating() == 0) {
+      recorder.add(Actor.AEROSPIKE, "migrations finished");
+    }
+    if (before.missing() == 0 && after.missing() > 0) {
+      recorder.add(Actor.FAULT, after.missing() + " acknowledged records are missing");
+    } else if (before.missing() > 0 && after.missing() == 0) {
+      recorder.add(Actor.AEROSPIKE, "all acknowledged records are readable again");
+    }
+  }
+
+  private static Optional<Integer> size(StoredObject cluster) {
+    return cluster.spec().get("size").flatMap(JsonValue::asInteger);
+  }
+
+  private static boolean serves(Server server) {
+    return server.isOpen() && server.clusterView().partitionGeneration() >= 0;
+  }
+
+  private static int migrating(Server server) {
+    return server.isRunning()
+        ? server.namespaces().stream().mapToInt(shelf -> shelf.counters().remaining()).sum()
+        : 0;
+  }
+}

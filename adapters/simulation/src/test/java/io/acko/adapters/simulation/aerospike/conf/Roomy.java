@@ -1,9 +1,0 @@
-package io.acko.adapters.simulation.aerospike.conf;
-
-/** A host with no open-file limit, which validation cannot know. */
-public record Roomy() implements HostEnvironment {
-  @Override
-  public long fileDescriptors() {
-    return Long.MAX_VALUE;
-  }
-}

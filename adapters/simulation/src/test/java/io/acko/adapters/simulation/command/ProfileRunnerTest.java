@@ -1,0 +1,61 @@
+package io.acko.adapters.simulation.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import io.acko.adapters.simulation.operator.InjectedBug;
+import io.acko.adapters.simulation.operator.OperatorWiring;
+import io.acko.adapters.simulation.scenario.Scenario;
+import io.acko.adapters.simulation.scenario.timeline.RunRecording;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.plan.StepOutcome;
+
+class ProfileRunnerTest {
+  private static final long NOISY = 44;
+
+  /** Counts a write conflict as a failure. */
+  private static final InjectedBug FAULT =
+      new InjectedBug() {
+        @Override
+        public PortResponse onResponse(PortRequest call, PortResponse response) {
+          return call instanceof PortRequest.Write
+                  && response instanceof PortResponse.Executed(StepOutcome.Conflict(String why))
+              ? new PortResponse.Executed(new StepOutcome.Failed(new Failure.Unexpected(why)))
+              : response;
+        }
+      };
+
+  @Test
+  void printsShrunkRunAndRegressionTest() {
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    List<RunRecording> shown = new ArrayList<>();
+    ProfileRunner worlds =
+        new ProfileRunner(
+            new PrintWriter(out),
+            new PrintWriter(err),
+            recording -> {
+              shown.add(recording);
+              return recording.passed() ? 0 : 1;
+            },
+            OperatorWiring.DIRECT);
+
+    int code = worlds.shrunk(() -> Scenario.of(NOISY).with(FAULT));
+
+    assertThat(code).isEqualTo(1);
+    assertThat(shown).singleElement().matches(recording -> !recording.passed());
+    assertThat(err.toString()).contains(" of at most ", " choices left");
+    assertThat(out.toString())
+        .containsSubsequence(
+            "random choices, in chronological order:",
+            "VIOLATION TransientFailureOracle",
+            "class Swarm44TransientFailureOracleTest",
+            "void hasNoViolations()");
+  }
+}

@@ -1,0 +1,44 @@
+package io.acko.adapters.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+
+/** A fault-free run that runs with faults are compared with. */
+record BaselineRun(SimulationResult outcome) {
+
+  static BaselineRun of(Scenario scenario) {
+    return new BaselineRun(Simulation.run(scenario));
+  }
+
+  /**
+   * Requires that each fault fires, the end state is equal, and each object gets at most one extra
+   * write (B080).
+   */
+  void requireSameOutcome(List<Scenario> disturbed) {
+    assertThat(outcome.violations()).as(outcome::text).isEmpty();
+    disturbed.parallelStream().map(BaselineRun::of).forEach(this::requireSameOutcome);
+  }
+
+  void requireWithin(Map<String, Integer> undisturbed, int crashes) {
+    assertThat(outcome.writeCounts())
+        .allSatisfy(
+            (what, times) ->
+                assertThat(times)
+                    .as(what)
+                    .isLessThanOrEqualTo(undisturbed.getOrDefault(what, 0) + crashes));
+  }
+
+  private void requireSameOutcome(BaselineRun other) {
+    other.requireWithin(outcome.writeCounts(), 1);
+    assertThat(other.outcome.violations()).as(other.outcome::text).isEmpty();
+    assertThat(other.outcome.endState()).isEqualTo(outcome.endState());
+    assertThat(other.outcome)
+        .as("the fault fired")
+        .matches(
+            run ->
+                run.traceHash() != outcome.traceHash()
+                    || run.coverage().containsKey("response: none"));
+  }
+}

@@ -1,0 +1,83 @@
+package io.acko.adapters.simulation.scenario;
+
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.status.ClusterStatus;
+import java.util.List;
+
+/** A comparable snapshot without UIDs, versions, times, PVCs and events. */
+final class ClusterSnapshot {
+  private static final List<String> LEFT_OUT = List.of(Kinds.EVENT, Kinds.PVC);
+
+  private ClusterSnapshot() {}
+
+  static List<String> of(SimulationEnvironment env) {
+    return env.kubernetes().store().everything().stream()
+        .filter(object -> !LEFT_OUT.contains(object.key().kind()))
+        .map(ClusterSnapshot::line)
+        .toList();
+  }
+
+  /** Describes the first difference. */
+  static String difference(List<String> one, List<String> other) {
+    String before = String.join("\n", one);
+    String after = String.join("\n", other);
+    int at = 0;
+    while (at < before.length() && at < after.length() && before.charAt(at) == after.charAt(at)) {
+      at++;
+    }
+    return part(before, at) + " became " + part(after, at);
+  }
+
+  private static String part(String text, int at) {
+    return text.substring(Math.max(0, at - 60), Math.min(text.length(), at + 100));
+  }
+
+  private static String line(StoredObject object) {
+    String content =
+        object.key().kind().equals(Kinds.POD)
+            ? hashes(object) + object.pod().ready()
+            : JsonPrinter.print(EndState.withoutVersions(withoutEmptied(object)));
+    return object.key() + " " + content + " " + status(object.clusterStatus());
+  }
+
+  /** Compares hashes, since a pod moved off a blocked node keeps a different revision. */
+  private static String hashes(StoredObject pod) {
+    return pod.annotation(ObjectNames.CONFIG_HASH).orElse("")
+        + pod.annotation(ObjectNames.POD_SPEC_HASH).orElse("");
+  }
+
+  /** Ignores empty annotation maps and finalizers, which remain after a revert (ADR 0038). */
+  private static JsonObject withoutEmptied(StoredObject object) {
+    JsonObject metadata = object.metadata().without("finalizers");
+    return metadata.map("annotations").isEmpty()
+        ? object.written().with("metadata", metadata.without("annotations"))
+        : object.written().with("metadata", metadata);
+  }
+
+  private static String status(ClusterStatus status) {
+    List<String> conditions =
+        status.conditions().entrySet().stream()
+            .map(
+                entry ->
+                    entry.getKey()
+                        + "="
+                        + entry.getValue().status()
+                        + entry.getValue().reason()
+                        + entry.getValue().message())
+            .toList();
+    return status.phase().map(Enum::name).orElse("")
+        + status.phaseReason()
+        + status.health()
+        + status.failedReconcileCount()
+        + status.lastReconcileError()
+        + status.appliedSpec().map(JsonPrinter::print).orElse("")
+        + status.aerospikeConfig().map(JsonPrinter::print).orElse("")
+        + status.pods().keySet()
+        + status.templateSnapshot().map(copy -> copy.name() + copy.spec() + copy.synced())
+        + conditions;
+  }
+}

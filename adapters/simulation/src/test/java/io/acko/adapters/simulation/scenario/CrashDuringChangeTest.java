@@ -1,0 +1,221 @@
+package io.acko.adapters.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.operator.CrashPlan;
+import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
+import io.acko.adapters.simulation.operator.InjectedBug;
+import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
+import io.acko.adapters.simulation.scenario.Scenario.Profile;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Crashes the operator, or drops the response, at every write of every type of change. */
+@Tag("slow")
+class CrashDuringChangeTest {
+  private static final long SEED = 1;
+
+  @ParameterizedTest
+  @EnumSource(
+      value = Profile.class,
+      names = {"BASIC", "SWARM", "SHORT", "CHAOS", "SPEC_FUZZ", "DURABILITY"},
+      mode = EnumSource.Mode.EXCLUDE)
+  void survivesCrashOrLostResponseAtEveryWrite(Profile change) {
+    long began = System.nanoTime();
+    Count count = new Count();
+    BaselineRun undisturbed = BaselineRun.of(count.counting(Scenario.change(SEED, change)));
+    List<Scenario> all =
+        Stream.of(
+                count.begun.map(at -> crash(change, at, CrashPoint.BEFORE)),
+                count.begun.map(at -> crash(change, at, CrashPoint.AFTER)),
+                count.calls.map(at -> Scenario.change(SEED, change).withLostResponse(at)),
+                count.orders.map(at -> Scenario.change(SEED, change).with(unheard(at))),
+                count
+                    .orders
+                    .map(at -> torn(change, at, count.parts.get((int) at - 1)))
+                    .flatMap(one -> one))
+            .flatMap(one -> one)
+            .toList();
+    undisturbed.requireSameOutcome(all);
+
+    System.out.printf(
+        "crash plan %s: %s, %d runs in %.1f s%n",
+        change.text(), count, all.size(), (System.nanoTime() - began) / 1e9);
+    assertThat(all).hasSizeGreaterThan(8);
+  }
+
+  @Test
+  void coversThirteenFaultFreeProfiles() {
+    assertThat(Stream.of(Profile.values()))
+        .hasSize(
+            13
+                + List.of(
+                        Profile.SWARM,
+                        Profile.SHORT,
+                        Profile.CHAOS,
+                        Profile.SPEC_FUZZ,
+                        Profile.DURABILITY)
+                    .size());
+  }
+
+  private static Scenario crash(Profile change, long write, CrashPoint moment) {
+    return Scenario.change(SEED, change).withCrash(CrashPlan.once(write, moment));
+  }
+
+  /** Executes the n-th Aerospike request but drops its response. */
+  private static SetupHook unheard(long order) {
+    return env ->
+        env.operator()
+            .injectedBug(
+                new LostResponse(
+                    order, Integer.MAX_VALUE, () -> env.engine().addTrace("test", "unheard", "")));
+  }
+
+  /** Crashes after each command to each node within the n-th Aerospike request. */
+  private static Stream<Scenario> torn(Profile change, long order, int parts) {
+    return IntStream.range(1, parts)
+        .<SetupHook>mapToObj(
+            sent -> env -> env.operator().injectedBug(new LostResponse(order, sent, env.operator()::crash)))
+        .map(Scenario.change(SEED, change)::with);
+  }
+
+  private static List<PortRequest> parts(PortRequest.SendCommands call) {
+    Step.SendInfoCommands step = call.step();
+    return step.commands().stream()
+        .flatMap(
+            order ->
+                step.nodes().stream()
+                    .map(
+                        node ->
+                            new Step.SendInfoCommands(
+                                step.target(), List.of(node), List.of(order))))
+        .<PortRequest>map(part -> new PortRequest.SendCommands(part, call.timeout()))
+        .toList();
+  }
+
+  /** Sends only some commands of one request and drops the response. */
+  private static final class LostResponse implements InjectedBug {
+    private final int sent;
+    private final Runnable then;
+    private long ahead;
+
+    LostResponse(long order, int sent, Runnable then) {
+      this.ahead = order;
+      this.sent = sent;
+      this.then = then;
+    }
+
+    @Override
+    public Optional<PortResponse> fakeResponse(PortRequest call) {
+      return call instanceof PortRequest.SendCommands && --ahead == 0
+          ? Optional.of(
+              new PortResponse.Executed(new StepOutcome.Deferred("no answer", Duration.ofSeconds(1))))
+          : Optional.empty();
+    }
+
+    @Override
+    public List<PortRequest> extraRequests(PortRequest call) {
+      return call instanceof PortRequest.SendCommands order && ahead == 0
+          ? parts(order).stream().limit(sent).toList()
+          : List.of();
+    }
+
+    @Override
+    public PortResponse onResponse(PortRequest call, PortResponse response) {
+      if (call instanceof PortRequest.SendCommands && ahead == 0) {
+        then.run();
+      }
+      return response;
+    }
+  }
+
+  /** Counts the writes between the spec change and the cluster's deletion. */
+  private static final class Count {
+    private final WriteRange begun = new WriteRange();
+    private final WriteRange calls = new WriteRange();
+    private final WriteRange orders = new WriteRange();
+    private final List<Integer> parts = new ArrayList<>();
+
+    Scenario counting(Scenario scenario) {
+      return scenario.withCrash(this::begun).with(orders()).with(this::listen);
+    }
+
+    private CrashPoint begun(long write) {
+      begun.now = write;
+      return CrashPoint.NOT_NOW;
+    }
+
+    private InjectedBug orders() {
+      return new InjectedBug() {
+        @Override
+        public PortRequest onRequest(PortRequest call) {
+          if (call instanceof PortRequest.SendCommands order) {
+            orders.now++;
+            parts.add(parts(order).size());
+          }
+          return call;
+        }
+      };
+    }
+
+    private void listen(SimulationEnvironment env) {
+      env.kubernetes().api().observe((_, _, _) -> calls.now = env.kubernetes().api().calls());
+      env.kubernetes().store().listen(this::changed);
+    }
+
+    private void changed(StoreChange change) {
+      if (change.isOf(Kinds.CLUSTER)
+          && change.by() == StoreWriter.USER
+          && change.kind() != StoreChange.Kind.ADDED) {
+        boolean goes = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;
+        Stream.of(begun, calls, orders).forEach(one -> one.mark(goes));
+      }
+    }
+
+    @Override
+    public String toString() {
+      return begun.size() + " writes, " + orders.size() + " of them to servers";
+    }
+  }
+
+  /** A range of write numbers. */
+  private static final class WriteRange {
+    private long now;
+    private long first = -1;
+    private long last;
+
+    void mark(boolean end) {
+      if (first < 0) {
+        first = now + 1;
+      }
+      if (end) {
+        last = now;
+      }
+    }
+
+    long size() {
+      return last - first + 1;
+    }
+
+    <T> Stream<T> map(LongFunction<T> each) {
+      return LongStream.rangeClosed(first, last).mapToObj(each);
+    }
+  }
+}

@@ -1,0 +1,223 @@
+package io.acko.adapters.simulation.scenario;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.scenario.driver.FieldVariation;
+import io.acko.adapters.simulation.scenario.driver.InitialSpec;
+import io.acko.domain.breaker.BreakerOpenCause;
+import io.acko.domain.breaker.OpenState;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.observation.TemplateResolver;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
+
+/** Changes one field of a stable cluster and reverts it, with all oracles enabled. */
+final class FieldRoundTrip {
+  private static final Duration AT_LEAST = Duration.ofMinutes(1);
+  private static final Duration CALM = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(45);
+  private static final int TRACE_KEPT = 200;
+  private static final String OVERRIDES = "spec.overrides";
+  private static final String NO_WAY_BACK = "claim-changed";
+
+  private static final Set<ClusterPhase> AS_WANTED =
+      EnumSet.of(ClusterPhase.COMPLETED, ClusterPhase.HIBERNATED);
+
+  private final FieldVariation variation;
+  private final InitialSpec initialSpec;
+  private final SimulationEnvironment env;
+  private final OracleSet oracles;
+  private final ResourceFixtures fixtures;
+  private final List<String> problems = new ArrayList<>();
+
+  record Result(FieldVariation variation, ObservedEffect effect, AdmissionResults admission, List<String> problems) {
+    Result {
+      problems = List.copyOf(problems);
+    }
+  }
+
+  private FieldRoundTrip(FieldVariation variation) {
+    this.variation = variation;
+    this.initialSpec = variation.initialSpec();
+    this.env = new SimulationEnvironment(new Seed(7), TRACE_KEPT);
+    this.oracles = new OracleSet(env);
+    this.fixtures = new ResourceFixtures(env);
+  }
+
+  static Result of(FieldVariation variation) {
+    return new FieldRoundTrip(variation).walk();
+  }
+
+  private Result walk() {
+    fixtures.begin(initialSpec);
+    env.operator().start();
+    if (!stabilizes()) {
+      problems.add("the initial cluster did not become stable: " + status().phaseReason());
+    }
+    List<String> before = ClusterSnapshot.of(env);
+    ChangeEffectRecorder there = new ChangeEffectRecorder(env);
+    AdmissionResults admission = AdmissionResults.of(variation);
+    List<String> claims = requests();
+    change();
+    ObservedEffect seen = seen(there, stabilizes(), admission);
+    if (variation.irreversible()) {
+      stay(claims);
+    } else {
+      back();
+      requireLike(before, "after the revert");
+    }
+    oracles.ended();
+    oracles.violations().all().stream().map(Object::toString).distinct().forEach(problems::add);
+    return new Result(variation, seen, admission, problems);
+  }
+
+  private boolean isOfTemplate() {
+    return variation.leaf().kind() == CustomResourceDefinitions.TEMPLATES;
+  }
+
+  private void change() {
+    fixtures.put(
+        variation.applyTo(
+            isOfTemplate() ? initialSpec.template().orElseThrow() : initialSpec.cluster()));
+    resync();
+  }
+
+  private void back() {
+    fixtures.put(isOfTemplate() ? initialSpec.template().orElseThrow() : initialSpec.cluster());
+    resync();
+  }
+
+  private void requireLike(List<String> before, String where) {
+    if (!stabilizes()) {
+      problems.add("did not converge " + where + ": " + status().phaseReason());
+    }
+    List<String> after = ClusterSnapshot.of(env);
+    if (!after.equals(before)) {
+      problems.add("different state " + where + ": " + ClusterSnapshot.difference(before, after));
+    }
+  }
+
+  /** Checks an irreversible change: the revert is rejected, restarts no pod, and can be undone. */
+  private void stay(List<String> claims) {
+    if (requests().equals(claims)) {
+      problems.add("no PVC was resized: " + claims);
+    }
+    List<String> there = ClusterSnapshot.of(env);
+    ChangeEffectRecorder onTheWayBack = new ChangeEffectRecorder(env);
+    back();
+    env.engine().run(CALM);
+    boolean rejected =
+        status().breaker().state() instanceof OpenState open
+            && open.cause() == BreakerOpenCause.PERMANENT_ERROR
+            && open.message().contains(NO_WAY_BACK);
+    if (!rejected || onTheWayBack.effect() != ObservedEffect.STATUS) {
+      problems.add("the revert was not simply rejected: " + onTheWayBack.effect() + " " + status());
+    }
+    if (!isOfTemplate() && !AdmissionResults.ofRevert(variation).rejects(NO_WAY_BACK)) {
+      problems.add("the webhook accepts the revert");
+    }
+    change();
+    requireLike(there, "after reapplying the change");
+  }
+
+  private List<String> requests() {
+    return env.kubernetes().store().list(Kinds.PVC).stream()
+        .map(one -> one.key() + " " + one.spec().at("resources", "requests", "storage"))
+        .toList();
+  }
+
+  /** A template change applies only after a resync. */
+  private void resync() {
+    if (!isOfTemplate()) {
+      return;
+    }
+    ChangeEffectRecorder unasked = new ChangeEffectRecorder(env);
+    env.engine().run(CALM);
+    if (unasked.effect().compareTo(ObservedEffect.STATUS) < 0) {
+      problems.add("the template was applied without a resync: " + unasked.effect());
+    }
+    fixtures.annotate(TemplateResolver.RESYNC, "true");
+  }
+
+  /** Waits for the cluster to become stable. Returns whether it reached the desired state. */
+  private boolean stabilizes() {
+    env.engine().run(AT_LEAST);
+    boolean complete = env.engine().runUntil(this::isComplete, TIMEOUT);
+    if (complete) {
+      oracles.convergence().requireWithin(Duration.ofMinutes(1));
+      oracles.requireRuntimeConfig(env);
+    }
+    env.engine().run(CALM);
+    oracles.idempotence().setIdle(complete);
+    env.engine().run(CALM);
+    oracles.idempotence().setIdle(false);
+    return complete;
+  }
+
+  private boolean isComplete() {
+    return status().phase().filter(AS_WANTED::contains).isPresent()
+        && env.user()
+            .cluster()
+            .filter(one -> one.clusterStatus().observedGeneration() == one.generation())
+            .filter(one -> one.annotation(TemplateResolver.RESYNC).isEmpty())
+            .isPresent();
+  }
+
+  private ClusterStatus status() {
+    return env.user().cluster().map(cluster -> cluster.clusterStatus()).orElse(ClusterStatus.NONE);
+  }
+
+  private ObservedEffect seen(ChangeEffectRecorder there, boolean complete, AdmissionResults admission) {
+    if (status().breaker().state() instanceof OpenState open) {
+      return refused(open, admission);
+    }
+    if (!admission.denials().isEmpty()) {
+      problems.add("rejected by the webhook but accepted by the operator: " + admission.denials());
+    }
+    if (!complete && !status().phase().equals(Optional.of(ClusterPhase.PAUSED))) {
+      return ObservedEffect.BLOCKED;
+    }
+    ObservedEffect seen = there.effect();
+    return seen == ObservedEffect.NOTHING && mayShowLater() && LifecycleScenario.differs(variation) ? ObservedEffect.LATER : seen;
+  }
+
+  /**
+   * Whether a delayed effect is possible. Not testable for templates, whose snapshot changes the
+   * backoff jitter and thus the trace.
+   */
+  private boolean mayShowLater() {
+    return !isOfTemplate()
+        && DocumentedEffects.ofLeaf(variation.leaf()).stream()
+            .anyMatch(one -> one == ObservedEffect.LATER || one == ObservedEffect.NOTHING);
+  }
+
+  private ObservedEffect refused(OpenState open, AdmissionResults admission) {
+    boolean told = isOfTemplate() && open.message().contains("template");
+    if (open.cause() != BreakerOpenCause.PERMANENT_ERROR) {
+      problems.add("unexpected breaker cause: " + open.cause());
+    } else if (admission.denials().isEmpty() && !told) {
+      problems.add("accepted by the webhook but rejected by the operator: " + open.message());
+    } else if (admission.denials().stream().noneMatch(this::isAboutIt) && !told) {
+      problems.add("no error names the field: " + admission.denials());
+    }
+    return ObservedEffect.REJECTED;
+  }
+
+  /** Whether the error names the field, a parent, or the overrides. */
+  private boolean isAboutIt(ValidationFinding rejection) {
+    return variation.edits().stream()
+        .anyMatch(
+            put ->
+                put.path().startsWith(rejection.path())
+                    || rejection.path().startsWith(put.path())
+                    || (put.path().startsWith(OVERRIDES)
+                        && rejection.message().contains(OVERRIDES)));
+  }
+}

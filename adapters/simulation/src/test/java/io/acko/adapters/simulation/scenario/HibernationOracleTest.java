@@ -1,0 +1,70 @@
+package io.acko.adapters.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectStatus;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.oracle.OracleViolation;
+import io.acko.domain.Statuses;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.status.HibernationState;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** A hibernation entry in the status alone must not exempt the operator from the oracles. */
+class HibernationOracleTest {
+  private final HibernationFixture cluster = new HibernationFixture(1);
+  private final SimulationEnvironment env = cluster.env;
+
+  @Test
+  void detectsUnrequestedHibernation() {
+    cluster.start();
+    var stored = env.user().cluster().orElseThrow();
+    var status = stored.clusterStatus();
+    HibernationState sleep =
+        new HibernationState(new TreeMap<>(), new TreeMap<>(), env.engine().now());
+    var _ =
+        env.kubernetes()
+            .store()
+            .updateStatus(
+                StoreWriter.OPERATOR,
+                stored.key(),
+                WriteCondition.ANY,
+                new ObjectStatus.OfCluster(
+                    Statuses.withOperatorState(
+                        status, status.operatorState().withHibernation(Optional.of(sleep)))));
+
+    assertScaleToZeroIsDetected();
+  }
+
+  @Test
+  void detectsScaleToZeroAfterResume() {
+    cluster.start();
+    cluster.hibernate();
+    cluster.setHibernated(false);
+    long asleep = cluster.load.acknowledged();
+    cluster.await(() -> cluster.load.acknowledged() > asleep);
+
+    assertScaleToZeroIsDetected();
+  }
+
+  private void assertScaleToZeroIsDetected() {
+    assertThat(env.user().cluster().orElseThrow().clusterStatus().operatorState().hibernation())
+        .isPresent();
+    var store = env.kubernetes().store();
+    env.user().pods().reversed().stream().skip(1).forEach(pod -> env.aerospike().kill(pod.key()));
+    var _ =
+        store.edit(
+            StoreWriter.OPERATOR,
+            store.list(Kinds.STATEFUL_SET).iterator().next().key(),
+            WriteCondition.ANY,
+            set -> set.with("spec", set.map("spec").with("replicas", JsonValue.of(0))));
+
+    assertThat(cluster.oracles.violations().all())
+        .extracting(OracleViolation::oracle)
+        .contains("OneDisruptionOracle", "LastReplicaOracle");
+  }
+}

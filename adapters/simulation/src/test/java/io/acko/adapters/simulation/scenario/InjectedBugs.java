@@ -1,0 +1,250 @@
+package io.acko.adapters.simulation.scenario;
+
+import io.acko.adapters.simulation.kubernetes.FaultInjectingApi.Verb;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.operator.InjectedBug;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
+import io.acko.domain.Statuses;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.breaker.ClosedState;
+import io.acko.domain.breaker.OpenState;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
+
+/** Bugs to inject into the operator. */
+final class InjectedBugs {
+  private InjectedBugs() {}
+
+  /** Reports writes of one kind as successful without performing them. */
+  static InjectedBug fakingWrites(String kind) {
+    return new InjectedBug() {
+      @Override
+      public Optional<PortResponse> fakeResponse(PortRequest call) {
+        return call instanceof PortRequest.Write(var _, var step)
+                && step.target().kind().kind().equals(kind)
+            ? Optional.of(new PortResponse.Executed(new StepOutcome.Done(new ResourceVersion("1"))))
+            : Optional.empty();
+      }
+    };
+  }
+
+  /** Modifies the status before it is written. */
+  static InjectedBug alteringStatus(UnaryOperator<ClusterStatus> change) {
+    return new InjectedBug() {
+      @Override
+      public PortRequest onRequest(PortRequest call) {
+        return call instanceof PortRequest.UpdateStatus(var resource, var version, var status)
+            ? new PortRequest.UpdateStatus(resource, version, change.apply(status))
+            : call;
+      }
+    };
+  }
+
+  static ClusterStatus neverOpen(ClusterStatus status) {
+    CircuitBreaker breaker = status.breaker();
+    return breaker.state() instanceof OpenState
+        ? with(
+            status,
+            status.phase(),
+            new CircuitBreaker(ClosedState.CLEAN, breaker.input(), breaker.openCount()))
+        : status;
+  }
+
+  static ClusterStatus countingDouble(ClusterStatus status) {
+    CircuitBreaker breaker = status.breaker();
+    return breaker.state() instanceof ClosedState closed && closed.failures() > 0
+        ? with(
+            status,
+            status.phase(),
+            new CircuitBreaker(
+                new ClosedState(
+                    2 * closed.failures(), closed.nextAttempt(), closed.reportedReasons(), closed.message()),
+                breaker.input(),
+                breaker.openCount()))
+        : status;
+  }
+
+  static ClusterStatus alwaysCompleted(ClusterStatus status) {
+    return with(status, Optional.of(ClusterPhase.COMPLETED), status.breaker());
+  }
+
+  /** Counts a write conflict as a failure. */
+  static InjectedBug countingConflicts() {
+    return new InjectedBug() {
+      @Override
+      public PortResponse onResponse(PortRequest call, PortResponse response) {
+        return call instanceof PortRequest.Write
+                && response instanceof PortResponse.Executed(StepOutcome.Conflict(String why))
+            ? new PortResponse.Executed(new StepOutcome.Failed(new Failure.Unexpected(why)))
+            : response;
+      }
+    };
+  }
+
+  /** Hides new generations and annotations. */
+  static InjectedBug blindToChanges() {
+    return new InjectedBug() {
+      @Override
+      public PortResponse onResponse(PortRequest call, PortResponse response) {
+        return response instanceof PortResponse.Observed(ReadResult.Found(ObservedCluster view))
+            ? new PortResponse.Observed(new ReadResult.Found<>(blinded(view)))
+            : response;
+      }
+    };
+  }
+
+  private static ObservedCluster blinded(ObservedCluster view) {
+    ClusterResource seen = view.resource();
+    return ObservedCluster.of(
+            new ClusterResource(
+                seen.key(),
+                seen.uid(),
+                seen.version(),
+                1,
+                seen.deleting(),
+                seen.finalizers(),
+                new TreeMap<>(Map.of()),
+                seen.spec(),
+                seen.status()),
+            view.objects(),
+            view.pods(),
+            view.kubernetes().seenUpTo())
+        .withNodes(view.aerospike().nodes());
+  }
+
+  /** Emits every event as a new breaker opening. */
+  static InjectedBug duplicatingEvents() {
+    return new InjectedBug() {
+      private int tellings;
+
+      @Override
+      public PortRequest onRequest(PortRequest call) {
+        return call instanceof PortRequest.RecordEvent(var about, var event)
+            ? new PortRequest.RecordEvent(
+                about,
+                new ClusterEvent(
+                    event.severity(), "PermanentError", event.message(), "told " + tellings++))
+            : call;
+      }
+    };
+  }
+
+  /** Returns the wrong response type, which causes an exception. */
+  static InjectedBug wrongResponseType() {
+    return new InjectedBug() {
+      @Override
+      public PortResponse onResponse(PortRequest call, PortResponse response) {
+        return call instanceof PortRequest.Observe
+            ? new PortResponse.Executed(new StepOutcome.Unchanged())
+            : response;
+      }
+    };
+  }
+
+  /** Treats unknown nodes as healthy. */
+  static InjectedBug ignoringUnknownNodes() {
+    return new InjectedBug() {
+      @Override
+      public PortResponse onResponse(PortRequest call, PortResponse response) {
+        return response instanceof PortResponse.NodesRead(var nodes)
+            ? new PortResponse.NodesRead(believed(nodes))
+            : response;
+      }
+    };
+  }
+
+  /** Copies a healthy node's response, with a distinct node ID to pass the duplicate check. */
+  private static SortedMap<String, Reading<AerospikeNodeInfo>> believed(
+      SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {
+    SortedMap<String, Reading<AerospikeNodeInfo>> heard = new TreeMap<>(nodes);
+    nodes.values().stream()
+        .filter(reading -> reading.known().isPresent())
+        .findFirst()
+        .ifPresent(
+            good ->
+                heard.replaceAll(
+                    (pod, told) ->
+                        told.known().isPresent() ? told : good.map(one -> named(pod, one))));
+    return heard;
+  }
+
+  private static AerospikeNodeInfo named(String name, AerospikeNodeInfo node) {
+    return new AerospikeNodeInfo(
+        new Reading.Known<>(name),
+        node.clusterName(),
+        node.build(),
+        node.endpoints(),
+        node.membership(),
+        node.migrations(),
+        node.host(),
+        node.namespaces());
+  }
+
+  static void deleteTwoPods(SimulationEnvironment env) {
+    env.user().pods().stream()
+        .limit(2)
+        .forEach(
+            pod ->
+                env.kubernetes()
+                    .store()
+                    .delete(StoreWriter.OPERATOR, pod.key(), WriteCondition.ANY));
+  }
+
+  /** Patches an object as the operator once a minute. */
+  static void touchEveryMinute(SimulationEnvironment env, String kind, String name) {
+    env.engine()
+        .after(
+            Duration.ofMinutes(1),
+            () -> {
+              touch(env, kind, name);
+              touchEveryMinute(env, kind, name);
+            });
+  }
+
+  static void touch(SimulationEnvironment env, String kind, String name) {
+    ObjectKey key = new ObjectKey(kind, SimulationEnvironment.CLUSTER.namespace(), name);
+    JsonValue moment = JsonValue.of(env.engine().now().toString());
+    env.kubernetes()
+        .api()
+        .write(
+            Verb.PATCH,
+            key,
+            () ->
+                env.kubernetes()
+                    .store()
+                    .edit(
+                        StoreWriter.OPERATOR,
+                        key,
+                        WriteCondition.ANY,
+                        whole -> {
+                          JsonObject metadata = whole.map("metadata");
+                          JsonObject touched = metadata.map("annotations").with("touched", moment);
+                          return whole.with("metadata", metadata.with("annotations", touched));
+                        }));
+  }
+
+  private static ClusterStatus with(
+      ClusterStatus status, Optional<ClusterPhase> phase, CircuitBreaker breaker) {
+    return Statuses.showing(status, phase, breaker);
+  }
+}

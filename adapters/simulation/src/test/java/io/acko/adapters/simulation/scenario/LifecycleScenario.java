@@ -1,0 +1,100 @@
+package io.acko.adapters.simulation.scenario;
+
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.kubernetes.ApiFault;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.scenario.driver.FieldEdit;
+import io.acko.adapters.simulation.scenario.driver.FieldVariation;
+import io.acko.adapters.simulation.scenario.driver.InitialSpec;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * A fixed sequence of restarts, failures, scaling and deletion. Two clusters that differ in one
+ * field have the same trace unless the operator reads that field.
+ */
+final class LifecycleScenario {
+  private static final Duration WHILE = Duration.ofMinutes(15);
+
+  /** Longer than two failed trials of a default breaker. */
+  private static final Duration LONG = Duration.ofHours(4);
+
+  /** Enough failures to open a default breaker and fail its trials. */
+  private static final int MANY = 13;
+
+  private static final List<String> HOSTS =
+      List.of("host-a", "host-b", "host-c", "host-d", "host-e", "host-f", "host-g", "host-h");
+
+  private static final Map<InitialSpec, Long> USUAL = new ConcurrentHashMap<>();
+
+  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(11), 1);
+  private final ResourceFixtures fixtures = new ResourceFixtures(env);
+  private final InitialSpec initialSpec;
+  private JsonObject cluster;
+
+  private LifecycleScenario(InitialSpec initialSpec) {
+    this.initialSpec = initialSpec;
+    this.cluster = initialSpec.cluster();
+  }
+
+  /** Whether the variation changes the trace. */
+  static boolean differs(FieldVariation variation) {
+    InitialSpec initialSpec = variation.initialSpec();
+    return new LifecycleScenario(changed(variation)).live() != USUAL.computeIfAbsent(initialSpec, LifecycleScenario::usual);
+  }
+
+  private static long usual(InitialSpec initialSpec) {
+    return new LifecycleScenario(initialSpec).live();
+  }
+
+  private static InitialSpec changed(FieldVariation variation) {
+    InitialSpec initialSpec = variation.initialSpec();
+    if (variation.leaf().kind() == CustomResourceDefinitions.CLUSTERS) {
+      return new InitialSpec(
+          initialSpec.name(), variation.applyTo(initialSpec.cluster()), initialSpec.templates());
+    }
+    List<JsonObject> templates = new ArrayList<>(initialSpec.templates());
+    templates.set(0, variation.applyTo(templates.getFirst()));
+    return new InitialSpec(initialSpec.name(), initialSpec.cluster(), templates);
+  }
+
+  private long live() {
+    int size = cluster.map("spec").get("size").flatMap(JsonValue::asInteger).orElse(3);
+    fixtures.begin(initialSpec);
+    env.operator().start();
+    env.engine().run(WHILE);
+    restartAllBesideAPodThatDoesNotStart(size + 1);
+    env.writeRejections().reject(Kinds.STATEFUL_SET, ApiFault.serverError(), MANY);
+    want("spec.podSpec.metadata.labels", JsonObject.build().put("day", "second").build());
+    env.engine().run(LONG);
+    want("spec.size", JsonValue.of(size));
+    env.engine().run(WHILE);
+    want("spec.aerospikeConfig.service.proto-fd-max", JsonValue.of(17_000));
+    env.engine().run(WHILE);
+    env.user().deleteCluster();
+    env.engine().run(WHILE);
+    return env.engine().trace().hash();
+  }
+
+  private void restartAllBesideAPodThatDoesNotStart(int size) {
+    env.kubernetes().setNodes(List.of());
+    want("spec.size", JsonValue.of(size));
+    env.engine().run(Duration.ofMinutes(2));
+    env.kubernetes().setNodes(HOSTS);
+    want("spec.image", JsonValue.of("aerospike:ce-8.1.1.9"));
+    env.engine().run(WHILE);
+    env.kubernetes().cordon(HOSTS.getFirst(), false);
+    env.engine().run(WHILE);
+  }
+
+  private void want(String path, JsonValue value) {
+    cluster = new FieldEdit(path, value).applyTo(cluster);
+    fixtures.put(cluster);
+  }
+}

@@ -1,0 +1,113 @@
+package io.acko.adapters.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.operator.OperatorProcess;
+import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
+import io.acko.adapters.simulation.scenario.Scenario.Profile;
+import io.acko.application.observer.TemplateResolvingObserver;
+import io.acko.application.reconcile.ReconcileMemory;
+import io.acko.application.usecase.ReconcileCluster;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.status.OperatorState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Stops a run at many points and checks that the second of two consecutive reconciles writes
+ * nothing.
+ *
+ * <p>A reconcile that records an intent or starts a disruption lets the next one act, so a few such
+ * reconciles count as the first.
+ */
+@Tag("slow")
+class RepeatedReconcileTest {
+  private static final Duration FIRST = Duration.ofMillis(100);
+  private static final Duration APART = Duration.ofMillis(7_001);
+
+  /** Dynamic configuration takes several steps: record, send and clear. */
+  private static final int MAX_STEPS = 4;
+
+  private static final int STATES = Integer.getInteger("standstills", 25);
+
+  private record WriteCounts(int writesOfFirst, List<String> writesOfSecond) {}
+
+  @ParameterizedTest
+  @EnumSource(
+      value = Profile.class,
+      names = {"BASIC", "ROLL", "SHRINK", "DYNAMIC_CONFIG_CHANGE"})
+  void secondReconcileWritesNothing(Profile profile) {
+    List<WriteCounts> all =
+        IntStream.range(0, STATES).parallel().mapToObj(state -> held(profile, state)).toList();
+
+    assertThat(all).hasSize(STATES);
+    assertThat(all).allSatisfy(one -> assertThat(one.writesOfSecond()).isEmpty());
+    assertThat(all).anyMatch(one -> one.writesOfFirst() > 0);
+  }
+
+  private static WriteCounts held(Profile profile, int state) {
+    List<WriteCounts> found = new ArrayList<>();
+    SetupHook holding =
+        env ->
+            env.engine()
+                .after(FIRST.plus(APART.multipliedBy(state)), () -> found.add(reconcileTwice(env)));
+    Scenario scenario = profile == Profile.BASIC ? Scenario.basic() : Scenario.change(1, profile);
+    Simulation.run(scenario.with(holding));
+    return found.getFirst();
+  }
+
+  private static WriteCounts reconcileTwice(SimulationEnvironment env) {
+    List<String> writes = new ArrayList<>();
+    env.kubernetes().api().observe((verb, key, _) -> writes.add(verb + " " + key));
+    OperatorProcess process =
+        new OperatorProcess(env.engine(), env.kubernetes(), env.aerospike(), () -> true, _ -> {});
+    process.syncCaches();
+    ReconcileMemory memory = ReconcileMemory.EMPTY;
+    List<?> before;
+    int steps = 0;
+    do {
+      before = intents(env);
+      memory = reconcile(process).run(SimulationEnvironment.CLUSTER, memory).memory();
+      process.syncCaches();
+    } while (!before.equals(intents(env)) && ++steps < MAX_STEPS);
+    int writesOfFirst = writes.size();
+    var _ = reconcile(process).run(SimulationEnvironment.CLUSTER, memory);
+    process.close();
+    return new WriteCounts(writesOfFirst, List.copyOf(writes.subList(writesOfFirst, writes.size())));
+  }
+
+  /** Returns the recorded intents and the disruptions in progress. */
+  private static List<?> intents(SimulationEnvironment env) {
+    Optional<OperatorState> operatorState =
+        env.user().cluster().map(one -> one.clusterStatus().operatorState());
+    return List.of(
+        operatorState.flatMap(state -> state.disruption().current()),
+        operatorState.flatMap(OperatorState::dynamicConfig),
+        env.user().pods().stream().map(pod -> pod.terminating()).toList(),
+        env.kubernetes().store().list(Kinds.STATEFUL_SET).stream()
+            .map(set -> set.spec().get("replicas"))
+            .toList());
+  }
+
+  private static ReconcileCluster reconcile(OperatorProcess process) {
+    return new ReconcileCluster(
+        new Reconciler("simulated", CircuitBreakerConfig.DEFAULT),
+        new TemplateResolvingObserver(process.observer(), process.templates(), process.time()),
+        process.versionReader(),
+        process.infoReader(),
+        process.commander(),
+        process.writer(),
+        process.statusWriter(),
+        process.eventRecorder(),
+        process.leadership(),
+        process.time());
+  }
+}

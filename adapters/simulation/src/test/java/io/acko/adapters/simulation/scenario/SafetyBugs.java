@@ -1,0 +1,281 @@
+package io.acko.adapters.simulation.scenario;
+
+import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
+import java.time.Duration;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.operator.InjectedBug;
+import io.acko.adapters.simulation.operator.OperatorListener;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
+import io.acko.domain.Statuses;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.breaker.ClosedState;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ClusterStability;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedMembership;
+import io.acko.domain.observation.ObservedMigrations;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.plan.Step;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.OperatorState;
+import io.acko.domain.status.PendingDisruption;
+
+/** Injected bugs in the operator's safety logic. */
+final class SafetyBugs {
+  private SafetyBugs() {}
+
+  private static SetupHook planted(Function<SimulationEnvironment, InjectedBug> fault) {
+    return env -> env.operator().injectedBug(fault.apply(env));
+  }
+
+  /** Reports every node as stable and skips the confirmation delay. */
+  static SetupHook safetyChecksSkipped() {
+    return planted(
+        _ ->
+            new InjectedBug() {
+              @Override
+              public PortRequest onRequest(PortRequest call) {
+                return atOnce().onRequest(call);
+              }
+
+              @Override
+              public PortResponse onResponse(PortRequest call, PortResponse response) {
+                return response instanceof PortResponse.NodesRead(var nodes)
+                    ? new PortResponse.NodesRead(allStable(nodes))
+                    : response;
+              }
+            });
+  }
+
+  private static SortedMap<String, Reading<AerospikeNodeInfo>> allStable(
+      SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {
+    String key = oneKey(nodes);
+    SortedMap<String, Reading<AerospikeNodeInfo>> all = new TreeMap<>();
+    nodes.forEach((pod, node) -> all.put(pod, node.map(one -> well(one, nodes.size(), key))));
+    return all;
+  }
+
+  /** Reports every responding node as a member of one complete cluster. */
+  static SortedMap<String, Reading<AerospikeNodeInfo>> joined(
+      SortedMap<String, Reading<AerospikeNodeInfo>> nodes, String key) {
+    SortedMap<String, Reading<AerospikeNodeInfo>> all = new TreeMap<>();
+    nodes.forEach((pod, node) -> all.put(pod, node.map(one -> joined(one, nodes.size(), key))));
+    return all;
+  }
+
+  private static String oneKey(SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {
+    return nodes.values().stream()
+        .flatMap(node -> node.known().stream())
+        .flatMap(node -> node.membership().key().known().stream())
+        .filter(one -> !one.equals("0"))
+        .findFirst()
+        .orElse("1");
+  }
+
+  private static AerospikeNodeInfo well(AerospikeNodeInfo node, int size, String key) {
+    AerospikeNodeInfo joined = joined(node, size, key);
+    return new AerospikeNodeInfo(
+        joined.nodeId(),
+        joined.clusterName(),
+        joined.build(),
+        joined.endpoints(),
+        joined.membership(),
+        new ObservedMigrations(
+            new Reading.Known<>(true), new Reading.Known<>(0L), new Reading.Known<>(1L)),
+        joined.host(),
+        joined.namespaces());
+  }
+
+  private static AerospikeNodeInfo joined(AerospikeNodeInfo node, int size, String key) {
+    return new AerospikeNodeInfo(
+        node.nodeId(),
+        node.clusterName(),
+        node.build(),
+        node.endpoints(),
+        new ObservedMembership(
+            new Reading.Known<>(size),
+            new Reading.Known<>(key),
+            new Reading.Known<>(true),
+            new Reading.Known<>(true),
+            new Reading.Known<>(ObservedMembership.NO_DUPLICATES),
+            new Reading.Known<>(new ClusterStability.Stable(size, key))),
+        node.migrations(),
+        node.host(),
+        node.namespaces().map(namespaces -> everywhere(namespaces, size)));
+  }
+
+  private static SortedMap<String, ObservedNamespace> everywhere(
+      SortedMap<String, ObservedNamespace> namespaces, int size) {
+    SortedMap<String, ObservedNamespace> all = new TreeMap<>();
+    namespaces.forEach(
+        (name, one) ->
+            all.put(
+                name,
+                new ObservedNamespace(
+                    new Reading.Known<>(size),
+                    one.wantedReplicationFactor(),
+                    one.wantedReplicationFactor(),
+                    one.objects(),
+                    one.masterObjects(),
+                    one.storage(),
+                    one.stopWrites(),
+                    one.clockSkewStopWrites(),
+                    one.partitions())));
+    return all;
+  }
+
+  /** Backdates the pending disruption by a minute. */
+  static SetupHook confirmationSkipped() {
+    return planted(_ -> atOnce());
+  }
+
+  static InjectedBug atOnce() {
+    return remembering(
+        operatorState ->
+            operatorState
+                .disruption()
+                .current()
+                .map(one -> operatorState.withDisruption(state -> state.withCurrent(older(one))))
+                .orElse(operatorState));
+  }
+
+  private static PendingDisruption older(PendingDisruption one) {
+    return new PendingDisruption(
+        one.type(),
+        one.pods(),
+        one.wasReady(),
+        one.clusterKey(),
+        one.startTime().minus(Duration.ofMinutes(1)));
+  }
+
+  /** Never persists the operator state. */
+  static SetupHook stateNotPersisted() {
+    return planted(_ -> remembering(_ -> OperatorState.EMPTY));
+  }
+
+  private static InjectedBug remembering(UnaryOperator<OperatorState> change) {
+    return InjectedBugs.alteringStatus(
+        status -> with(status, status.breaker(), change.apply(status.operatorState())));
+  }
+
+  /** Deletes a second pod with every restart. */
+  static SetupHook twoAtOnce() {
+    return planted(
+        env ->
+            new InjectedBug() {
+              @Override
+              public PortResponse onResponse(PortRequest call, PortResponse response) {
+                if (call instanceof PortRequest.Write(var _, Step.RestartPod one)) {
+                  env.user().pods().stream()
+                      .filter(pod -> !pod.key().name().equals(one.pod()))
+                      .findFirst()
+                      .ifPresent(pod -> take(env, pod.key()));
+                }
+                return response;
+              }
+            });
+  }
+
+  private static void take(SimulationEnvironment env, ObjectKey pod) {
+    env.kubernetes().store().delete(StoreWriter.OPERATOR, pod, WriteCondition.ANY);
+  }
+
+  /** Scales down by two pods at once. */
+  static SetupHook twoFewer() {
+    return planted(
+        _ ->
+            new InjectedBug() {
+              @Override
+              public PortRequest onRequest(PortRequest call) {
+                return call instanceof PortRequest.Write(var owner, Step.Scale one)
+                        && one.replicas() < one.from()
+                        && one.replicas() > 0
+                    ? new PortRequest.Write(
+                        owner,
+                        new Step.Scale(
+                            one.target(),
+                            one.from(),
+                            one.replicas() - 1,
+                            one.precondition(),
+                            one.reason()))
+                    : call;
+              }
+            });
+  }
+
+  /** Resets the breaker at every operator start. */
+  static SetupHook breakerForgottenByNewProcesses() {
+    return env -> {
+      Newborn newborn = new Newborn();
+      env.operator().addListener(newborn);
+      env.operator().injectedBug(newborn);
+    };
+  }
+
+  private static final class Newborn implements InjectedBug, OperatorListener {
+    private boolean young = true;
+
+    @Override
+    public void onCrash() {
+      young = true;
+    }
+
+    @Override
+    public PortResponse onResponse(PortRequest call, PortResponse response) {
+      if (young
+          && response instanceof PortResponse.Observed(ReadResult.Found(ObservedCluster view))) {
+        young = false;
+        ClusterStatus status = view.resource().status();
+        return new PortResponse.Observed(
+            new ReadResult.Found<>(
+                view.withResource(
+                    view.resource()
+                        .withStatus(with(status, CircuitBreaker.NEW, status.operatorState())))));
+      }
+      return response;
+    }
+  }
+
+  /** Halves the backoff. */
+  static SetupHook backoffHalved() {
+    return planted(
+        env ->
+            InjectedBugs.alteringStatus(
+                status ->
+                    status.breaker().state() instanceof ClosedState closed && closed.failures() > 0
+                        ? with(status, sooner(env, status.breaker(), closed), status.operatorState())
+                        : status));
+  }
+
+  private static CircuitBreaker sooner(
+      SimulationEnvironment env, CircuitBreaker breaker, ClosedState closed) {
+    return new CircuitBreaker(
+        new ClosedState(
+            closed.failures(),
+            closed
+                .nextAttempt()
+                .map(
+                    next ->
+                        env.engine()
+                            .now()
+                            .plus(Duration.between(env.engine().now(), next).dividedBy(2))),
+            closed.reportedReasons(),
+            closed.message()),
+        breaker.input(),
+        breaker.openCount());
+  }
+
+  private static ClusterStatus with(
+      ClusterStatus status, CircuitBreaker breaker, OperatorState operatorState) {
+    return Statuses.withOperatorState(Statuses.showing(status, status.phase(), breaker), operatorState);
+  }
+}

@@ -1,0 +1,236 @@
+package io.acko.adapters.simulation.scenario;
+
+import io.acko.adapters.simulation.kubernetes.FaultInjectingApi.Verb;
+import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import io.acko.adapters.simulation.kubernetes.EvictionApi;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.kubernetes.WriteResponse;
+import io.acko.adapters.simulation.operator.InjectedBug;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
+import io.acko.domain.Statuses;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.breaker.ClosedState;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.status.ClusterStatus;
+
+/** Injected bugs in the operator's writes, backoff and events. */
+final class WritePathBugs {
+  private WritePathBugs() {}
+
+  private static SetupHook planted(Function<SimulationEnvironment, InjectedBug> fault) {
+    return env -> env.operator().injectedBug(fault.apply(env));
+  }
+
+  /** Evicts a pod without preconditions. */
+  static SetupHook preconditionSkipped() {
+    return planted(
+        env ->
+            new InjectedBug() {
+              @Override
+              public Optional<PortResponse> fakeResponse(PortRequest call) {
+                return call instanceof PortRequest.Write(var owner, Step.RestartPod one)
+                    ? Optional.of(evicted(env, ObjectKey.of(owner.key().namespace(), one.target())))
+                    : Optional.empty();
+              }
+            });
+  }
+
+  private static PortResponse evicted(SimulationEnvironment env, ObjectKey pod) {
+    WriteResponse response =
+        env.kubernetes()
+            .api()
+            .write(
+                Verb.DELETE,
+                pod,
+                WriteCondition.ANY,
+                () ->
+                    new EvictionApi(env.kubernetes().store())
+                        .evict(StoreWriter.OPERATOR, pod, WriteCondition.ANY));
+    return new PortResponse.Executed(
+        response instanceof WriteResponse.Accepted(StoredObject object, var _)
+            ? new StepOutcome.Done(object.resourceVersion())
+            : new StepOutcome.Conflict(response.toString()));
+  }
+
+  static SetupHook conflictCounted() {
+    return planted(_ -> InjectedBugs.countingConflicts());
+  }
+
+  static SetupHook unknownTreatedAsReady() {
+    return planted(_ -> InjectedBugs.ignoringUnknownNodes());
+  }
+
+  static SetupHook blindToChangedInput() {
+    return planted(_ -> InjectedBugs.blindToChanges());
+  }
+
+  /** Extends the backoff beyond the jitter limit. */
+  static SetupHook jitterWithoutBound() {
+    return planted(
+        env ->
+            InjectedBugs.alteringStatus(
+                status ->
+                    status.breaker().state() instanceof ClosedState closed && closed.failures() > 0
+                        ? waitingLonger(status, closed, env.engine().now())
+                        : status));
+  }
+
+  private static ClusterStatus waitingLonger(ClusterStatus status, ClosedState closed, Instant now) {
+    CircuitBreaker breaker = status.breaker();
+    Optional<Instant> later =
+        closed.nextAttempt().map(next -> next.plus(Duration.between(now, next).dividedBy(2)));
+    ClosedState waiting = new ClosedState(closed.failures(), later, closed.reportedReasons(), closed.message());
+    return Statuses.showing(
+        status, status.phase(), new CircuitBreaker(waiting, breaker.input(), breaker.openCount()));
+  }
+
+  /** Writes the status before the objects. */
+  static SetupHook statusBeforeEffect() {
+    return planted(
+        env ->
+            new InjectedBug() {
+              private final List<PortRequest> due = new ArrayList<>();
+
+              @Override
+              public Optional<PortResponse> fakeResponse(PortRequest call) {
+                if (!(call instanceof PortRequest.Write) || due.contains(call)) {
+                  return Optional.empty();
+                }
+                due.add(call);
+                String version = Long.toString(env.kubernetes().store().version());
+                return Optional.of(
+                    new PortResponse.Executed(new StepOutcome.Done(new ResourceVersion(version))));
+              }
+
+              @Override
+              public List<PortRequest> extraRequests(PortRequest call) {
+                if (!(call instanceof PortRequest.UpdateStatus)) {
+                  return List.of();
+                }
+                List<PortRequest> now = List.copyOf(due);
+                due.clear();
+                return now;
+              }
+            });
+  }
+
+  /** Checks migrations but ignores the cluster size and key. */
+  static SetupHook countersWithoutSize() {
+    return planted(
+        _ ->
+            new InjectedBug() {
+              private String pods = "";
+
+              @Override
+              public PortResponse onResponse(PortRequest call, PortResponse response) {
+                if (response
+                    instanceof PortResponse.Observed(ReadResult.Found(ObservedCluster view))) {
+                  pods =
+                      Integer.toHexString(
+                          view.pods().stream().map(ObservedPod::uid).toList().hashCode());
+                }
+                return response instanceof PortResponse.NodesRead(var nodes)
+                    ? new PortResponse.NodesRead(SafetyBugs.joined(nodes, pods))
+                    : response;
+              }
+            });
+  }
+
+  /** Deletes a pod's PVCs before restarting it. */
+  static SetupHook pvcDeletedFirst() {
+    return planted(
+        env ->
+            new InjectedBug() {
+              @Override
+              public PortRequest onRequest(PortRequest call) {
+                if (call instanceof PortRequest.Write(var owner, Step.RestartPod one)) {
+                  dropClaims(env, ObjectKey.of(owner.key().namespace(), one.target()));
+                }
+                return call;
+              }
+            });
+  }
+
+  private static void dropClaims(SimulationEnvironment env, ObjectKey pod) {
+    env.kubernetes().store().get(pod).stream()
+        .flatMap(found -> found.pvcNames().stream())
+        .flatMap(name -> env.kubernetes().store().get(pod.sibling(Kinds.PVC, name)).stream())
+        .toList()
+        .forEach(claim -> drop(env, claim));
+  }
+
+  private static void drop(SimulationEnvironment env, StoredObject claim) {
+    WriteCondition same =
+        new WriteCondition(Optional.of(claim.uid()), Optional.of(claim.resourceVersion()));
+    env.kubernetes()
+        .api()
+        .write(
+            Verb.DELETE,
+            claim.key(),
+            same,
+            () -> env.kubernetes().store().delete(StoreWriter.OPERATOR, claim.key(), same));
+  }
+
+  /** Keeps writing after losing the lease. */
+  static SetupHook fenceIgnored() {
+    return planted(
+        _ ->
+            new InjectedBug() {
+              @Override
+              public boolean respectsLease() {
+                return false;
+              }
+            });
+  }
+
+  /** Emits an event in every reconcile. */
+  static SetupHook eventInEveryReconcile() {
+    return planted(
+        _ ->
+            new InjectedBug() {
+              private Optional<ClusterResource> seen = Optional.empty();
+              private int looks;
+
+              @Override
+              public PortResponse onResponse(PortRequest call, PortResponse response) {
+                if (response
+                    instanceof PortResponse.Observed(ReadResult.Found(ObservedCluster view))) {
+                  seen = Optional.of(view.resource());
+                }
+                return response;
+              }
+
+              @Override
+              public List<PortRequest> extraRequests(PortRequest call) {
+                return call instanceof PortRequest.Observe
+                    ? seen.stream().map(this::look).map(PortRequest.class::cast).toList()
+                    : List.of();
+              }
+
+              private PortRequest look(ClusterResource resource) {
+                return new PortRequest.RecordEvent(
+                    resource,
+                    new ClusterEvent(
+                        ClusterEvent.Severity.NORMAL, "Looked", "looked at it", "look " + looks++));
+              }
+            });
+  }
+}

@@ -1,0 +1,51 @@
+package io.acko.adapters.simulation.scenario.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import io.acko.adapters.simulation.scenario.timeline.EventLog;
+
+/** The demo has its own assertions; these tests run it with many seeds. */
+class DemoScenarioTest {
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 5, 8, 13, 21, 34, 55, 89, -1, Long.MAX_VALUE})
+  void passesWithAnySeed(long seed) {
+    EventLog timeline = new DemoScenario(seed).run().timeline();
+    assertThat(timeline.entries()).isNotEmpty();
+  }
+
+  @Test
+  void isDeterministic() {
+    assertThat(new DemoScenario(7).run()).isEqualTo(new DemoScenario(7).run());
+  }
+
+  @Test
+  @Tag("B088")
+  @Tag("F004")
+  void emitsOnePermanentErrorWithForceReconcileHint() {
+    List<String> told =
+        new DemoScenario(7)
+            .run().timeline().entries().stream()
+                .map(EventLog.Entry::text)
+                .filter(text -> text.startsWith("event PermanentError"))
+                .toList();
+    assertThat(told).hasSize(1);
+    assertThat(told.getFirst()).contains("aerospikeConfig.xdr").contains("acko.io/force-reconcile");
+  }
+
+  @Test
+  void writesLittleToCreateAClusterOfThree() {
+    EventLog timeline = new DemoScenario(7).run().timeline();
+    long writes =
+        timeline.entries().stream()
+            .takeWhile(entry -> !entry.phase().equals("Completed"))
+            .filter(entry -> entry.text().startsWith("wrote"))
+            .count();
+    assertThat(writes).isEqualTo(4);
+  }
+}

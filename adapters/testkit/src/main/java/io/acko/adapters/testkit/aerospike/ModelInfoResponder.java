@@ -1,0 +1,26 @@
+package io.acko.adapters.testkit.aerospike;
+
+import io.acko.adapters.simulation.aerospike.info.InfoHandler;
+import java.time.Duration;
+
+/** Answers info commands from the current state of a simulated Aerospike node. */
+public final class ModelInfoResponder implements InfoResponder {
+
+  private final SharedClusterModel fabric;
+  private final InfoHandler desk;
+
+  public ModelInfoResponder(AerospikeNodeHandle membership, ConnectionCounters traffic) {
+    this.fabric = membership.fabric();
+    this.desk = fabric.desk(membership, traffic);
+  }
+
+  @Override
+  public String answer(String command) {
+    return answerLate(command, Duration.ZERO);
+  }
+
+  @Override
+  public String answerLate(String command, Duration waited) {
+    return fabric.answer(desk, command, waited);
+  }
+}

@@ -1,0 +1,172 @@
+package io.acko.adapters.testkit.bench;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.ListOptions;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.testkit.aerospike.ClusterTiming;
+import io.acko.adapters.testkit.cluster.Clusters;
+import io.acko.adapters.testkit.cluster.CrdStatus;
+import io.acko.adapters.testkit.cluster.SimulatedDataPlane;
+import io.acko.adapters.testkit.kubelet.KubeletSettings;
+
+/** A temporary namespace with simulated Kubernetes and Aerospike nodes on a real API server. */
+public final class BenchmarkEnvironment implements AutoCloseable {
+  private static final String PLAYED = "sim-";
+  private static final long BETWEEN_LOOKS_MILLIS = 20;
+  private static final int NODES = 4;
+  private static final Duration SERVED_WITHIN = Duration.ofSeconds(30);
+
+  private final KubernetesClient client;
+  private final SimulatedDataPlane machines;
+  private final String namespace;
+
+  /** Watched, because repeatedly listing hundreds of clusters would distort the CPU measurement. */
+  private final SharedIndexInformer<GenericKubernetesResource> clusters;
+
+  private BenchmarkEnvironment(KubernetesClient client, SimulatedDataPlane machines, String namespace) {
+    this.client = client;
+    this.machines = machines;
+    this.namespace = namespace;
+    this.clusters = Clusters.of(client).inNamespace(namespace).inform();
+  }
+
+  /**
+   * Creates the environment.
+   *
+   * @throws IllegalStateException if the Kubernetes cluster has real nodes, which would run the
+   *     pods
+   */
+  public static BenchmarkEnvironment open(Path kubeconfig) {
+    KubernetesClient client =
+        new KubernetesClientBuilder()
+            .withConfig(Config.fromKubeconfig(kubeconfig.toFile()))
+            .build();
+    try {
+      refuseMachines(client);
+      CustomResourceDefinitions.all()
+          .forEach(ours -> client.resource(ours.parsed()).forceConflicts().serverSideApply());
+      await("the CRDs", SERVED_WITHIN, () -> areServed(client));
+      String namespace =
+          client
+              .resource(
+                  new NamespaceBuilder()
+                      .withNewMetadata()
+                      .withGenerateName("acko-bench-")
+                      .endMetadata()
+                      .build())
+              .create()
+              .getMetadata()
+              .getName();
+      return new BenchmarkEnvironment(
+          client,
+          SimulatedDataPlane.start(
+              client, KubeletSettings.standard().withNodes(NODES, 2), ClusterTiming.immediate()),
+          namespace);
+    } catch (RuntimeException failed) {
+      client.close();
+      throw failed;
+    }
+  }
+
+  private static boolean areServed(KubernetesClient client) {
+    return CustomResourceDefinitions.all().stream()
+        .map(ours -> client.resource(ours.parsed()).get())
+        .allMatch(CrdStatus::isServed);
+  }
+
+  private static void refuseMachines(KubernetesClient client) {
+    List<String> real =
+        client.nodes().list().getItems().stream()
+            .map(node -> node.getMetadata().getName())
+            .filter(name -> !name.startsWith(PLAYED))
+            .sorted()
+            .toList();
+    if (!real.isEmpty()) {
+      throw new IllegalStateException(
+          "the Kubernetes cluster has real nodes ("
+              + String.join(", ", real)
+              + "). Use a control plane without nodes, such as the one that the tests build.");
+    }
+  }
+
+  public String namespace() {
+    return namespace;
+  }
+
+  /** Applies a cluster in the benchmark's namespace. */
+  public void apply(String yaml) {
+    Clusters.apply(client, namespace, yaml);
+  }
+
+  /** Deletes all clusters and waits until their pods are gone. */
+  public void removeAll(Duration timeout) {
+    Clusters.of(client).inNamespace(namespace).delete();
+    ListOptions one = new ListOptionsBuilder().withLimit(1L).build();
+    await(
+        "deletion of all clusters",
+        timeout,
+        () ->
+            clusters.getStore().list().isEmpty()
+                && client.pods().inNamespace(namespace).list(one).getItems().isEmpty());
+  }
+
+  /** Waits until {@code number} clusters are Completed at their current generation. */
+  public void awaitComplete(int number, Duration timeout) {
+    await(
+        number + " complete clusters",
+        timeout,
+        // The watch may not have delivered the latest spec yet.
+        () ->
+            complete(clusters.getStore().list()) >= number
+                && complete(Clusters.of(client).inNamespace(namespace).list().getItems())
+                    >= number);
+  }
+
+  private static long complete(List<GenericKubernetesResource> all) {
+    return all.stream().filter(Clusters::isSettled).count();
+  }
+
+  /** Returns whether the cluster has a status. */
+  public boolean isReported(String name) {
+    return Optional.ofNullable(clusters.getStore().getByKey(namespace + "/" + name))
+        .map(found -> found.<Object>get("status", "phase"))
+        .isPresent();
+  }
+
+  /** Polls until the condition is true. */
+  public static void await(String what, Duration timeout, BooleanSupplier condition) {
+    long end = System.nanoTime() + timeout.toNanos();
+    while (!condition.getAsBoolean()) {
+      if (System.nanoTime() > end) {
+        throw new IllegalStateException(
+            "timed out waiting for " + what + " after " + timeout.toSeconds() + " s");
+      }
+      try {
+        TimeUnit.MILLISECONDS.sleep(BETWEEN_LOOKS_MILLIS);
+      } catch (InterruptedException ended) {
+        Thread.currentThread().interrupt();
+        throw new IllegalStateException("interrupted while waiting for " + what, ended);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    clusters.close();
+    machines.close();
+    client.namespaces().withName(namespace).delete();
+    client.close();
+  }
+}

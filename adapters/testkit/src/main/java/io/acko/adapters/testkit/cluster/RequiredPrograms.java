@@ -1,0 +1,31 @@
+package io.acko.adapters.testkit.cluster;
+
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/** Checks for external programs on the PATH. */
+public final class RequiredPrograms {
+  private RequiredPrograms() {}
+
+  /**
+   * Skips the test if none of the programs is found, or fails it if a control plane is required.
+   */
+  public static void need(String otherwise, String... programs) {
+    if (!Arrays.stream(programs).allMatch(RequiredPrograms::isThere)) {
+      String lacking = String.join(" or ", programs) + " is missing: " + otherwise;
+      System.err.println(lacking);
+      if (Boolean.getBoolean("control-plane.required")) {
+        throw new AssertionError(lacking);
+      }
+      abort(lacking);
+    }
+  }
+
+  private static boolean isThere(String program) {
+    return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":"))
+        .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+  }
+}

@@ -1,0 +1,72 @@
+package io.acko.adapters.testkit.controlplane;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Selects the first available control plane: a given kubeconfig, K3s in Docker, or the built
+ * binaries.
+ */
+final class ControlPlaneSelector {
+  private ControlPlaneSelector() {}
+
+  /** A running control plane, or the reason why there is none. */
+  sealed interface Outcome {
+    record Running(ControlPlane controlPlane) implements Outcome {}
+
+    record Absent(String reason) implements Outcome {}
+  }
+
+  static Outcome start() {
+    Optional<Path> given = ControlPlaneSettings.kubeconfig();
+    if (given.isPresent() && ControlPlaneSettings.allows(ControlPlaneSettings.Source.KUBECONFIG)) {
+      return given(seenFromRoot(given.get()));
+    }
+    if (ControlPlaneSettings.allows(ControlPlaneSettings.Source.K3S)) {
+      Optional<ControlPlane> k3s = k3s();
+      if (k3s.isPresent()) {
+        return new Outcome.Running(k3s.get());
+      }
+    }
+    return ControlPlaneSettings.allows(ControlPlaneSettings.Source.BUILT)
+        ? built()
+        : new Outcome.Absent("the selected source is unavailable");
+  }
+
+  private static Outcome given(Path kubeconfig) {
+    return Files.isReadable(kubeconfig)
+        ? new Outcome.Running(new ExternalControlPlane(kubeconfig.toAbsolutePath()))
+        : new Outcome.Absent("the kubeconfig " + kubeconfig + " cannot be read");
+  }
+
+  /** Maven runs tests in the module directory, but the path is relative to the project root. */
+  private static Path seenFromRoot(Path file) {
+    return ProgramBuild.projectRoot().map(root -> root.resolve(file)).orElse(file);
+  }
+
+  private static Optional<ControlPlane> k3s() {
+    if (!DockerCheck.isDockerRunning()) {
+      log("Docker is not running, skipping K3s");
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(K3sControlPlane.start());
+    } catch (RuntimeException failure) {
+      log("K3s did not start: " + failure.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private static Outcome built() {
+    return switch (ProgramBuild.programs(ControlPlaneSettings.mayBuild())) {
+      case ProgramBuild.Outcome.Built(Path folder) ->
+          new Outcome.Running(BuiltControlPlane.start(folder));
+      case ProgramBuild.Outcome.Absent(String reason) -> new Outcome.Absent(reason);
+    };
+  }
+
+  private static void log(String line) {
+    System.err.println("control plane: " + line);
+  }
+}

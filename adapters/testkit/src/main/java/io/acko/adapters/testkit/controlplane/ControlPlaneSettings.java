@@ -1,0 +1,65 @@
+package io.acko.adapters.testkit.controlplane;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The {@code control-plane.*} system properties. */
+final class ControlPlaneSettings {
+  private static final String DEFAULT_K3S_IMAGE = "rancher/k3s:v1.35.4-k3s1";
+
+  private ControlPlaneSettings() {}
+
+  /** The kinds of control plane. */
+  enum Source {
+    KUBECONFIG,
+    K3S,
+    BUILT
+  }
+
+  static Optional<Path> kubeconfig() {
+    return text("control-plane.kubeconfig").map(Path::of);
+  }
+
+  /** Returns the only source to try, if one is set. */
+  static Optional<Source> source() {
+    return text("control-plane.source").map(name -> Source.valueOf(name.toUpperCase(Locale.ROOT)));
+  }
+
+  static boolean allows(Source source) {
+    return source().map(source::equals).orElse(true);
+  }
+
+  static boolean mayBuild() {
+    return text("control-plane.build").map(Boolean::parseBoolean).orElse(true);
+  }
+
+  static boolean required() {
+    return Boolean.getBoolean("control-plane.required");
+  }
+
+  /** Returns whether to keep logs and data after a clean shutdown. */
+  static boolean keep() {
+    return Boolean.getBoolean("control-plane.keep");
+  }
+
+  static String k3sImage() {
+    return text("control-plane.k3s-image").orElse(DEFAULT_K3S_IMAGE);
+  }
+
+  static Optional<Path> onPath(String program) {
+    return Arrays.stream(
+            Optional.ofNullable(System.getenv("PATH")).orElse("").split(File.pathSeparator))
+        .filter(folder -> !folder.isEmpty())
+        .map(folder -> Path.of(folder, program))
+        .filter(Files::isExecutable)
+        .findFirst();
+  }
+
+  private static Optional<String> text(String property) {
+    return Optional.ofNullable(System.getProperty(property)).filter(value -> !value.isBlank());
+  }
+}

@@ -1,0 +1,221 @@
+package io.acko.adapters.testkit.kubelet;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
+import io.acko.adapters.simulation.aerospike.conf.PodConf;
+import io.acko.adapters.simulation.aerospike.conf.ServerConf;
+import io.acko.adapters.simulation.aerospike.conf.StartupError;
+import io.acko.adapters.testkit.aerospike.ServerLaunchSettings;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ConfigHash;
+import io.acko.domain.spec.ObjectNames;
+
+/** The lifecycle of one pod's containers. It does not write to the API server. */
+final class PodLifecycle {
+
+  private static final ContainerPhase.Creating INITIALIZING = new ContainerPhase.Creating("PodInitializing", "");
+
+  private final KubeletContext world;
+  private final MountedConf conf;
+  private final String address;
+  private final String nodeAddress;
+  private final Instant born;
+  private ContainerPhase stage = INITIALIZING;
+  private Optional<ContainerPhase.End> lastEnd = Optional.empty();
+  private JsonObject copied = JsonObject.EMPTY;
+  private int restarts;
+  private boolean powerLost;
+  private boolean prepared;
+  private @Nullable ServerProcess process;
+
+  PodLifecycle(KubeletContext world, Pod pod, Instant born) {
+    this.world = world;
+    this.conf = new MountedConf(world.client());
+    this.born = born;
+    this.nodeAddress = world.nodes().address(pod.getSpec().getNodeName()).orElseThrow();
+    this.address =
+        Boolean.TRUE.equals(pod.getSpec().getHostNetwork())
+            ? nodeAddress
+            : world.addresses().nextPod();
+  }
+
+  /** Advances the lifecycle to {@code now}. */
+  void advance(Pod pod, Instant now) throws IOException {
+    if (powerLost) {
+      regainPower(now);
+    }
+    boolean due =
+        switch (stage) {
+          case ContainerPhase.Creating _ -> !now.isBefore(born.plus(world.settings().timing().start()));
+          case ContainerPhase.Crashed(_, var retryAt) -> !now.isBefore(retryAt);
+          case ContainerPhase.Running _, ContainerPhase.Ended _ -> false;
+        };
+    if (due) {
+      restarts += stage instanceof ContainerPhase.Crashed ? 1 : 0;
+      launch(pod, now);
+    }
+    if (process != null) {
+      process.behave(world.settings().hooks().behaviour().apply(pod));
+    }
+  }
+
+  /** Terminates the Aerospike container and schedules its restart. */
+  void crash(Instant now, int exitCode, String reason, String message) throws IOException {
+    Instant started = stage instanceof ContainerPhase.Running(var since) ? since : now;
+    ContainerPhase.End end = new ContainerPhase.End(started, now, exitCode, reason, message);
+    killServer();
+    lastEnd = Optional.of(end);
+    stage = new ContainerPhase.Crashed(end, now.plus(world.settings().timing().backoffAfter(restarts)));
+  }
+
+  /** Terminates the containers permanently. */
+  void stop(Instant now) throws IOException {
+    stopServer();
+    if (!(stage instanceof ContainerPhase.Ended)) {
+      Instant started = stage instanceof ContainerPhase.Running(var since) ? since : now;
+      stage = new ContainerPhase.Ended(new ContainerPhase.End(started, now, 0, "Completed", ""));
+    }
+  }
+
+  /** Kills the server without a status update, as a node failure does. */
+  void losePower() throws IOException {
+    killServer();
+    powerLost = true;
+  }
+
+  private void regainPower(Instant now) throws IOException {
+    powerLost = false;
+    if (stage instanceof ContainerPhase.Running) {
+      crash(now, 255, "Unknown", "the node was lost");
+    }
+  }
+
+  PodSnapshot progress(Instant now, boolean nodeLost) {
+    Duration untilReady = world.settings().timing().ready();
+    boolean ready =
+        stage instanceof ContainerPhase.Running(var since) && !now.isBefore(since.plus(untilReady));
+    return new PodSnapshot(
+        stage,
+        ready,
+        nodeLost,
+        restarts,
+        lastEnd,
+        address,
+        nodeAddress,
+        Times.text(born),
+        prepared,
+        ConfigHash.in(copied));
+  }
+
+  Optional<ServerProcess> process() {
+    return Optional.ofNullable(process);
+  }
+
+  private void launch(Pod pod, Instant now) throws IOException {
+    Optional<String> image = missingImage(pod);
+    if (image.isPresent()) {
+      stage = new ContainerPhase.Creating("ImagePullBackOff", "Back-off pulling image " + image.get());
+      return;
+    }
+    if (!VolumeInitInstructions.letStart(pod)) {
+      prepare(pod);
+      return;
+    }
+    Optional<Container> server = ServerLaunchSettingsFactory.serverContainer(pod);
+    if (server.isEmpty()) {
+      stage = new ContainerPhase.Running(now);
+      return;
+    }
+    Optional<JsonObject> files =
+        copied.isEmpty() ? conf.files(pod).map(JsonObject::ofTexts) : Optional.of(copied);
+    if (files.isEmpty()) {
+      stage = new ContainerPhase.Creating("ContainerCreating", "no ConfigMap can be mounted");
+      return;
+    }
+    Optional<String> file = files.get().text(MountedConf.FILE);
+    if (file.filter(placeholders(pod)::isWaiting).isPresent()) {
+      stage = INITIALIZING;
+      return;
+    }
+    // The init container runs once, so a restarted server reads the same file.
+    copied = pod.getSpec().getInitContainers().isEmpty() ? JsonObject.EMPTY : files.get();
+    startServer(pod, server.get(), file.map(placeholders(pod)::filledIn), now);
+  }
+
+  /** Initializes the volumes once per pod, like the real script. */
+  private void prepare(Pod pod) {
+    if (!prepared && VolumeInitInstructions.areToPrepare(pod)) {
+      new VolumeInitInstructions(world.client()).volumes(pod).forEach(world.fabric()::wipe);
+      prepared = true;
+    }
+    stage = INITIALIZING;
+  }
+
+  private PodConf placeholders(Pod pod) {
+    return new PodConf(pod.getMetadata().getName(), address, nodeAddress, mountedAnnotation(pod));
+  }
+
+  /** Returns the annotation as seen through the downward API, if it is mounted. */
+  private static String mountedAnnotation(Pod pod) {
+    return pod.getSpec().getVolumes().stream()
+        .filter(volume -> ObjectNames.ADVERTISED_VOLUME.equals(volume.getName()))
+        .findFirst()
+        .flatMap(_ -> Optional.ofNullable(pod.getMetadata().getAnnotations()))
+        .map(annotations -> annotations.get(ObjectNames.ADVERTISED_ADDRESSES))
+        .orElse("");
+  }
+
+  private void startServer(Pod pod, Container container, Optional<String> file, Instant now)
+      throws IOException {
+    PodHooks hooks = world.settings().hooks();
+    HostEnvironment machine = hooks.machine().apply(pod.getSpec().getNodeName());
+    ServerConf.ParseResult verdict = ServerConf.open(file, machine);
+    Optional<String> refusal =
+        file.flatMap(hooks.refusal()).or(() -> verdict.refused().map(StartupError::text));
+    if (refusal.isPresent()) {
+      crash(now, StartupError.IN_A_CONTAINER, "Error", refusal.get());
+      return;
+    }
+    ServerLaunchSettings profile =
+        ServerLaunchSettingsFactory.of(
+            pod,
+            container,
+            address,
+            verdict.accepted().orElseThrow(),
+            new PodStorage(world.client()).of(pod, container),
+            machine);
+    try {
+      process = ServerProcess.start(profile, world.fabric());
+      stage = new ContainerPhase.Running(now);
+    } catch (IOException e) {
+      crash(now, 1, "Error", "could not listen at " + address + ": " + e.getMessage());
+    }
+  }
+
+  private Optional<String> missingImage(Pod pod) {
+    return pod.getSpec().getContainers().stream()
+        .map(Container::getImage)
+        .filter(image -> !world.settings().hooks().pullable().test(image))
+        .findFirst();
+  }
+
+  private void killServer() throws IOException {
+    if (process != null) {
+      process.kill();
+      process = null;
+    }
+  }
+
+  private void stopServer() throws IOException {
+    if (process != null) {
+      process.stop();
+      process = null;
+    }
+  }
+}

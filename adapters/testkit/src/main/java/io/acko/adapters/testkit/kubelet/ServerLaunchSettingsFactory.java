@@ -1,0 +1,63 @@
+package io.acko.adapters.testkit.kubelet;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.net.InetSocketAddress;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
+import io.acko.adapters.simulation.aerospike.conf.ServerConf;
+import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
+import io.acko.adapters.testkit.aerospike.ServerLaunchSettings;
+
+/** Derives a server's startup parameters from its pod and configuration. */
+final class ServerLaunchSettingsFactory {
+
+  private static final Pattern VERSION = Pattern.compile("[0-9]+\\.[0-9]+\\.[0-9]+\\.[0-9]+");
+
+  private ServerLaunchSettingsFactory() {}
+
+  static Optional<Container> serverContainer(Pod pod) {
+    return pod.getSpec().getContainers().stream()
+        .filter(container -> ContainerStatusFactory.SERVER.equals(container.getName()))
+        .findFirst();
+  }
+
+  static ServerLaunchSettings of(
+      Pod pod,
+      Container container,
+      String address,
+      ServerConf conf,
+      VolumeMounts mounts,
+      HostEnvironment host) {
+    InetSocketAddress endpoint =
+        new InetSocketAddress(
+            address, (int) conf.network("service").number("port", ServerLaunchSettings.CONVENTIONAL_PORT));
+    return new ServerLaunchSettings(
+        nodeId(endpoint), build(container.getImage()), endpoint, mesh(pod), conf, mounts, host);
+  }
+
+  /** Servers form a mesh if they share the Kubernetes namespace and instance label. */
+  private static String mesh(Pod pod) {
+    Map<String, String> labels = pod.getMetadata().getLabels();
+    String instance = labels == null ? null : labels.get("app.kubernetes.io/instance");
+    return pod.getMetadata().getNamespace() + "/" + instance;
+  }
+
+  /** A real server derives its id from the port and MAC address; this uses the IP address. */
+  private static String nodeId(InetSocketAddress endpoint) {
+    StringBuilder id = new StringBuilder(Integer.toHexString(endpoint.getPort())).append("0242");
+    for (byte part : endpoint.getAddress().getAddress()) {
+      id.append(String.format(Locale.ROOT, "%02x", part));
+    }
+    return id.toString().toUpperCase(Locale.ROOT);
+  }
+
+  private static String build(String image) {
+    Matcher version = VERSION.matcher(image);
+    return version.find() ? version.group() : ServerLaunchSettings.MEASURED_BUILD;
+  }
+}

@@ -1,0 +1,22 @@
+package io.acko.application.reconcile;
+
+import io.acko.application.port.kubernetes.ResourceWriter;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** A writer whose dry runs always succeed. */
+public record AcceptingWriter(Supplier<StepOutcome> writing) implements ResourceWriter {
+  @Override
+  public StepOutcome write(ClusterResource owner, Step.ApiWrite step) {
+    return writing.get();
+  }
+
+  @Override
+  public Optional<Failure> dryRun(ClusterResource owner, Step.Apply step) {
+    return Optional.empty();
+  }
+}

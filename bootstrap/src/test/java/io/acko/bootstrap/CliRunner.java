@@ -1,0 +1,57 @@
+package io.acko.bootstrap;
+
+import io.acko.application.port.runtime.TimeSource;
+import io.acko.bootstrap.wiring.CommandLineModule;
+import java.io.ByteArrayInputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import picocli.CommandLine;
+
+/** Runs the CLI in this process. */
+public final class CliRunner {
+  private final Map<String, String> environment = new TreeMap<>(Map.of("COLUMNS", "100"));
+  private TimeSource time = () -> Instant.parse("2026-06-01T12:00:00Z");
+  private String input = "";
+
+  /** The exit code and the output of a command. */
+  public record Result(int code, String out, String err) {}
+
+  public CliRunner with(String variable, String value) {
+    environment.put(variable, value);
+    return this;
+  }
+
+  public CliRunner withStdin(String text) {
+    input = text;
+    return this;
+  }
+
+  public CliRunner at(TimeSource clock) {
+    time = clock;
+    return this;
+  }
+
+  public Result run(String... words) {
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    CommandLine line = Main.commandLine(module());
+    line.setOut(new PrintWriter(out, true));
+    line.setErr(new PrintWriter(err, true));
+    int code = line.execute(words);
+    return new Result(code, out.toString(), err.toString());
+  }
+
+  /** Parses arguments without running the command, and throws if they are invalid. */
+  void parse(String... words) {
+    Main.commandLine(module()).parseArgs(words);
+  }
+
+  private CommandLineModule module() {
+    return new CommandLineModule(
+        environment, new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), time);
+  }
+}

@@ -1,0 +1,181 @@
+package io.acko.bootstrap.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import io.acko.adapters.testkit.controlplane.AuditEntry;
+import io.acko.adapters.testkit.controlplane.AuditLog;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.ScratchNamespace;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.bootstrap.config.Setting;
+import io.acko.bootstrap.manifest.DeployedSettings;
+import io.acko.bootstrap.manifest.RenderedChart;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.FieldValidateable.Validation;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Checks that the API server accepts the chart's objects and that they suffice to run a cluster.
+ */
+@WithControlPlane
+class ChartEndToEndTest {
+  private static final int FORBIDDEN = 403;
+  private static final Path BASE = Path.of("deploy");
+  private static final String FOR_ONE_NAMESPACE =
+      """
+      fullnameOverride: %1$s
+      namespaces: [%1$s]
+      webhook: {enabled: false}
+      networkPolicy: {enabled: true}
+      settings: {log-level: warn}
+      """;
+
+  @TempDir private Path folder;
+
+  @Test
+  void clusterBecomesReadyWithNamespacedRbac(ControlPlane controlPlane) {
+    try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
+      rig.stopOperator();
+      String name = rig.namespace.name();
+      List<HasMetadata> objects =
+          objects(
+              rig.client,
+              RenderedChart.in(folder).text("acko", name, FOR_ONE_NAMESPACE.formatted(name)));
+      try {
+        objects.forEach(
+            one -> rig.client.resource(one).fieldValidation(Validation.STRICT).serverSideApply());
+        AuditLog.Mark begin = rig.controlPlane.auditLog().mark();
+        rig.startOperator(
+            DeployedSettings.of(
+                objects,
+                Map.of(
+                    Setting.KUBECONFIG,
+                    rig.controlPlane.kubeconfigForAccount(name, name).toString(),
+                    Setting.TELEMETRY_PORT,
+                    "0")));
+        rig.applyText(ClusterUnderLoad.yaml());
+        ClusterUnderLoad.awaitConverged(rig);
+
+        List<AuditEntry> asked =
+            rig.controlPlane.auditLog().entriesAfter(begin).stream()
+                .filter(one -> one.user().equals("system:serviceaccount:" + name + ":" + name))
+                .toList();
+        assertThat(asked).filteredOn(AuditEntry::isWrite).hasSizeGreaterThan(5);
+        assertThat(asked).filteredOn(one -> one.responseCode() == FORBIDDEN).isEmpty();
+        assertPodAdmitted(rig, name, objects);
+      } finally {
+        rig.stopOperator();
+        rig.startOperator(); // it takes the cluster away at the end
+        objects.stream()
+            .filter(one -> one.getKind().startsWith("ClusterRole"))
+            .forEach(one -> rig.client.resource(one).delete());
+      }
+    }
+  }
+
+  /** Uses a dry run, because a webhook without a backend would break other tests. */
+  @Test
+  void apiServerAcceptsDefaultChart(ControlPlane controlPlane) {
+    try (KubernetesClient client = controlPlane.newClient();
+        ScratchNamespace namespace = ScratchNamespace.create(client, "chart")) {
+      List<HasMetadata> objects =
+          objects(client, RenderedChart.in(folder).text("acko", namespace.name(), ""));
+      assertThat(objects)
+          .extracting(HasMetadata::getKind)
+          .contains("Deployment", "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration");
+
+      assertThat(objects).allSatisfy(one -> tried(client, one));
+
+      ValidatingWebhookConfiguration spoiled =
+          objects.stream()
+              .filter(ValidatingWebhookConfiguration.class::isInstance)
+              .map(ValidatingWebhookConfiguration.class::cast)
+              .findFirst()
+              .orElseThrow();
+      spoiled.getWebhooks().getFirst().getMatchConditions().getFirst().setExpression("!has(");
+      assertThatCode(() -> tried(client, spoiled)).hasMessageContaining("matchConditions");
+    }
+  }
+
+  @Test
+  void kustomizeBaseRendersItsManifests(ControlPlane controlPlane)
+      throws IOException, InterruptedException {
+    Assumptions.assumeTrue(controlPlane.kubectl().isPresent());
+    Process kustomize =
+        new ProcessBuilder(
+                controlPlane.kubectl().orElseThrow().toString(), "kustomize", BASE.toString())
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    String made = new String(kustomize.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(kustomize.waitFor()).isZero();
+
+    try (KubernetesClient client = controlPlane.newClient()) {
+      List<HasMetadata> written = new ArrayList<>();
+      for (String file : List.of("namespace.yaml", "acko.yaml")) {
+        written.addAll(objects(client, Files.readString(BASE.resolve(file))));
+      }
+      assertThat(written).hasSizeGreaterThan(10);
+      assertThat(objects(client, made)).containsExactlyInAnyOrderElementsOf(written);
+    }
+  }
+
+  private static void tried(KubernetesClient client, HasMetadata one) {
+    client
+        .resource(one)
+        .patch(
+            new PatchContext.Builder()
+                .withPatchType(PatchType.SERVER_SIDE_APPLY)
+                .withFieldManager("a-test")
+                .withForce(true)
+                .withFieldValidation("Strict")
+                .withDryRun(List.of("All"))
+                .build());
+  }
+
+  /** Asserts that the operator pod meets the restricted Pod Security Standard. */
+  private static void assertPodAdmitted(OperatorFixture rig, String namespace, List<HasMetadata> objects) {
+    rig.client
+        .namespaces()
+        .withName(namespace)
+        .edit(
+            one -> {
+              one.getMetadata().getLabels().put("pod-security.kubernetes.io/enforce", "restricted");
+              return one;
+            });
+    PodTemplateSpec template = DeployedSettings.deployment(objects).getSpec().getTemplate();
+    Pod pod =
+        new PodBuilder()
+            .withNewMetadata()
+            .withName("acko-by-hand")
+            .withNamespace(namespace)
+            .endMetadata()
+            .withSpec(template.getSpec())
+            .build();
+    assertThatCode(() -> rig.client.resource(pod).dryRun().create()).doesNotThrowAnyException();
+    pod.getSpec().getContainers().getFirst().setSecurityContext(null);
+    assertThatCode(() -> rig.client.resource(pod).dryRun().create())
+        .hasMessageContaining("PodSecurity");
+  }
+
+  private static List<HasMetadata> objects(KubernetesClient client, String text) {
+    return client.load(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))).items();
+  }
+}

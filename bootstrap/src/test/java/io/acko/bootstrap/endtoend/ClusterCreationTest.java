@@ -1,0 +1,190 @@
+package io.acko.bootstrap.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import io.acko.adapters.testkit.aerospike.ServerBehaviour;
+import io.acko.adapters.testkit.controlplane.AuditEntry;
+import io.acko.adapters.testkit.controlplane.AuditLog;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.bootstrap.config.Setting;
+import io.acko.domain.ExternalTestFiles;
+
+/** Tests the creation of a cluster. */
+@WithControlPlane
+class ClusterCreationTest {
+  private static final int WRITES_TO_CREATE = 12;
+
+  @Test
+  @Tag("B074")
+  @Tag("F146")
+  void becomesReadyWithFewWritesAndIdlesWithoutAny(ControlPlane controlPlane)
+      throws IOException, InterruptedException {
+    try (OperatorFixture rig = OperatorFixture.withDefaultDelays(controlPlane, _ -> new ServerBehaviour.Normal())) {
+      Thread.sleep(2000); // the lists at the start are over
+      AuditLog.Mark begin = controlPlane.auditLog().mark();
+      rig.apply(Path.of("samples/memory-3.yaml"));
+      rig.awaitPhase("memory-3", "Completed");
+      assertThat(rig.status("memory-3", "health")).isEqualTo("3/3");
+      assertThat(rig.condition("memory-3", "Ready")).isEqualTo("True/AllPodsReady");
+      looksAsThePeersUsersKnowIt(rig);
+      kubectlShowsAndWaits(controlPlane, rig);
+
+      List<AuditEntry> writes = rig.writes(begin);
+      assertThat(writes).describedAs("%s", writes).hasSizeLessThanOrEqualTo(WRITES_TO_CREATE);
+      assertThat(rig.requests(begin))
+          .filteredOn(AuditEntry::dryRun)
+          .describedAs("one dry run per object before the first write")
+          .extracting(AuditEntry::resource)
+          .containsExactlyInAnyOrder(
+              "services", "configmaps", "statefulsets", "poddisruptionbudgets");
+      assertThat(rig.requests(begin))
+          .filteredOn(entry -> !entry.isWrite() && !entry.dryRun())
+          .describedAs("reads after the informers' initial lists")
+          .filteredOn(entry -> !entry.verb().equals("watch"))
+          .isEmpty();
+
+      AuditLog.Mark quiet = controlPlane.auditLog().mark();
+      IdleAssertions.advance(rig, 10);
+      assertThat(rig.writes(quiet)).isEmpty();
+    }
+  }
+
+  private static void looksAsThePeersUsersKnowIt(OperatorFixture rig) {
+    String space = rig.namespace.name();
+    StatefulSet set =
+        rig.client.apps().statefulSets().inNamespace(space).withName("memory-3-0").get();
+    assertThat(set.getSpec().getUpdateStrategy().getType()).isEqualTo("OnDelete");
+    assertThat(set.getSpec().getServiceName()).isEqualTo("memory-3");
+    assertThat(set.getMetadata().getLabels())
+        .containsEntry("app.kubernetes.io/name", "aerospike-cluster")
+        .containsEntry("app.kubernetes.io/instance", "memory-3")
+        .containsEntry("app.kubernetes.io/managed-by", "aerospike-ce-kubernetes-operator");
+    assertThat(rig.client.services().inNamespace(space).withName("memory-3").get()).isNotNull();
+    assertThat(
+            rig.client
+                .configMaps()
+                .inNamespace(space)
+                .withName("memory-3-0-config")
+                .get()
+                .getData())
+        .containsOnlyKeys("aerospike.conf", "aerospike-init.sh", "config-hash");
+    assertThat(
+            rig.client
+                .policy()
+                .v1()
+                .podDisruptionBudget()
+                .inNamespace(space)
+                .withName("memory-3-pdb")
+                .get())
+        .isNotNull();
+    assertThat(rig.cluster("memory-3").getMetadata().getFinalizers())
+        .as("deletion needs no cleanup")
+        .isEmpty();
+  }
+
+  private static void kubectlShowsAndWaits(ControlPlane controlPlane, OperatorFixture rig)
+      throws IOException, InterruptedException {
+    Assumptions.assumeTrue(controlPlane.kubectl().isPresent());
+    String shown = kubectl(controlPlane, rig, "get", "asc", "memory-3");
+    assertThat(shown).contains("RACKSIZE", "HEALTH", "PHASE", "AGE", "AVAILABLE");
+    assertThat(shown).contains("3/3").contains("Completed");
+    kubectl(controlPlane, rig, "wait", "--for=condition=Ready", "asc/memory-3", "--timeout=10s");
+  }
+
+  static String kubectl(ControlPlane controlPlane, OperatorFixture rig, String... words)
+      throws IOException, InterruptedException {
+    List<String> command =
+        new java.util.ArrayList<>(
+            List.of(
+                controlPlane.kubectl().orElseThrow().toString(),
+                "--kubeconfig",
+                controlPlane.kubeconfig().toString(),
+                "-n",
+                rig.namespace.name()));
+    command.addAll(List.of(words));
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    String output =
+        new String(
+            process.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
+    assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.exitValue()).describedAs(output).isZero();
+    return output;
+  }
+
+  /** A restarted operator lists all objects again and has no in-memory state. */
+  @Test
+  void aFullResyncCostsNoWrite(ControlPlane controlPlane) throws InterruptedException {
+    try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
+      rig.apply(Path.of("samples/memory-3.yaml"));
+      rig.awaitPhase("memory-3", "Completed");
+      IdleAssertions.advance(rig, 1);
+      rig.stopOperator();
+      AuditLog.Mark quiet = controlPlane.auditLog().mark();
+      String space = rig.namespace.name();
+      String port = String.valueOf(WebhookFixture.freePort());
+
+      rig.startOperator(
+          Map.of(
+              Setting.KUBECONFIG,
+              rig.role.kubeconfig().toString(),
+              Setting.NAMESPACE,
+              space,
+              Setting.LEASE_NAMESPACE,
+              space,
+              Setting.TELEMETRY_PORT,
+              port));
+      await("the first reconcile").atMost(OperatorFixture.TIMEOUT).until(() -> hasMadeAPass(port));
+      IdleAssertions.advance(rig, 1);
+
+      assertThat(rig.writes(quiet)).isEmpty();
+    }
+  }
+
+  private static boolean hasMadeAPass(String port) throws IOException {
+    return contentOf(URI.create("http://127.0.0.1:" + port + "/metrics").toURL())
+        .contains("acko_cluster_phase{");
+  }
+
+  @Test
+  void createsClusterWithPvcs(ControlPlane controlPlane) {
+    try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
+      rig.apply(Path.of("samples/file-3.yaml"));
+      rig.awaitPhase("file-3", "Completed");
+    }
+  }
+
+  @Test
+  void createsAckoSample(ControlPlane controlPlane) {
+    Optional<Path> found = ExternalTestFiles.find("samples/aerospike-cluster-3node.yaml");
+    Assumptions.assumeTrue(found.isPresent(), "ACKO's samples are not available");
+    Path sample = found.orElseThrow();
+    try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
+      rig.client
+          .resource(
+              new StorageClassBuilder()
+                  .withNewMetadata()
+                  .withName("standard")
+                  .endMetadata()
+                  .withProvisioner("acko.io/simulated")
+                  .build())
+          .serverSideApply();
+      rig.apply(sample);
+      rig.awaitPhase("aerospike-3node", "Completed");
+    }
+  }
+}

@@ -1,0 +1,39 @@
+package io.acko.bootstrap.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.acko.adapters.testkit.controlplane.AuditEntry;
+import io.acko.adapters.testkit.controlplane.AuditLog;
+import java.time.Duration;
+import java.util.List;
+
+/** Advances the operator's clock and checks that an idle cluster causes no writes. */
+final class IdleAssertions {
+  private static final int MINUTES = 5;
+
+  /** The operator polls its clock once a second. */
+  private static final long PAUSE_MILLIS = 1_100;
+
+  private IdleAssertions() {}
+
+  /** Waits for debounced status updates, then asserts that no write follows. */
+  static void assertNoWrites(OperatorFixture rig) throws InterruptedException {
+    await("the final status update").atMost(OperatorFixture.TIMEOUT).until(() -> written(rig).isEmpty());
+    assertThat(written(rig)).describedAs("five more minutes without a write").isEmpty();
+  }
+
+  private static List<AuditEntry> written(OperatorFixture rig) throws InterruptedException {
+    AuditLog.Mark quiet = rig.controlPlane.auditLog().mark();
+    advance(rig, MINUTES);
+    return rig.writes(quiet);
+  }
+
+  /** Advances the clock minute by minute, with one reconcile each. */
+  static void advance(OperatorFixture rig, int minutes) throws InterruptedException {
+    for (int minute = 0; minute < minutes; minute++) {
+      rig.clock.forward(Duration.ofMinutes(1));
+      Thread.sleep(PAUSE_MILLIS);
+    }
+  }
+}

@@ -1,0 +1,164 @@
+package io.acko.bootstrap.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.acko.adapters.testkit.controlplane.AuditEntry;
+import io.acko.adapters.testkit.controlplane.AuditLog;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.adapters.testkit.kubelet.PodHooks;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+
+/** An interrupted rolling restart continues where it stopped and restarts no pod twice. */
+@WithControlPlane
+class InterruptedRollingRestartTest {
+  private static final String NAME = ClusterUnderLoad.NAME;
+  private static final Map<String, Integer> ONCE_EACH =
+      Map.of("memory-3-0-0", 1, "memory-3-0-1", 1, "memory-3-0-2", 1);
+
+  /** Long enough for the safety checks to approve two more restarts, if they were going to. */
+  private static final long A_WHILE_MILLIS = 15_000;
+
+  /** Longer than leader election plus the status debounce. */
+  private static final Duration QUIET = Duration.ofSeconds(25);
+
+  private static final int MOST_WRITES = 60;
+
+  @Test
+  void pauseStopsRollingRestartUntilResumed(ControlPlane controlPlane) throws InterruptedException {
+    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
+        ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml())) {
+      long written = cluster.writes.acknowledged();
+
+      cluster.change(rolled());
+      await("the first recreated pod")
+          .atMost(OperatorFixture.TIMEOUT)
+          .until(() -> cluster.pods.recreations().get("memory-3-0-2") == 1);
+      rig.applyText(rolled().replace("  size: 3\n", "  size: 3\n  paused: true\n"));
+      rig.awaitPhase(NAME, "Paused");
+      AuditLog.Mark paused = controlPlane.auditLog().mark();
+      Thread.sleep(A_WHILE_MILLIS);
+
+      assertThat(rig.writes(paused))
+          .describedAs("status updates while paused")
+          .extracting(AuditEntry::resource)
+          .isSubsetOf("aerospikeclusters", "events");
+      assertThat(cluster.pods.recreations())
+          .isEqualTo(Map.of("memory-3-0-0", 0, "memory-3-0-1", 0, "memory-3-0-2", 1));
+      assertThat(rig.condition(NAME, "ReconciliationPaused"))
+          .isEqualTo("True/ReconciliationPaused");
+
+      rig.applyText(rolled());
+      cluster.awaitConverged();
+
+      assertThat(cluster.pods.recreations()).isEqualTo(ONCE_EACH);
+      assertThat(cluster.pods.minAvailable()).isEqualTo(2);
+      cluster.assertServedThroughout(written);
+    }
+  }
+
+  /** Kills the operator after it records the intent, evicts the pod, and reports the eviction. */
+  @Test
+  void successorContinuesAfterOperatorIsKilled(ControlPlane controlPlane)
+      throws InterruptedException {
+    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
+        ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml())) {
+      long written = cluster.writes.acknowledged();
+      rig.stopOperator();
+
+      AuditLog.Mark begin = controlPlane.auditLog().mark();
+      cluster.change(rolled());
+      killedAt(rig, begin, AuditEntry::isPodRemoval);
+      killedAt(rig, controlPlane.auditLog().mark(), InterruptedRollingRestartTest::isStatus);
+      killedAt(rig, controlPlane.auditLog().mark(), AuditEntry::isPodRemoval);
+      killedAt(rig, controlPlane.auditLog().mark(), InterruptedRollingRestartTest::isStatus);
+      killedAt(rig, controlPlane.auditLog().mark(), InterruptedRollingRestartTest::isStatus);
+      try (OperatorProcess _ = OperatorProcess.start(rig)) {
+        cluster.awaitConverged();
+      }
+
+      assertThat(cluster.pods.recreations()).isEqualTo(ONCE_EACH);
+      assertThat(cluster.pods.minAvailable()).isEqualTo(2);
+      cluster.assertServedThroughout(written);
+      rig.startOperator(); // it takes the cluster away at the end
+    }
+  }
+
+  /** Each process is killed after its first write, so that write must make progress. */
+  @Test
+  void finishesWhenKilledAfterEveryWrite(ControlPlane controlPlane) throws InterruptedException {
+    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
+        ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml())) {
+      long written = cluster.writes.acknowledged();
+      rig.stopOperator();
+
+      cluster.change(rolled());
+      List<AuditEntry> last = new ArrayList<>();
+      Optional<AuditEntry> first = firstWrite(rig, cluster);
+      while (first.isPresent()) {
+        last.add(first.get());
+        assertThat(last).describedAs("writes without progress").hasSizeLessThan(MOST_WRITES);
+        first = firstWrite(rig, cluster);
+      }
+
+      System.out.println("killed at " + last.stream().map(InterruptedRollingRestartTest::text).toList());
+      assertThat(last).filteredOn(AuditEntry::isPodRemoval).hasSize(3);
+      assertThat(last).filteredOn(InterruptedRollingRestartTest::isStatus).hasSizeGreaterThan(3);
+      assertThat(cluster.pods.recreations()).isEqualTo(ONCE_EACH);
+      assertThat(cluster.pods.minAvailable()).isEqualTo(2);
+      cluster.assertServedThroughout(written);
+      rig.startOperator(); // it takes the cluster away at the end
+    }
+  }
+
+  /** Returns the write after which the process was killed, or empty if none was needed. */
+  private static Optional<AuditEntry> firstWrite(OperatorFixture rig, ClusterUnderLoad cluster)
+      throws InterruptedException {
+    AuditLog.Mark begin = rig.controlPlane.auditLog().mark();
+    try (OperatorProcess operator = OperatorProcess.start(rig)) {
+      long quiet = System.nanoTime() + QUIET.toNanos();
+      await("a write, or an idle operator")
+          .atMost(OperatorFixture.TIMEOUT)
+          .pollDelay(Duration.ZERO)
+          .pollInterval(Duration.ofMillis(20))
+          .failFast("the operator exited on its own", () -> !operator.isAlive())
+          .until(
+              () ->
+                  !rig.writes(begin).isEmpty()
+                      || (System.nanoTime() > quiet && cluster.isConverged()));
+    }
+    return rig.writes(begin).stream().findFirst();
+  }
+
+  private static String text(AuditEntry write) {
+    String what = write.subresource().isEmpty() ? write.resource() : write.subresource();
+    return what + "/" + write.name() + " " + write.responseCode();
+  }
+
+  private static void killedAt(OperatorFixture rig, AuditLog.Mark since, Predicate<AuditEntry> write)
+      throws InterruptedException {
+    try (OperatorProcess operator = OperatorProcess.start(rig)) {
+      await("a write")
+          .atMost(OperatorFixture.TIMEOUT)
+          .pollDelay(Duration.ZERO)
+          .pollInterval(Duration.ofMillis(20))
+          .failFast("the operator exited on its own", () -> !operator.isAlive())
+          .until(() -> rig.writes(since).stream().anyMatch(write));
+    }
+  }
+
+  private static boolean isStatus(AuditEntry entry) {
+    return entry.subresource().equals("status");
+  }
+
+  private static String rolled() {
+    return ClusterUnderLoad.yaml("aerospike:ce-8.1.1.1", "aerospike:ce-8.1.2.0");
+  }
+}

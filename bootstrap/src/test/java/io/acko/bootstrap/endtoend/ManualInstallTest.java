@@ -1,0 +1,103 @@
+package io.acko.bootstrap.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import io.acko.adapters.testkit.cluster.CrdStatus;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.domain.disruption.DataLossOverride;
+
+/**
+ * Installs and uninstalls the operator without Helm. It uses its own control plane because it
+ * deletes the CRDs. No pod runs here, so webhook calls fail.
+ */
+@WithControlPlane
+class ManualInstallTest {
+  private static final String RUN = "ACKO_TELEMETRY_PORT=0 acko run";
+  private static final String NAME = "aerospike-ce-kubernetes-operator";
+
+  @TempDir private Path bin;
+
+  @Test
+  void clusterSurvivesUninstallAndIsDeletedWithCrds(ControlPlane shared)
+      throws IOException, InterruptedException {
+    Assumptions.assumeTrue(shared.kubectl().isPresent());
+    try (ControlPlane own = shared.another();
+        KubernetesClient client = own.newClient()) {
+      Shell shell = new Shell(own, bin, "");
+      client.resource(MonitoringEndToEndTest.definition("PrometheusRule")).create();
+      shell.runScript("acko crds | kubectl apply --server-side -f -");
+      var definitions = client.apiextensions().v1().customResourceDefinitions();
+      await()
+          .atMost(OperatorFixture.TIMEOUT)
+          .until(() -> definitions.list().getItems().stream().allMatch(CrdStatus::isServed));
+      shell.runScript("kubectl apply -f samples/memory-3.yaml");
+      lookAfterTheSample(shell, client);
+      shell.runScript("kubectl apply -k deploy");
+      shell.runScript("acko alerts --lease-namespace acko-system | kubectl apply -f -");
+      awaitEdit(shell, "failed calling webhook");
+
+      shell.runScript("kubectl delete -k deploy");
+      awaitEdit(shell, "memory-3 patched");
+      assertThat(client.namespaces().withName("acko-system").get()).isNull();
+
+      shell.runScript("kubectl create namespace acko-system");
+      shell.runScript("acko rbac | kubectl apply -f -");
+      shell.runScript("acko webhook --install");
+      runWithItsWebhook(shell, client);
+      awaitEdit(shell, "failed calling webhook");
+      shell.runScript(
+          "kubectl delete mutatingwebhookconfigurations,validatingwebhookconfigurations"
+              + " -l app.kubernetes.io/name="
+              + NAME);
+      awaitEdit(shell, "memory-3 patched");
+
+      shell.runScript("acko crds | kubectl delete -f -");
+      assertThat(definitions.list().getItems())
+          .extracting(one -> one.getSpec().getNames().getKind())
+          .containsExactly("PrometheusRule");
+    }
+  }
+
+  private static void lookAfterTheSample(Shell shell, KubernetesClient client)
+      throws IOException, InterruptedException {
+    shell.runUntil(
+        RUN + " --kubeconfig \"$KUBECONFIG\" --lease-namespace default",
+        () -> assertThat(client.pods().inNamespace("default").list().getItems()).hasSize(3));
+
+    assertThat(shell.runScript("kubectl get pods -l app.kubernetes.io/instance=memory-3"))
+        .contains("memory-3-0-2");
+    shell.runScript("kubectl annotate asc memory-3 acko.io/allow-data-loss=test");
+    assertThat(shell.runScript("kubectl get asc memory-3 -o yaml"))
+        .contains(DataLossOverride.ANNOTATION + ": test");
+  }
+
+  private static void runWithItsWebhook(Shell shell, KubernetesClient client)
+      throws IOException, InterruptedException {
+    int port = WebhookFixture.freePort();
+    shell.runUntil(
+        "ACKO_WEBHOOK_PORT=" + port + " " + RUN + " --webhook self-managed",
+        () -> {
+          assertThat(client.leases().inNamespace("acko-system").list().getItems()).isNotEmpty();
+          assertThatNoException()
+              .isThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());
+        });
+  }
+
+  /** Waits until a dry-run patch of the sample prints this text. */
+  private static void awaitEdit(Shell shell, String answer) {
+    String edit = "kubectl patch asc memory-3 --dry-run=server --type=merge -p 'spec: {size: 4}'";
+    String check = "[[ $(%s 2>&1) == *'%s'* ]]".formatted(edit, answer);
+    await().atMost(OperatorFixture.TIMEOUT).untilAsserted(() -> shell.runScript(check));
+  }
+}

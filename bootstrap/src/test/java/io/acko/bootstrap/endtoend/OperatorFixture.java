@@ -1,0 +1,296 @@
+package io.acko.bootstrap.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.MixedOperation;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.simulation.aerospike.data.MigrationRate;
+import io.acko.adapters.simulation.aerospike.server.ClusteringTimings;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.testkit.aerospike.ClusterTiming;
+import io.acko.adapters.testkit.aerospike.ServerBehaviour;
+import io.acko.adapters.testkit.cluster.Clusters;
+import io.acko.adapters.testkit.cluster.CrdStatus;
+import io.acko.adapters.testkit.cluster.SimulatedDataPlane;
+import io.acko.adapters.testkit.controlplane.AuditEntry;
+import io.acko.adapters.testkit.controlplane.AuditLog;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.ScratchNamespace;
+import io.acko.adapters.testkit.kubelet.KubeletSettings;
+import io.acko.adapters.testkit.kubelet.PodHooks;
+import io.acko.bootstrap.Wiring;
+import io.acko.bootstrap.config.Setting;
+import io.acko.bootstrap.lifecycle.Operator;
+
+/**
+ * The end-to-end fixture: a real API server, a simulated kubelet and Aerospike nodes, and the
+ * operator with its production wiring.
+ */
+final class OperatorFixture implements AutoCloseable {
+  static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+  /** For simulated Aerospike nodes that detect every change immediately. */
+  private static final Map<Setting, String> SHORT_DELAYS =
+      Map.of(
+          Setting.STABILITY_WINDOW, "500ms",
+          Setting.SCALE_DOWN_DELAY, "1s",
+          Setting.POLL_INTERVAL, "250ms");
+
+  /** Servers with measured timing need the default stability window. */
+  private static final Map<Setting, String> SAFE_DELAYS = Map.of(Setting.SCALE_DOWN_DELAY, "6s");
+
+  final ControlPlane controlPlane;
+  final KubernetesClient client;
+  final ScratchNamespace namespace;
+  final OperatorServiceAccount role;
+  final SimulatedDataPlane machines;
+  final MovableClock clock = new MovableClock();
+  private final Map<Setting, String> delays;
+  private Optional<Operator> operator = Optional.empty();
+
+  OperatorFixture(ControlPlane controlPlane) {
+    this(controlPlane, PodHooks.none(), ClusterTiming.immediate(), SHORT_DELAYS);
+  }
+
+  /** For tests whose assertions depend on how often the operator reconciles. */
+  static OperatorFixture withDefaultDelays(
+      ControlPlane controlPlane, Function<Pod, ServerBehaviour> behaviour) {
+    PodHooks hooks = new PodHooks(behaviour, _ -> Optional.empty(), _ -> true);
+    return new OperatorFixture(controlPlane, hooks, ClusterTiming.immediate(), Map.of());
+  }
+
+  /** Uses Aerospike nodes with realistic failure detection and migration times. */
+  static OperatorFixture withRealisticTiming(ControlPlane controlPlane, PodHooks hooks) {
+    return new OperatorFixture(controlPlane, hooks, ClusterTiming.measured(), SAFE_DELAYS);
+  }
+
+  /** Uses Aerospike nodes whose migrations last long after their pods are ready. */
+  static OperatorFixture withSlowMigrations(ControlPlane controlPlane) {
+    MeshSettings slow =
+        new MeshSettings(16, new ClusteringTimings(true), new MigrationRate(8_000_000, 0));
+    return new OperatorFixture(controlPlane, PodHooks.none(), new ClusterTiming(slow), SAFE_DELAYS);
+  }
+
+  private OperatorFixture(
+      ControlPlane controlPlane, PodHooks hooks, ClusterTiming timing, Map<Setting, String> delays) {
+    this.delays = delays;
+    this.controlPlane = controlPlane;
+    client = controlPlane.newClient();
+    for (CustomResourceDefinitions definition : CustomResourceDefinitions.all()) {
+      client.resource(definition.parsed()).serverSideApply();
+    }
+    await().atMost(TIMEOUT).until(() -> areServed(client));
+    namespace = ScratchNamespace.create(client, "acko");
+    role = new OperatorServiceAccount(controlPlane, client, namespace.name());
+    machines = SimulatedDataPlane.start(client, KubeletSettings.standard().withHooks(hooks), timing);
+    startOperator();
+  }
+
+  private static boolean areServed(KubernetesClient client) {
+    return CustomResourceDefinitions.all().stream()
+        .map(ours -> client.resource(ours.parsed()).get())
+        .allMatch(CrdStatus::isServed);
+  }
+
+  void startOperator() {
+    startOperator(role.kubeconfig());
+  }
+
+  void startOperator(Map<Setting, String> given) {
+    Map<Setting, String> settings = new HashMap<>(delays);
+    settings.putAll(given);
+    Operator fresh = Wiring.operator(settings, clock);
+    fresh.start(() -> {});
+    operator = Optional.of(fresh);
+  }
+
+  void startOperator(Path kubeconfig) {
+    startOperator(kubeconfig, namespace.name());
+  }
+
+  /** Starts the operator for the test namespace and one more. */
+  void startOperatorAlsoFor(ScratchNamespace other) {
+    startOperator(role.kubeconfig(), namespace.name() + "," + other.name());
+  }
+
+  private void startOperator(Path kubeconfig, String namespaces) {
+    startOperator(
+        Map.of(
+            Setting.KUBECONFIG,
+            kubeconfig.toString(),
+            Setting.NAMESPACE,
+            namespaces,
+            Setting.LEASE_NAMESPACE,
+            namespace.name(),
+            Setting.TELEMETRY_PORT,
+            "0"));
+  }
+
+  void stopOperator() {
+    operator.ifPresent(Operator::close);
+    operator = Optional.empty();
+  }
+
+  /** Waits until an operator holds the Lease. */
+  void awaitLeader() {
+    await("a leader")
+        .atMost(TIMEOUT)
+        .until(
+            () ->
+                client.leases().inNamespace(namespace.name()).list().getItems().stream()
+                    .map(lease -> lease.getSpec().getHolderIdentity())
+                    .anyMatch(holder -> holder != null && !holder.isEmpty()));
+  }
+
+  List<String> podNames() {
+    return client.pods().inNamespace(namespace.name()).list().getItems().stream()
+        .map(pod -> pod.getMetadata().getName())
+        .sorted()
+        .toList();
+  }
+
+  MixedOperation<
+          GenericKubernetesResource,
+          GenericKubernetesResourceList,
+          Resource<GenericKubernetesResource>>
+      clusters() {
+    return Clusters.of(client);
+  }
+
+  void apply(Path file) {
+    try {
+      applyText(Files.readString(file));
+    } catch (IOException unreadable) {
+      throw new AssertionError(unreadable);
+    }
+  }
+
+  /** Applies a manifest as a user, always in the test namespace. */
+  void applyText(String yaml) {
+    Clusters.apply(client, namespace.name(), yaml);
+  }
+
+  GenericKubernetesResource cluster(String name) {
+    return clusters().inNamespace(namespace.name()).withName(name).get();
+  }
+
+  /** Returns whether the status reports the current generation as complete. */
+  boolean isConverged(String name) {
+    return isConverged(namespace.name(), name);
+  }
+
+  boolean isConverged(String space, String name) {
+    return Clusters.isSettled(clusters().inNamespace(space).withName(name).get());
+  }
+
+  String status(String name, String... path) {
+    GenericKubernetesResource found = cluster(name);
+    Object value = found;
+    Object[] full = new Object[path.length + 1];
+    full[0] = "status";
+    System.arraycopy(path, 0, full, 1, path.length);
+    value = found == null ? null : found.get(full);
+    return value == null ? "" : value.toString();
+  }
+
+  String condition(String name, String type) {
+    return condition(name, type, found -> found.get("status") + "/" + found.get("reason"));
+  }
+
+  String message(String name, String type) {
+    return condition(name, type, found -> String.valueOf(found.get("message")));
+  }
+
+  private String condition(String name, String type, Function<Map<?, ?>, String> part) {
+    Object conditions = cluster(name).get("status", "conditions");
+    if (conditions instanceof List<?> list) {
+      for (Object item : list) {
+        if (item instanceof Map<?, ?> map && type.equals(map.get("type"))) {
+          return part.apply(map);
+        }
+      }
+    }
+    return "";
+  }
+
+  void awaitStatus(String name, String what, Predicate<OperatorFixture> holds) {
+    await(what + " of " + name)
+        .atMost(TIMEOUT)
+        .pollInterval(100, TimeUnit.MILLISECONDS)
+        .failFast(() -> operator.isEmpty())
+        .untilAsserted(
+            () -> assertThat(holds.test(this)).describedAs("%s", cluster(name)).isTrue());
+  }
+
+  /** Returns whether the cluster's PDB allows an eviction. */
+  boolean allowsEviction(String name) {
+    PodDisruptionBudget budget =
+        client
+            .policy()
+            .v1()
+            .podDisruptionBudget()
+            .inNamespace(namespace.name())
+            .withName(name + "-pdb")
+            .get();
+    return budget != null && !budget.getSpec().getMaxUnavailable().equals(new IntOrString(0));
+  }
+
+  void awaitGone(String name) {
+    await("deletion of " + name).atMost(TIMEOUT).until(() -> cluster(name) == null);
+  }
+
+  void awaitPhase(String name, String phase) {
+    awaitStatus(name, "phase " + phase, rig -> rig.status(name, "phase").equals(phase));
+  }
+
+  List<Event> events(String reason) {
+    return client.v1().events().inNamespace(namespace.name()).list().getItems().stream()
+        .filter(event -> event.getReason().equals(reason))
+        .toList();
+  }
+
+  /** Returns the operator's API requests since a mark, except those for the Lease. */
+  List<AuditEntry> requests(AuditLog.Mark since) {
+    return controlPlane.auditLog().entriesAfter(since).stream()
+        .filter(entry -> entry.userAgent().startsWith("acko/"))
+        .filter(entry -> !entry.resource().equals("leases"))
+        .toList();
+  }
+
+  List<AuditEntry> writes(AuditLog.Mark since) {
+    return requests(since).stream().filter(AuditEntry::isWrite).toList();
+  }
+
+  @Override
+  public void close() {
+    clusters().inNamespace(namespace.name()).delete();
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> clusters().inNamespace(namespace.name()).list().getItems().isEmpty());
+    stopOperator();
+    machines.close();
+    role.close();
+    namespace.close();
+    client.close();
+  }
+}

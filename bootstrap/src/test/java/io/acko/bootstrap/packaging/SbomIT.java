@@ -1,0 +1,77 @@
+package io.acko.bootstrap.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Checks that the SBOM lists exactly the shipped jars. */
+class SbomIT {
+  /** Compile-time annotations that are not needed at runtime. */
+  private static final String COMPILE_ONLY = "jspecify-";
+
+  private static JsonNode list = new JsonMapper().createObjectNode();
+
+  @BeforeAll
+  static void reads() throws IOException {
+    list =
+        new JsonMapper()
+            .readTree(Files.readString(Path.of("target", "acko-sbom.json").toAbsolutePath()));
+  }
+
+  private static Stream<JsonNode> components() {
+    return list.at("/components").valueStream();
+  }
+
+  @Test
+  void listsExactlyTheRuntimeJars() throws IOException {
+    List<String> listed =
+        components()
+            .map(
+                component ->
+                    component.path("name").asString()
+                        + "-"
+                        + component.path("version").asString()
+                        + ".jar")
+            .filter(name -> !name.startsWith(COMPILE_ONLY))
+            .sorted()
+            .toList();
+    try (Stream<Path> jars = Files.list(Path.of("target", "lib").toAbsolutePath())) {
+      assertThat(listed)
+          .containsExactlyElementsOf(
+              jars.map(jar -> jar.getFileName().toString())
+                  .filter(name -> name.endsWith(".jar"))
+                  .sorted()
+                  .toList());
+    }
+  }
+
+  @Test
+  void everyDependencyHasChecksumAndLicense() {
+    assertThat(components())
+        .filteredOn(component -> !component.path("group").asString().equals("io.acko"))
+        .hasSizeGreaterThan(30)
+        .allSatisfy(
+            component -> {
+              assertThat(component.path("purl").asString()).startsWith("pkg:maven/");
+              assertThat(component.path("hashes").size()).isPositive();
+              assertThat(component.path("licenses").size())
+                  .as(component.path("purl").asString())
+                  .isPositive();
+            });
+  }
+
+  @Test
+  void isReproducible() {
+    assertThat(list.path("bomFormat").asString()).isEqualTo("CycloneDX");
+    assertThat(list.has("serialNumber")).isFalse();
+    assertThat(list.at("/metadata").has("timestamp")).isFalse();
+  }
+}

@@ -1,0 +1,45 @@
+package io.acko.domain.admission.rules;
+
+import static io.acko.domain.admission.rules.FieldCheck.ifField;
+
+import io.acko.domain.json.JsonNumber;
+import io.acko.domain.json.JsonString;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.IntOrPercent;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Checks of fields that hold a number of pods or a percentage, such as {@code maxUnavailable}. */
+final class PodCountChecks {
+  private static final Pattern PERCENTAGE = Pattern.compile("[0-9]{1,9}%");
+
+  private PodCountChecks() {}
+
+  /** Reports anything but a number of at least {@code min} or a percentage from that to 100. */
+  static FieldCheck ifMalformed(int min) {
+    return ifField(
+        field -> field.isPresent() && !isQuotedNumber(field) && valid(field, min).isEmpty());
+  }
+
+  /** Returns whether the field is a string of digits, which has a rule of its own. */
+  static boolean isQuotedNumber(SpecField field) {
+    return field.value() instanceof JsonString && field.value().asInteger().isPresent();
+  }
+
+  /** Parses the field strictly: Kubernetes rejects a quoted number without a percent sign. */
+  static Optional<IntOrPercent> valid(SpecField field, int min) {
+    return Optional.of(field.value())
+        .filter(
+            value ->
+                value instanceof JsonNumber
+                    || PERCENTAGE.matcher(field.text().orElse("")).matches())
+        .flatMap(value -> IntOrPercent.read(Optional.of(value)))
+        .filter(share -> share.number() >= min && (!share.percent() || share.number() <= 100));
+  }
+
+  static boolean coversAllPods(IntOrPercent share, ClusterSpec spec) {
+    return share.percent()
+        ? share.number() == 100
+        : spec.size() > 0 && share.number() >= spec.size();
+  }
+}

@@ -1,0 +1,107 @@
+package io.acko.domain.breaker;
+
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureKind;
+import io.acko.domain.failure.FailureReason;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The state in which reconciles run, with a backoff after each transient failure.
+ *
+ * @param failures the number of consecutive transient failures
+ * @param nextAttempt when the backoff ends; empty without failures
+ * @param reportedReasons the failure reasons already reported since the last success
+ * @param message the message of the last failure; empty without failures
+ */
+public record ClosedState(
+    int failures, Optional<Instant> nextAttempt, SortedSet<FailureReason> reportedReasons, String message)
+    implements CircuitBreakerState {
+
+  /** The longest {@code Retry-After} delay that is honored. */
+  static final Duration MAX_RETRY_AFTER = Duration.ofHours(1);
+
+  /** The state without failures. */
+  public static final ClosedState CLEAN =
+      new ClosedState(0, Optional.empty(), Collections.emptySortedSet(), "");
+
+  public ClosedState {
+    reportedReasons = Collections.unmodifiableSortedSet(new TreeSet<>(reportedReasons));
+  }
+
+  /** Restores the state from a status. */
+  public static ClosedState after(
+      int failures, Optional<Instant> nextAttempt, Set<FailureReason> told, String message) {
+    return new ClosedState(failures, nextAttempt, new TreeSet<>(told), message);
+  }
+
+  @Override
+  public CircuitBreakerDecision permit(CircuitBreaker breaker, Instant at, CircuitBreakerConfig config) {
+    // A later time can only have been written with a wrong clock.
+    Instant latest = at.plus(max(config.backoff().cap(), MAX_RETRY_AFTER));
+    if (nextAttempt.filter(latest::isBefore).isPresent()) {
+      return new CircuitBreakerDecision.Proceed(CircuitBreakerTransition.to(breaker.withState(withoutBackoff())));
+    }
+    CircuitBreakerTransition unchanged = CircuitBreakerTransition.to(breaker);
+    return nextAttempt
+        .filter(at::isBefore)
+        .<CircuitBreakerDecision>map(next -> new CircuitBreakerDecision.Deny(unchanged, next))
+        .orElseGet(() -> new CircuitBreakerDecision.Proceed(unchanged));
+  }
+
+  /** Clears the backoff, so that it is neither requeued for nor reported. */
+  private ClosedState withoutBackoff() {
+    return new ClosedState(failures, Optional.empty(), reportedReasons, message);
+  }
+
+  @Override
+  public CircuitBreakerTransition succeeded(CircuitBreaker breaker) {
+    CircuitBreaker clean = new CircuitBreaker(CLEAN, ReconcileInputHash.NONE, breaker.openCount());
+    return failures == 0
+        ? CircuitBreakerTransition.to(clean)
+        : CircuitBreakerTransition.to(clean, new CircuitBreakerEvent.Recovered(failures));
+  }
+
+  @Override
+  public CircuitBreakerTransition failed(
+      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig config) {
+    int count = CircuitBreaker.next(failures);
+    if (failure.kind() == FailureKind.PERMANENT) {
+      return OpenState.opened(
+          breaker,
+          BreakerOpenCause.PERMANENT_ERROR,
+          failure,
+          at,
+          config,
+          Math.max(count, config.threshold()));
+    }
+    if (count >= config.threshold()) {
+      return OpenState.opened(breaker, BreakerOpenCause.CONSECUTIVE_FAILURES, failure, at, config, count);
+    }
+    return backOff(breaker, failure, at, config, count);
+  }
+
+  private CircuitBreakerTransition backOff(
+      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig config, int count) {
+    Duration wait = config.backoff().jittered(count, breaker.input().text());
+    Duration requested = failure.retryAfter().orElse(Duration.ZERO);
+    Duration retryAfter = requested.compareTo(MAX_RETRY_AFTER) > 0 ? MAX_RETRY_AFTER : requested;
+    Instant next = at.plus(max(wait, retryAfter));
+    TreeSet<FailureReason> reported = new TreeSet<>(reportedReasons);
+    boolean isNewReason = reported.add(failure.reason());
+    CircuitBreaker after =
+        breaker.withState(new ClosedState(count, Optional.of(next), reported, failure.message()));
+    return isNewReason
+        ? CircuitBreakerTransition.to(after, new CircuitBreakerEvent.Failed(failure, count, next))
+        : CircuitBreakerTransition.to(after);
+  }
+
+  private static Duration max(Duration one, Duration other) {
+    return one.compareTo(other) >= 0 ? one : other;
+  }
+}

@@ -1,0 +1,36 @@
+package io.acko.domain.breaker;
+
+import io.acko.domain.failure.Failure;
+import java.time.Instant;
+
+/**
+ * The state in which a trial reconcile is running.
+ *
+ * @param opened the open state that the trial ends or extends
+ */
+public record HalfOpenState(OpenState opened) implements CircuitBreakerState {
+
+  @Override
+  public int failures() {
+    return opened.failures();
+  }
+
+  /** Continues the trial, because a reconcile that ended in a conflict has not decided it. */
+  @Override
+  public CircuitBreakerDecision permit(CircuitBreaker breaker, Instant at, CircuitBreakerConfig config) {
+    return new CircuitBreakerDecision.Trial(CircuitBreakerTransition.to(breaker));
+  }
+
+  @Override
+  public CircuitBreakerTransition succeeded(CircuitBreaker breaker) {
+    return CircuitBreakerTransition.to(
+        new CircuitBreaker(ClosedState.CLEAN, ReconcileInputHash.NONE, breaker.openCount()),
+        new CircuitBreakerEvent.Reset(BreakerCloseCause.TRIAL_SUCCEEDED, breaker.openCount()));
+  }
+
+  @Override
+  public CircuitBreakerTransition failed(
+      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig config) {
+    return opened.trialFailed(breaker, failure, at, config);
+  }
+}

@@ -1,0 +1,22 @@
+package io.acko.domain.breaker;
+
+import io.acko.domain.json.JsonDigest;
+
+/**
+ * A hash of the inputs whose change resets the circuit breaker: the UID, the generation, the
+ * referenced template and the operator version.
+ *
+ * <p>It excludes the resourceVersion and everything that the operator writes. Otherwise the status
+ * write that reports an open breaker would close it.
+ */
+public record ReconcileInputHash(String text) {
+
+  /** No input has failed. */
+  public static final ReconcileInputHash NONE = new ReconcileInputHash("");
+
+  public static ReconcileInputHash of(
+      String uid, long generation, String references, String version) {
+    return new ReconcileInputHash(
+        JsonDigest.of(uid + '\n' + generation + '\n' + references + '\n' + version));
+  }
+}

@@ -1,0 +1,117 @@
+package io.acko.domain;
+
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.NodeInfoQuery;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The info responses of one node. A test can change or omit any value. */
+public final class FakeInfoResponses {
+  private final int copies;
+  private final Map<String, String> facts = new TreeMap<>();
+
+  private FakeInfoResponses(int copies) {
+    this.copies = copies;
+  }
+
+  /** Returns a member of a stable cluster with the given size and replication factor. */
+  public static FakeInfoResponses stable(String id, int size, String key, int copies) {
+    FakeInfoResponses server = new FakeInfoResponses(copies);
+    server.set("node", id);
+    server.set("cluster-name", "demo");
+    server.set("build", "8.1.2.0");
+    server.set("service-clear-std", "10.0.0.1:3000");
+    server.set("partition-generation", "7");
+    server.set("namespaces", "test");
+    server.statistics(size, key);
+    server.namespace("test", size);
+    return server;
+  }
+
+  private void statistics(int size, String key) {
+    set("statistics/cluster_size", String.valueOf(size));
+    set("statistics/cluster_key", key);
+    set("statistics/cluster_integrity", "true");
+    set("statistics/cluster_is_member", "true");
+    set("statistics/cluster_duplicate_nodes", "null");
+    set("statistics/cluster_clock_skew_stop_writes_sec", "20");
+    set("statistics/cluster_clock_skew_ms", "3");
+    set("statistics/system_free_mem_pct", "89");
+    set("statistics/migrate_allowed", "true");
+    set("statistics/migrate_partitions_remaining", "0");
+    set("cluster-stable", key);
+  }
+
+  /** Adds a namespace with 1000 records in all. */
+  public FakeInfoResponses namespace(String name, int size) {
+    String at = "namespace/" + name + "/";
+    set(at + "ns_cluster_size", String.valueOf(size));
+    set(at + "effective_replication_factor", String.valueOf(Math.min(copies, size)));
+    set(at + "replication-factor", String.valueOf(copies));
+    set(at + "objects", String.valueOf(Math.min(copies, size) * 1000 / size));
+    set(at + "master_objects", String.valueOf(1000 / size));
+    set(at + "dead_partitions", "0");
+    set(at + "unavailable_partitions", "0");
+    set(at + "migrate_fresh_partitions", "0");
+    set(at + "clock_skew_stop_writes", "false");
+    set(at + "stop_writes", "false");
+    set(at + "data_total_bytes", "1000000");
+    set(at + "data_used_bytes", "100000");
+    set(at + "data_used_pct", "10");
+    set(at + "data_avail_pct", "88");
+    set(at + "stop-writes-sys-memory-pct", "90");
+    set(at + "storage-engine.stop-writes-avail-pct", "5");
+    set(at + "storage-engine.stop-writes-used-pct", "70");
+    return this;
+  }
+
+  FakeInfoResponses copy() {
+    FakeInfoResponses copy = new FakeInfoResponses(copies);
+    copy.facts.putAll(facts);
+    return copy;
+  }
+
+  public FakeInfoResponses set(String fact, String value) {
+    facts.put(fact, value);
+    return this;
+  }
+
+  public FakeInfoResponses omit(String fact) {
+    facts.remove(fact);
+    return this;
+  }
+
+  /** Parses the responses for the given number of queried nodes and uptime. */
+  AerospikeNodeInfo observed(int asked, Duration up) {
+    if (!facts.containsKey("statistics/uptime")) {
+      return copy().set("statistics/uptime", String.valueOf(up.toSeconds())).observed(asked, up);
+    }
+    Map<String, String> answers = new HashMap<>();
+    facts.forEach(
+        (fact, value) -> {
+          if (!fact.contains("/")) {
+            answers.put(fact, value);
+          }
+        });
+    answers.put("statistics", joined("statistics/"));
+    String stable = facts.get("cluster-stable");
+    if (stable != null) {
+      answers.put("cluster-stable:size=" + asked + ";ignore-migrations=false", stable);
+    }
+    for (String name : facts.getOrDefault("namespaces", "").split(";", -1)) {
+      answers.put("namespace/" + name, joined("namespace/" + name + "/"));
+    }
+    return new NodeInfoQuery(asked)
+        .of(command -> answers.getOrDefault(command, "ERROR:4:no answer to that"));
+  }
+
+  private String joined(String prefix) {
+    return facts.entrySet().stream()
+        .filter(fact -> fact.getKey().startsWith(prefix))
+        .map(fact -> fact.getKey().substring(prefix.length()) + "=" + fact.getValue())
+        .collect(Collectors.joining(";"));
+  }
+}

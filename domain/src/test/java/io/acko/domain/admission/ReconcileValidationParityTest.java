@@ -1,0 +1,185 @@
+package io.acko.domain.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import io.acko.domain.Clusters;
+import io.acko.domain.Statuses;
+import io.acko.domain.admission.rules.ResourceKind;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureKind;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.TemplateResolver;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.status.ClusterStatus;
+
+/** Without the webhook, a reconcile fails for exactly the errors that the webhook would report. */
+class ReconcileValidationParityTest {
+  private static final Reconciler RECONCILER =
+      new Reconciler("1.0.0", CircuitBreakerConfig.DEFAULT);
+
+  private static List<RuleExample> clusters() {
+    return RuleExamples.all().stream()
+        .filter(example -> example.request().kind() == ResourceKind.CLUSTER)
+        .toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("clusters")
+  void reportsSameFindingsAsWebhook(RuleExample example) {
+    JsonObject object = example.request().after();
+    AdmissionRequest create =
+        new AdmissionRequest(
+            AdmissionOperation.CREATE,
+            ResourceKind.CLUSTER,
+            Optional.empty(),
+            object,
+            templates(example));
+    AdmissionResult admission = SpecValidator.validate(create);
+    List<ValidationFinding> refused =
+        switch (admission) {
+          case AdmissionResult.Allowed _ -> List.of();
+          case AdmissionResult.Denied(var findings, _) -> findings;
+        };
+    ClusterResource resource = templated(example);
+    assertThat(ValidatedSpec.of(resource).findings())
+        .as("errors and warnings")
+        .containsExactlyInAnyOrderElementsOf(findings(admission));
+    ReconcileMode course = RECONCILER.plan(Clusters.bare(resource), Clusters.NOON).mode();
+    if (refused.isEmpty()) {
+      assertThat(course).isNotInstanceOf(ReconcileMode.Invalid.class);
+    } else {
+      Failure failure = ((ReconcileMode.Invalid) course).failure();
+      assertThat(failure).isEqualTo(new Failure.InvalidSpec(refused));
+      assertThat(failure.kind()).isEqualTo(FailureKind.PERMANENT);
+    }
+  }
+
+  /** Only admission reports a missing template; a reconcile waits for it. */
+  private static Map<String, ReadResult<JsonObject>> templates(RuleExample example) {
+    Map<String, ReadResult<JsonObject>> templates = new TreeMap<>();
+    templates.put("t", new ReadResult.Unknown<>("not listed yet"));
+    example
+        .request()
+        .templates()
+        .forEach(
+            (name, reading) -> {
+              if (reading.found().isPresent()) {
+                templates.put(name, reading);
+              }
+            });
+    return templates;
+  }
+
+  /** Returns the resource with its template resolved, as in a reconcile. */
+  private static ClusterResource templated(RuleExample example) {
+    ClusterResource raw = resource(example.request().after());
+    ReadResult<JsonObject> live =
+        TemplateResolver.nameIn(raw.rawSpec())
+            .map(name -> templates(example).getOrDefault(name, new ReadResult.Unknown<>("none")))
+            .orElseGet(() -> new ReadResult.NotFound<>());
+    return raw.with(raw.templateResolver().with(live, Clusters.NOON));
+  }
+
+  private static List<ValidationFinding> findings(AdmissionResult admission) {
+    return switch (admission) {
+      case AdmissionResult.Allowed(var warnings) -> warnings;
+      case AdmissionResult.Denied(var refusals, var warnings) ->
+          Stream.concat(refusals.stream(), warnings.stream()).toList();
+    };
+  }
+
+  /** A reconcile compares with the last applied spec, as admission does with the stored object. */
+  @ParameterizedTest
+  @MethodSource("changesOfWhatRuns")
+  void reportsSameErrorsForImmutableFields(RuleExample example) {
+    JsonObject before = example.request().before().orElseThrow();
+    JsonObject after = example.request().after();
+    List<ValidationFinding> refused =
+        switch (SpecValidator.validate(
+            new AdmissionRequest(
+                AdmissionOperation.UPDATE,
+                ResourceKind.CLUSTER,
+                Optional.of(before),
+                after,
+                example.request().templates()))) {
+          case AdmissionResult.Allowed _ -> List.of();
+          case AdmissionResult.Denied(var findings, _) -> findings;
+        };
+    // Admission tolerates errors that both specs have, but a reconcile does not.
+    ClusterResource reached = resource(after, Optional.of(before.map("spec")));
+
+    List<ValidationFinding> reported =
+        ValidatedSpec.of(reached).errors(true).stream()
+            .filter(one -> one.rule().equals(example.rule()))
+            .toList();
+
+    assertThat(reported).isEqualTo(refused);
+    assertThat(refused.isEmpty()).isEqualTo(example.valid());
+  }
+
+  private static List<RuleExample> changesOfWhatRuns() {
+    return clusters().stream()
+        .filter(example -> example.request().before().isPresent())
+        .filter(
+            example ->
+                Set.of(
+                        "claim-changed",
+                        "server-cluster-name-changed",
+                        "heartbeat-port-changed",
+                        "pod-management-changed")
+                    .contains(example.rule()))
+        .toList();
+  }
+
+  /**
+   * Adding a rack and then removing another is valid, even if both happen between two reconciles.
+   */
+  @Test
+  void singleUpdateRulesDoNotApplyAcrossUpdates() {
+    ClusterResource reached =
+        resource(
+            RuleExample.of("", true, "{rackConfig: {racks: [{id: 2}, {id: 3}]}}").request().after(),
+            Optional.of(
+                RuleExample.of("", true, "{rackConfig: {racks: [{id: 1}, {id: 2}]}}")
+                    .request()
+                    .after()
+                    .map("spec")));
+
+    assertThat(ValidatedSpec.of(reached).errors(true)).isEmpty();
+  }
+
+  private static ClusterResource resource(JsonObject object) {
+    return resource(object, Optional.empty());
+  }
+
+  private static ClusterResource resource(JsonObject object, Optional<JsonObject> reached) {
+    return new ClusterResource(
+        new ClusterKey("data", object.text("metadata", "name").orElse("")),
+        Clusters.UID,
+        new ResourceVersion("100"),
+        1,
+        false,
+        new TreeSet<>(List.of("acko.io/storage-finalizer")),
+        new TreeMap<>(),
+        ClusterSpec.read(object.map("spec")),
+        reached.map(spec -> Statuses.applied(ClusterStatus.NONE, spec)).orElse(ClusterStatus.NONE));
+  }
+}

@@ -1,0 +1,204 @@
+package io.acko.domain.disruption;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.LostNode;
+import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.RestartReason;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** A change that makes one value of a test cluster bad or unknown. */
+record Degradation(String name, Consumer<TestCluster> change) {
+
+  /** Info values that must block a disruption. */
+  private static final Map<String, String> NEGATIVE = new LinkedHashMap<>();
+
+  /** Info values that must block only a scale-down. */
+  private static final Map<String, String> NEGATIVE_FOR_REMOVAL = new LinkedHashMap<>();
+
+  static {
+    NEGATIVE.put("statistics/cluster_size", "7");
+    NEGATIVE.put("statistics/cluster_key", "BAD");
+    NEGATIVE.put("statistics/cluster_integrity", "false");
+    NEGATIVE.put("statistics/cluster_is_member", "false");
+    NEGATIVE.put("statistics/cluster_duplicate_nodes", "A1");
+    NEGATIVE.put("statistics/migrate_allowed", "false");
+    NEGATIVE.put("statistics/migrate_partitions_remaining", "1");
+    NEGATIVE.put("partition-generation", "-1");
+    NEGATIVE.put("cluster-stable", "ERROR:7:unstable cluster");
+    NEGATIVE.put("namespaces", "test;other");
+    NEGATIVE.put("namespace/test/ns_cluster_size", "7");
+    NEGATIVE.put("namespace/test/effective_replication_factor", "0");
+    NEGATIVE.put("namespace/test/replication-factor", "0");
+    NEGATIVE.put("namespace/test/dead_partitions", "1");
+    NEGATIVE.put("namespace/test/unavailable_partitions", "1");
+  }
+
+  private static final Map<String, String> NEGATIVE_BUT_FOR_REPAIR =
+      Map.of(
+          "statistics/cluster_clock_skew_stop_writes_sec", "1",
+          "statistics/cluster_clock_skew_ms", "30000",
+          "namespace/test/clock_skew_stop_writes", "true",
+          "namespace/test/stop_writes", "true");
+
+  static {
+    NEGATIVE_FOR_REMOVAL.put("namespace/test/data_total_bytes", "1000");
+    NEGATIVE_FOR_REMOVAL.put("namespace/test/data_used_bytes", "99999999");
+    NEGATIVE_FOR_REMOVAL.put("namespace/test/data_avail_pct", "5");
+    NEGATIVE_FOR_REMOVAL.put("namespace/test/storage-engine.stop-writes-avail-pct", "99");
+    NEGATIVE_FOR_REMOVAL.put("namespace/test/storage-engine.stop-writes-used-pct", "1");
+  }
+
+  /** Returns the changes that must block a restart. */
+  static List<Degradation> ofRestart(TestCluster cluster) {
+    List<Degradation> all = new ArrayList<>();
+    for (String pod : cluster.podNames()) {
+      all.addAll(ofServer(pod, NEGATIVE));
+      // A low limit alone is harmless without clock skew.
+      NEGATIVE_BUT_FOR_REPAIR.forEach(
+          (fact, value) -> {
+            if (!fact.endsWith("_sec")) {
+              all.add(negative(pod, fact, value));
+            }
+            all.add(unknown(pod, fact));
+          });
+      all.addAll(ofPod(pod));
+    }
+    all.addAll(ofTime());
+    return all;
+  }
+
+  /** Returns the changes that must block hibernation. */
+  static List<Degradation> ofHibernation(TestCluster cluster) {
+    List<Degradation> all = new ArrayList<>(ofTime());
+    for (String pod : cluster.podNames()) {
+      all.addAll(ofServer(pod, NEGATIVE));
+      all.addAll(ofPod(pod));
+    }
+    return all;
+  }
+
+  /** Returns the changes that must block a scale-down. */
+  static List<Degradation> ofRemoval(TestCluster cluster, String subject) {
+    List<Degradation> all = new ArrayList<>(ofRestart(cluster));
+    for (String pod : cluster.podNames()) {
+      if (!pod.equals(subject)) {
+        all.addAll(ofServer(pod, NEGATIVE_FOR_REMOVAL));
+      }
+      all.add(unknown(pod, "namespace/test/data_used_bytes"));
+      all.add(unknown(pod, "namespace/test/master_objects"));
+    }
+    return all;
+  }
+
+  /** Returns the changes that must block the repair of a pod whose server may be running. */
+  static List<Degradation> ofRepair(TestCluster cluster, String subject) {
+    List<Degradation> all = new ArrayList<>();
+    for (String pod : cluster.podNames()) {
+      if (!pod.equals(subject)) {
+        all.addAll(ofServer(pod, NEGATIVE));
+        all.addAll(ofPod(pod));
+        all.add(
+            new Degradation(
+                pod + " left before",
+                at ->
+                    at.operatorState(
+                        at.operatorState()
+                            .withDisruption(
+                                state ->
+                                    state.withLostNodes(
+                                        Map.of(
+                                            pod,
+                                            new LostNode(
+                                                new Uid("old"), "0LD", Clusters.NOON)))))));
+      }
+    }
+    all.add(
+        new Degradation(
+            subject + " may run", at -> at.pod(subject).server(ServerContainerState.UNKNOWN)));
+    all.add(new Degradation(subject + " goes", at -> at.pod(subject).terminating()));
+    return all;
+  }
+
+  private static List<Degradation> ofServer(String pod, Map<String, String> negative) {
+    List<Degradation> all = new ArrayList<>();
+    negative.forEach(
+        (fact, value) -> {
+          all.add(negative(pod, fact, value));
+          all.add(unknown(pod, fact));
+        });
+    return all;
+  }
+
+  private static Degradation negative(String pod, String fact, String value) {
+    return new Degradation(
+        pod + ": " + fact + " is " + value, at -> answer(at, pod, facts -> facts.set(fact, value)));
+  }
+
+  private static Degradation unknown(String pod, String fact) {
+    return new Degradation(
+        pod + ": " + fact + " is not told", at -> answer(at, pod, facts -> facts.omit(fact)));
+  }
+
+  /** Does nothing if the node is unreachable. */
+  private static void answer(
+      TestCluster cluster, String pod, Consumer<io.acko.domain.FakeInfoResponses> change) {
+    if (cluster.podNames().contains(pod) && cluster.pod(pod).isAnswering()) {
+      change.accept(cluster.pod(pod).responses());
+    }
+  }
+
+  private static List<Degradation> ofPod(String pod) {
+    List<Degradation> all = new ArrayList<>();
+    for (ServerContainerState state : ServerContainerState.values()) {
+      if (state != ServerContainerState.READY) {
+        all.add(
+            new Degradation(pod + " is " + state, at -> ifThere(at, pod, one -> one.server(state))));
+      }
+    }
+    all.add(new Degradation(pod + " goes", at -> ifThere(at, pod, TestCluster.Pod::terminating)));
+    all.add(new Degradation(pod + " is silent", at -> ifThere(at, pod, TestCluster.Pod::unreachable)));
+    all.add(new Degradation(pod + " is missing", at -> at.without(pod)));
+    return all;
+  }
+
+  private static void ifThere(TestCluster cluster, String pod, Consumer<TestCluster.Pod> change) {
+    if (cluster.podNames().contains(pod)) {
+      change.accept(cluster.pod(pod));
+    }
+  }
+
+  private static List<Degradation> ofTime() {
+    return List.of(
+        new Degradation("the spec is not observed", at -> at.observedGeneration(0)),
+        new Degradation("a controller is behind", TestCluster::withUnobservedStatefulSets),
+        new Degradation("the cluster is paused", at -> at.withSpec(with(at.spec(), "paused", true))),
+        new Degradation("a pod too many is there", at -> at.addPod("demo-0-7", 0, TestCluster.KEY)),
+        new Degradation("another pod is under way", Degradation::busy));
+  }
+
+  private static void busy(TestCluster cluster) {
+    PendingDisruption other =
+        new PendingDisruption(
+            new DisruptionType.Restart(RestartReason.MANUAL_RESTART),
+            new TreeMap<>(Map.of("demo-0-9", new Uid("gone"))),
+            true,
+            "0LD",
+            Clusters.NOON);
+    cluster.operatorState(cluster.operatorState().withDisruption(state -> state.withCurrent(other)));
+  }
+
+  static ClusterSpec with(ClusterSpec spec, String field, boolean value) {
+    return ClusterSpec.read(spec.document().with(field, JsonValue.of(value)));
+  }
+}

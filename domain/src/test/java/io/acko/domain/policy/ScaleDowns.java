@@ -1,0 +1,54 @@
+package io.acko.domain.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.TestCluster;
+import io.acko.domain.plan.Step;
+import java.time.Duration;
+import java.util.List;
+
+/** Simulates scale-downs of a test cluster. */
+public final class ScaleDowns {
+  private ScaleDowns() {}
+
+  /** Returns a stable cluster whose desired size was reduced. */
+  public static TestCluster scalingDown(int from, int to) {
+    return TestCluster.stable(from).withSpec(TestCluster.spec(to));
+  }
+
+  /** Reconciles until a plan has steps other than plain applies, or the time is up. */
+  public static List<Step> next(TestCluster cluster, Duration within) {
+    Duration step = within.dividedBy(40).plusSeconds(1);
+    for (int i = 0; i < 40; i++) {
+      List<Step> steps =
+          cluster.reconcile().plan().steps().stream().filter(one -> !isPlain(one)).toList();
+      if (!steps.isEmpty()) {
+        return steps;
+      }
+      cluster.later(step);
+    }
+    return List.of();
+  }
+
+  private static boolean isPlain(Step step) {
+    return step instanceof Step.Apply || (step instanceof Step.Annotate note && note.isFence());
+  }
+
+  public static Step.Scale rescale(TestCluster cluster) {
+    List<Step> steps = next(cluster, Duration.ofMinutes(2));
+    assertThat(steps).as("%s", cluster.status().phaseReason()).hasSize(1);
+    return (Step.Scale) steps.getFirst();
+  }
+
+  /** Removes the pod and lets the others form a cluster without it. */
+  public static void completeRemoval(TestCluster cluster, Step.Scale step, String key) {
+    String set = step.target().name();
+    String pod = set + "-" + step.replicas();
+    cluster.replicas(set, step.replicas());
+    cluster.pod(pod).terminating();
+    assertThat(next(cluster, Duration.ofMinutes(1))).as("while terminating").isEmpty();
+    cluster.without(pod);
+    assertThat(next(cluster, Duration.ofMinutes(1))).as("before others notice").isEmpty();
+    cluster.joined(key);
+  }
+}
