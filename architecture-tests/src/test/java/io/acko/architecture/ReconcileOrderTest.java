@@ -62,7 +62,8 @@ class ReconcileOrderTest {
                 new PortResponse.VersionsRead(new Read(ObservedResourceVersions.of(view)));
             case PortRequest.UpdateStatus _ -> new PortResponse.Executed(published);
             case PortRequest.Write _, PortRequest.SendCommands _ -> new PortResponse.Executed(DONE);
-            case PortRequest.Finish _, PortRequest.ReadConfig _ -> throw new IllegalStateException();
+            case PortRequest.Finish _, PortRequest.ReadConfig _ ->
+                throw new IllegalStateException();
           },
           NOON);
     }

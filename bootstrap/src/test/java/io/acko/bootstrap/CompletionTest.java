@@ -28,7 +28,9 @@ class CompletionTest {
 
   @Test
   void supportsZshAndRejectsOtherShells() {
-    assertThat(new CliRunner().run("completion", "zsh").out()).startsWith("autoload").contains("acko");
+    assertThat(new CliRunner().run("completion", "zsh").out())
+        .startsWith("autoload")
+        .contains("acko");
     assertThat(new CliRunner().run("completion", "fish").code()).isEqualTo(2);
   }
 

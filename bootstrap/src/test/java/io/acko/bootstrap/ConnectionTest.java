@@ -58,7 +58,8 @@ class ConnectionTest {
   @ParameterizedTest
   @ValueSource(strings = {"status", "pause", "force-reconcile"})
   void rejectsMisspelledVariableBeforeConnecting(String command) {
-    CliRunner.Result result = new CliRunner().with("ACKO_KUBECONFG", kubeconfig).run(command, "demo");
+    CliRunner.Result result =
+        new CliRunner().with("ACKO_KUBECONFG", kubeconfig).run(command, "demo");
 
     assertThat(result.code()).isEqualTo(2);
     assertThat(result.err()).hasLineCount(1).contains("did you mean ACKO_KUBECONFIG?");

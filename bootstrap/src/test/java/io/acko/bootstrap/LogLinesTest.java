@@ -61,7 +61,9 @@ class LogLinesTest {
                 bind(LeaderStatus.class).toInstance(() -> true);
                 bind(WorkQueueStats.class)
                     .toInstance(
-                        () -> new WorkQueueStats.QueueSnapshot(0, 0, 0, Duration.ZERO, Duration.ZERO));
+                        () ->
+                            new WorkQueueStats.QueueSnapshot(
+                                0, 0, 0, Duration.ZERO, Duration.ZERO));
                 bind(HealthCheck.class)
                     .toInstance(
                         new HealthCheck() {

@@ -78,7 +78,8 @@ class MalformedInputTest {
   void acceptsCrlfByteOrderMarkAndJson() throws IOException {
     String sample = Files.readString(SAMPLE);
     for (String text : new String[] {sample.replace("\n", "\r\n"), "\uFEFF" + sample}) {
-      assertThat(new CliRunner().withStdin(text).run("validate", "--strict", "-f", "-").code()).isZero();
+      assertThat(new CliRunner().withStdin(text).run("validate", "--strict", "-f", "-").code())
+          .isZero();
     }
     CliRunner.Result json =
         new CliRunner()

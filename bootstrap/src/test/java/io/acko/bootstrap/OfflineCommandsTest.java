@@ -2,15 +2,6 @@ package io.acko.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import io.acko.adapters.crd.yaml.InvalidYamlException;
 import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.crd.yaml.YamlCodec;
@@ -23,6 +14,15 @@ import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the behavior of {@code validate}, {@code render} and {@code plan}. Golden files cover their
@@ -47,7 +47,8 @@ class OfflineCommandsTest {
     assertThat(new CliRunner().run("validate", "-f", GIVEN + "warned.yaml").code()).isZero();
     assertThat(new CliRunner().run("validate", "--strict", "-f", GIVEN + "warned.yaml").code())
         .isEqualTo(1);
-    assertThat(new CliRunner().run("validate", "--strict", "-f", "samples/file-3.yaml").code()).isZero();
+    assertThat(new CliRunner().run("validate", "--strict", "-f", "samples/file-3.yaml").code())
+        .isZero();
   }
 
   @Test
@@ -120,7 +121,8 @@ class OfflineCommandsTest {
 
   @Test
   void planUsesTemplateFromSameFile() {
-    CliRunner.Result result = new CliRunner().run("plan", "--simulate", "-f", "samples/templated.yaml");
+    CliRunner.Result result =
+        new CliRunner().run("plan", "--simulate", "-f", "samples/templated.yaml");
 
     assertThat(result.code()).as(result.err()).isZero();
     assertThat(result.out()).contains("pod templated-0-2 is ready");
@@ -161,7 +163,8 @@ class OfflineCommandsTest {
         Files.readString(Path.of("samples/memory-3.yaml"))
             .replace("cluster-name: memory-3", "cluster-name: other");
 
-    assertThat(new CliRunner().withStdin(other).run("plan", "--simulate", "-f", "-").code()).isZero();
+    assertThat(new CliRunner().withStdin(other).run("plan", "--simulate", "-f", "-").code())
+        .isZero();
     CliRunner.Result update =
         new CliRunner().withStdin(other).run("plan", "--from", "samples/memory-3.yaml", "-f", "-");
     assertThat(update.code()).isEqualTo(1);

@@ -33,8 +33,10 @@ class ScenarioFileCommandTest {
     Path one = folder.resolve("one.html");
     Path other = folder.resolve("other.html");
 
-    CliRunner.Result first = new CliRunner().run("simulate", sample.toString(), "--html", one.toString());
-    CliRunner.Result second = new CliRunner().run("simulate", sample.toString(), "--html", other.toString());
+    CliRunner.Result first =
+        new CliRunner().run("simulate", sample.toString(), "--html", one.toString());
+    CliRunner.Result second =
+        new CliRunner().run("simulate", sample.toString(), "--html", other.toString());
 
     assertThat(first.code()).as(first.out() + first.err()).isZero();
     assertThat(first.out()).contains("missing records: 0", "✓ Passed: no acknowledged");

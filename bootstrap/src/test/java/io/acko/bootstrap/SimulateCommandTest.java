@@ -55,7 +55,8 @@ class SimulateCommandTest {
 
   @Test
   void reportsProgressForMultipleSeeds() {
-    CliRunner.Result result = new CliRunner().run("simulate", "--profile", "swarm", "--seeds", "20");
+    CliRunner.Result result =
+        new CliRunner().run("simulate", "--profile", "swarm", "--seeds", "20");
     assertThat(result.out())
         .startsWith("20 seeds from 1: 0 failed\n")
         .contains(" seeds/s, virtual:real ", "  swarm ");
@@ -105,7 +106,8 @@ class SimulateCommandTest {
 
   @Test
   void rejectsScenarioFileCombinedWithProfile() {
-    CliRunner.Result result = new CliRunner().run("simulate", "file.yaml", "--profile", "durability");
+    CliRunner.Result result =
+        new CliRunner().run("simulate", "file.yaml", "--profile", "durability");
     assertThat(result.code()).isEqualTo(2);
     assertThat(result.err()).hasLineCount(1).contains("mutually exclusive");
   }

@@ -339,7 +339,8 @@ public final class TestCluster {
             pod ->
                 pod.responses =
                     Optional.of(
-                        FakeInfoResponses.stable("A" + pod.name.hashCode(), (int) members, key, copies)));
+                        FakeInfoResponses.stable(
+                            "A" + pod.name.hashCode(), (int) members, key, copies)));
     return this;
   }
 

@@ -27,9 +27,7 @@ public final class TemplateResolvingObserver implements ClusterObserver {
 
   @Override
   public ReadResult<ObservedCluster> observe(ClusterKey key) {
-    return clusters
-        .observe(key)
-        .map(cluster -> cluster.withResource(resolve(cluster.resource())));
+    return clusters.observe(key).map(cluster -> cluster.withResource(resolve(cluster.resource())));
   }
 
   /** Returns the resource with its template applied, as a reconcile sees it. */

@@ -42,7 +42,10 @@ public final class ChangeRiskAnalyzer {
     }
     for (NamespaceStorage data : storageOf(desired)) {
       if (data.replicas() == 1) {
-        now.stream().filter(data::hasFewerReplicasThan).findFirst().ifPresent(_ -> lastReplica(data));
+        now.stream()
+            .filter(data::hasFewerReplicasThan)
+            .findFirst()
+            .ifPresent(_ -> lastReplica(data));
       }
     }
     hibernation(now, select(pods, PodImpact.Action.HIBERNATE));

@@ -25,7 +25,8 @@ public sealed interface PortRequest {
   static PortRequest of(ClusterResource owner, Step step) {
     return switch (step) {
       case Step.ApiWrite write -> new Write(owner, write);
-      case Step.SendInfoCommands commands -> new SendCommands(commands, ReconcileTimeouts.NODE_REQUEST);
+      case Step.SendInfoCommands commands ->
+          new SendCommands(commands, ReconcileTimeouts.NODE_REQUEST);
     };
   }
 

@@ -1,7 +1,7 @@
 package io.acko.application.reconcile;
 
-import io.acko.application.port.kubernetes.LiveVersionReader.Read;
 import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
+import io.acko.application.port.kubernetes.LiveVersionReader.Read;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.CallTime;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
@@ -109,7 +109,7 @@ public final class ReconcileRun {
   /** Ends the reconcile after an exception in the operator, and schedules a retry. */
   public ReconcileRunResult abort(String error, Instant at) {
     now = at;
-    backOff(Cause.BUG, "internal operator error: " + error);
+    backOff(Cause.BUG, ReconcileReport.INTERNAL_ERROR + error);
     return new ReconcileRunResult((PortRequest.Finish) request, memory());
   }
 

@@ -32,7 +32,8 @@ public final class RuntimeConfigReader {
           (pod, fields) -> {
             SortedMap<String, Reading<String>> values =
                 all.computeIfAbsent(pod, _ -> new TreeMap<>());
-            settings.forEach(setting -> values.put(setting.commandPrefix(), fields.flatMap(setting::in)));
+            settings.forEach(
+                setting -> values.put(setting.commandPrefix(), fields.flatMap(setting::in)));
           });
     }
     return new ObservedRuntimeConfig(all);

@@ -42,7 +42,8 @@ public final class AdmitResource {
   /** Validates an update of the scale subresource. */
   public AdmissionResult scale(ClusterKey key, int size) {
     return switch (clusters.observe(key)) {
-      case ReadResult.Found(var cluster) -> validate(AdmissionRequest.scale(cluster.resource(), size));
+      case ReadResult.Found(var cluster) ->
+          validate(AdmissionRequest.scale(cluster.resource(), size));
       case ReadResult.NotFound<ObservedCluster> _ -> new AdmissionResult.Allowed(List.of());
       case ReadResult.Unknown(String why) -> AdmissionResult.unknown("spec.size", why);
     };

@@ -58,7 +58,8 @@ public final class EditCluster {
       ClusterKey key, JsonObject stored, SpecEdit.Intent intent) {
     return switch (intent) {
       case SpecEdit.Keep(String why) -> Optional.of(new EditResult.Unchanged(why));
-      case SpecEdit.Reject(String why, String fix) -> Optional.of(new EditResult.Rejected(why, fix));
+      case SpecEdit.Reject(String why, String fix) ->
+          Optional.of(new EditResult.Rejected(why, fix));
       case SpecEdit.Change(JsonObject spec, String message) -> write(key, stored, spec, message);
     };
   }

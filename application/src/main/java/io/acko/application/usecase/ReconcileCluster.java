@@ -108,9 +108,11 @@ public final class ReconcileCluster {
 
       case PortRequest.DryRunApply(var owner, var steps) ->
           new PortResponse.DryRunCompleted(rejections(owner, steps));
-      case PortRequest.VerifyVersions(var seen) -> new PortResponse.VersionsRead(versionReader.read(key, seen));
+      case PortRequest.VerifyVersions(var seen) ->
+          new PortResponse.VersionsRead(versionReader.read(key, seen));
       case PortRequest.Write(var owner, var step) -> fenced(() -> writer.write(owner, step));
-      case PortRequest.SendCommands(var step, var timeout) -> fenced(() -> sendCommands(step, timeout));
+      case PortRequest.SendCommands(var step, var timeout) ->
+          fenced(() -> sendCommands(step, timeout));
       case PortRequest.UpdateStatus(var resource, var version, var status) ->
           fenced(() -> statusWriter.update(resource, version, status));
       case PortRequest.RecordEvent(var about, var event) -> {

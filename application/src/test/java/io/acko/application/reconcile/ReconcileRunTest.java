@@ -281,7 +281,8 @@ class ReconcileRunTest {
 
     run(forced, ReconcileRunTest::refusingToTakeAway);
 
-    assertThat(requestTypes()).containsOnlyOnce(PortRequest.ReadNodes.class, PortRequest.Write.class);
+    assertThat(requestTypes())
+        .containsOnlyOnce(PortRequest.ReadNodes.class, PortRequest.Write.class);
   }
 
   private static StepOutcome refusingToTakeAway(Step step) {
@@ -354,7 +355,10 @@ class ReconcileRunTest {
                 new ResourceVersion(step instanceof Step.PatchMetadata ? "777" : "200")));
     PortRequest.UpdateStatus publish =
         (PortRequest.UpdateStatus)
-            asked.stream().filter(PortRequest.UpdateStatus.class::isInstance).findFirst().orElseThrow();
+            asked.stream()
+                .filter(PortRequest.UpdateStatus.class::isInstance)
+                .findFirst()
+                .orElseThrow();
     assertThat(publish.version()).isEqualTo(new ResourceVersion("777"));
   }
 
@@ -406,7 +410,8 @@ class ReconcileRunTest {
                 new PortResponse.VersionsRead(new Read(ObservedResourceVersions.of(view))), at);
         case PortRequest.DryRunApply(var _, var steps) ->
             pass.feed(
-                new PortResponse.DryRunCompleted(steps.stream().flatMap(this::refusal).toList()), at);
+                new PortResponse.DryRunCompleted(steps.stream().flatMap(this::refusal).toList()),
+                at);
         case PortRequest.Write(var _, Step step) ->
             pass.feed(new PortResponse.Executed(world.apply(step)), at);
         case PortRequest.SendCommands(Step step, var _) ->

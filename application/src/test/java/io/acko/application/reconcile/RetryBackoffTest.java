@@ -126,7 +126,8 @@ class RetryBackoffTest {
     pass(forced);
     assertThat(asked)
         .containsOnlyOnce(PortRequest.Write.class)
-        .endsWith(PortRequest.UpdateStatus.class, PortRequest.Write.class, PortRequest.Finish.class);
+        .endsWith(
+            PortRequest.UpdateStatus.class, PortRequest.Write.class, PortRequest.Finish.class);
     at = until.minusMillis(1);
 
     assertThat(pass(cameOff ? there : forced)).contains(until);
@@ -177,7 +178,8 @@ class RetryBackoffTest {
       switch (call) {
         case PortRequest.Observe _ ->
             pass.feed(new PortResponse.Observed(new ReadResult.Found<>(seen)), at);
-        case PortRequest.DryRunApply _ -> pass.feed(new PortResponse.DryRunCompleted(List.of()), at);
+        case PortRequest.DryRunApply _ ->
+            pass.feed(new PortResponse.DryRunCompleted(List.of()), at);
         case PortRequest.VerifyVersions _ ->
             pass.feed(
                 new PortResponse.VersionsRead(new Read(ObservedResourceVersions.of(seen))), at);

@@ -2,19 +2,9 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.kubernetes.LiveVersionReader.Result;
-import io.acko.application.port.kubernetes.LiveVersionReader.Read;
 import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Function;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import io.acko.application.port.kubernetes.LiveVersionReader.Read;
+import io.acko.application.port.kubernetes.LiveVersionReader.Result;
 import io.acko.domain.Clusters;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
@@ -34,6 +24,16 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 class StaleCacheGuardTest {
   private static final ObjectRef SET = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
@@ -111,7 +111,8 @@ class StaleCacheGuardTest {
             JsonArray.of(
                 JsonObject.build().put("id", 1).build(), JsonObject.build().put("id", 2).build()));
     ClusterSpec spec = ClusterSpec.read(TestCluster.spec(8).document().with("rackConfig", racks));
-    ObservedCluster view = TestCluster.stable(spec).replicas("demo-2", 3).without("demo-2-3").observed();
+    ObservedCluster view =
+        TestCluster.stable(spec).replicas("demo-2", 3).without("demo-2-3").observed();
     List<Step> steps = reconciliation.plan(view, world.now()).plan().steps();
     assertThat(steps)
         .noneMatch(Step::requiresFreshRead)
@@ -130,7 +131,8 @@ class StaleCacheGuardTest {
         TestCluster.stable(ClusterSpec.read(world.spec().document().with("storage", storage)))
             .deleting();
     ObservedCluster view = Clusters.bare(dying.observed().resource());
-    TreeMap<ObjectRef, ObservedObject> claims = new TreeMap<>(dying.withPvcs().observed().objects());
+    TreeMap<ObjectRef, ObservedObject> claims =
+        new TreeMap<>(dying.withPvcs().observed().objects());
     claims.keySet().removeIf(ref -> ref.kind() != ObjectKind.PERSISTENT_VOLUME_CLAIM);
     ObservedCluster stored =
         ObservedCluster.of(view.resource(), claims, view.pods(), view.kubernetes().seenUpTo())

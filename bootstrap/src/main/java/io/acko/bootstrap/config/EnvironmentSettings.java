@@ -1,12 +1,12 @@
 package io.acko.bootstrap.config;
 
+import io.acko.adapters.ui.text.SpellingSuggestions;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import io.acko.adapters.ui.text.SpellingSuggestions;
 
 /** Reads settings from environment variables. An unknown {@code ACKO_} variable is an error. */
 public final class EnvironmentSettings {

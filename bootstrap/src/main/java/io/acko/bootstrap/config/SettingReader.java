@@ -1,5 +1,7 @@
 package io.acko.bootstrap.config;
 
+import io.acko.adapters.ui.text.SpellingSuggestions;
+import io.acko.domain.spec.ClusterSelector;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -12,8 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import io.acko.adapters.ui.text.SpellingSuggestions;
-import io.acko.domain.spec.ClusterSelector;
 
 /** Parses setting values. Throws {@link InvalidSettingException} for an invalid one. */
 final class SettingReader {
@@ -109,7 +109,10 @@ final class SettingReader {
     return Arrays.stream(choices.getEnumConstants())
         .filter(choice -> word(choice).equalsIgnoreCase(value))
         .findFirst()
-        .orElseThrow(() -> invalid(setting, value, "one of " + words + SpellingSuggestions.hint(value, words)));
+        .orElseThrow(
+            () ->
+                invalid(
+                    setting, value, "one of " + words + SpellingSuggestions.hint(value, words)));
   }
 
   private static String word(Enum<?> choice) {

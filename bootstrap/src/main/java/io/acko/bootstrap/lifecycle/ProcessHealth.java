@@ -39,6 +39,8 @@ public final class ProcessHealth implements HealthCheck {
 
   @Override
   public Optional<String> readinessFailure() {
-    return watch.synced() ? webhook.notReadyReason() : Optional.of("the caches have not synced yet");
+    return watch.synced()
+        ? webhook.notReadyReason()
+        : Optional.of("the caches have not synced yet");
   }
 }

@@ -1,11 +1,11 @@
 package io.acko.bootstrap.lifecycle;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.acko.adapters.cli.install.Installer;
 import io.acko.adapters.kubernetes.client.KubernetesSession;
 import io.acko.adapters.kubernetes.webhook.WebhookInstaller;
 import io.acko.adapters.webhook.CertificateProvisioner;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Installs the webhook: its objects, its certificates and the {@code caBundle}. */
 public final class WebhookInstallation implements AutoCloseable {

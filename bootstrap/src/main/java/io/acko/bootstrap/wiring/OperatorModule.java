@@ -115,7 +115,8 @@ public final class OperatorModule extends AbstractModule {
   @Provides
   @Singleton
   VirtualThreadReconcileExecutor execution() {
-    return new VirtualThreadReconcileExecutor(time, settings.reconcileTimeout(), settings.shutdownGracePeriod());
+    return new VirtualThreadReconcileExecutor(
+        time, settings.reconcileTimeout(), settings.shutdownGracePeriod());
   }
 
   @Provides
@@ -151,7 +152,8 @@ public final class OperatorModule extends AbstractModule {
   @Singleton
   static Supplier<Overview> overview(ClusterWatch watch, LeaderStatus leadership, TimeSource time) {
     return () ->
-        new Overview(watch.clusters(), leadership.isLeader(), watch.isWatching(), VERSION, time.now());
+        new Overview(
+            watch.clusters(), leadership.isLeader(), watch.isWatching(), VERSION, time.now());
   }
 
   @Provides

@@ -3,17 +3,17 @@ package io.acko.bootstrap.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.acko.adapters.testkit.bench.Benchmark;
+import io.acko.adapters.testkit.bench.BenchmarkReport;
+import io.acko.adapters.testkit.bench.BenchmarkResults;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import io.acko.adapters.testkit.bench.Benchmark;
-import io.acko.adapters.testkit.bench.BenchmarkReport;
-import io.acko.adapters.testkit.bench.BenchmarkResults;
-import io.acko.adapters.testkit.controlplane.ControlPlane;
-import io.acko.adapters.testkit.controlplane.WithControlPlane;
 
 /** Asserts the request budgets. Times and sizes are only printed. */
 @WithControlPlane

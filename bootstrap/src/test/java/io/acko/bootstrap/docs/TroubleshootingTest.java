@@ -2,6 +2,11 @@ package io.acko.bootstrap.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.breaker.BreakerOpenCause;
+import io.acko.domain.disruption.SafetyCheck;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ConditionType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,11 +17,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import io.acko.domain.breaker.BreakerOpenCause;
-import io.acko.domain.disruption.SafetyCheck;
-import io.acko.domain.failure.FailureReason;
-import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ConditionType;
 
 /** Checks that the troubleshooting page covers exactly the conditions and reasons in the code. */
 class TroubleshootingTest {

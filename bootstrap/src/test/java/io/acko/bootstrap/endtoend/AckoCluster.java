@@ -328,7 +328,8 @@ record AckoCluster(String name, Map<Integer, Integer> racks, String extra, Set<F
   }
 
   /** Returns the status that ACKO writes after a successful reconcile. */
-  private Map<String, Object> status(OperatorFixture rig, String space, GenericKubernetesResource made) {
+  private Map<String, Object> status(
+      OperatorFixture rig, String space, GenericKubernetesResource made) {
     Map<String, Object> pods = new LinkedHashMap<>();
     for (var pod : rig.client.pods().inNamespace(space).list().getItems()) {
       if (!pods().contains(pod.getMetadata().getName())) {

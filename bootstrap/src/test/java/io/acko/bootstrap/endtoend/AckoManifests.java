@@ -116,7 +116,8 @@ record AckoManifests(AckoCluster cluster, String space, String uid) {
     %s\
     """
         .formatted(
-            metadata(cluster.statefulSetName(rack) + "-config", rackLabel(rack)), conf(protoFdMax).indent(4));
+            metadata(cluster.statefulSetName(rack) + "-config", rackLabel(rack)),
+            conf(protoFdMax).indent(4));
   }
 
   private static String rackLabel(int rack) {
@@ -169,7 +170,12 @@ record AckoManifests(AckoCluster cluster, String space, String uid) {
     }
     """
         .formatted(
-            cluster.replicationFactor(), storage, seeds, cluster.name(), cluster.extraConf(), protoFdMax);
+            cluster.replicationFactor(),
+            storage,
+            seeds,
+            cluster.name(),
+            cluster.extraConf(),
+            protoFdMax);
   }
 
   private String statefulSet(int rack, int replicas, String hash) {

@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.ScratchNamespace;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.bootstrap.CliRunner;
+import io.acko.bootstrap.Wiring;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -20,12 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.testkit.controlplane.ControlPlane;
-import io.acko.adapters.testkit.controlplane.ScratchNamespace;
-import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.bootstrap.CliRunner;
-import io.acko.bootstrap.Wiring;
 
 /** Migrates a cluster from ACKO with the commands that a user runs. */
 @WithControlPlane
@@ -155,7 +155,8 @@ class AckoMigrationTest {
   }
 
   /** Runs commands in a real shell, or in this process for {@code acko} and {@code helm}. */
-  private record CommandRunner(OperatorFixture rig, HelmRelease release, String peers, Path kubectl, Path folder) {
+  private record CommandRunner(
+      OperatorFixture rig, HelmRelease release, String peers, Path kubectl, Path folder) {
 
     String type(String line) throws IOException, InterruptedException {
       String own = localized(line);

@@ -151,7 +151,8 @@ class ChartEndToEndTest {
   }
 
   /** Asserts that the operator pod meets the restricted Pod Security Standard. */
-  private static void assertPodAdmitted(OperatorFixture rig, String namespace, List<HasMetadata> objects) {
+  private static void assertPodAdmitted(
+      OperatorFixture rig, String namespace, List<HasMetadata> objects) {
     rig.client
         .namespaces()
         .withName(namespace)

@@ -72,7 +72,8 @@ class CircuitBreakerEndToEndTest {
     }
   }
 
-  private static void staysQuiet(OperatorFixture rig, ControlPlane controlPlane) throws InterruptedException {
+  private static void staysQuiet(OperatorFixture rig, ControlPlane controlPlane)
+      throws InterruptedException {
     AuditLog.Mark quiet = controlPlane.auditLog().mark();
     IdleAssertions.advance(rig, 10);
     assertThat(rig.writes(quiet)).isEmpty();

@@ -4,6 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.testkit.aerospike.ServerBehaviour;
+import io.acko.adapters.testkit.controlplane.AuditEntry;
+import io.acko.adapters.testkit.controlplane.AuditLog;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.bootstrap.config.Setting;
+import io.acko.domain.ExternalTestFiles;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import java.io.IOException;
@@ -16,13 +23,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import io.acko.adapters.testkit.aerospike.ServerBehaviour;
-import io.acko.adapters.testkit.controlplane.AuditEntry;
-import io.acko.adapters.testkit.controlplane.AuditLog;
-import io.acko.adapters.testkit.controlplane.ControlPlane;
-import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.bootstrap.config.Setting;
-import io.acko.domain.ExternalTestFiles;
 
 /** Tests the creation of a cluster. */
 @WithControlPlane
@@ -34,7 +34,8 @@ class ClusterCreationTest {
   @Tag("F146")
   void becomesReadyWithFewWritesAndIdlesWithoutAny(ControlPlane controlPlane)
       throws IOException, InterruptedException {
-    try (OperatorFixture rig = OperatorFixture.withDefaultDelays(controlPlane, _ -> new ServerBehaviour.Normal())) {
+    try (OperatorFixture rig =
+        OperatorFixture.withDefaultDelays(controlPlane, _ -> new ServerBehaviour.Normal())) {
       Thread.sleep(2000); // the lists at the start are over
       AuditLog.Mark begin = controlPlane.auditLog().mark();
       rig.apply(Path.of("samples/memory-3.yaml"));

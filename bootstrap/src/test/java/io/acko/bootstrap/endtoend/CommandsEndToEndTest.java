@@ -3,6 +3,13 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.testkit.controlplane.AuditEntry;
+import io.acko.adapters.testkit.controlplane.AuditLog;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.bootstrap.CliRunner;
 import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
 import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
 import io.fabric8.kubernetes.api.model.rbac.Subject;
@@ -13,13 +20,6 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import io.acko.adapters.crd.yaml.InvalidYamlException;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.adapters.testkit.controlplane.AuditEntry;
-import io.acko.adapters.testkit.controlplane.AuditLog;
-import io.acko.adapters.testkit.controlplane.ControlPlane;
-import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.bootstrap.CliRunner;
 
 /** Tests the CLI against a running cluster. */
 @WithControlPlane
@@ -38,7 +38,8 @@ class CommandsEndToEndTest {
       AuditLog.Mark mark = controlPlane.auditLog().mark();
 
       CliRunner.Result plan = reading(rig, reader, "plan", "-f", GIVEN + "memory-3-live.yaml");
-      CliRunner.Result same = reading(rig, reader, "plan", "-f", SAMPLE.toString(), "--no-simulation");
+      CliRunner.Result same =
+          reading(rig, reader, "plan", "-f", SAMPLE.toString(), "--no-simulation");
       CliRunner.Result status = reading(rig, reader, "status", NAME);
       CliRunner.Result json = reading(rig, reader, "status", NAME, "-o", "json");
 
@@ -56,7 +57,9 @@ class CommandsEndToEndTest {
       assertThat(status.out()).contains("breaker   Closed").contains("aerospike cluster size 3");
       assertThat(YamlCodec.read("json", json.out()).getFirst().object().text("status", "phase"))
           .contains("Completed");
-      assertThat(List.of(plan, same, status, json)).extracting(CliRunner.Result::code).containsOnly(0);
+      assertThat(List.of(plan, same, status, json))
+          .extracting(CliRunner.Result::code)
+          .containsOnly(0);
       List<AuditEntry> requests =
           controlPlane.auditLog().entriesAfter(mark).stream()
               .filter(entry -> entry.user().equals(READER))
@@ -165,7 +168,8 @@ class CommandsEndToEndTest {
   }
 
   /** Runs a command as administrator, using {@code ACKO_KUBECONFIG}. */
-  private static CliRunner.Result runAsAdmin(OperatorFixture rig, ControlPlane controlPlane, String... words) {
+  private static CliRunner.Result runAsAdmin(
+      OperatorFixture rig, ControlPlane controlPlane, String... words) {
     return new CliRunner()
         .at(Instant::now)
         .with("ACKO_KUBECONFIG", controlPlane.kubeconfig().toString())
@@ -225,7 +229,9 @@ class CommandsEndToEndTest {
         .create();
     Path reader = controlPlane.kubeconfigFor(READER, "planners");
     // The authorizer picks up a new binding asynchronously.
-    await().atMost(OperatorFixture.TIMEOUT).until(() -> reading(rig, reader, "status", NAME).code() == 0);
+    await()
+        .atMost(OperatorFixture.TIMEOUT)
+        .until(() -> reading(rig, reader, "status", NAME).code() == 0);
     return reader;
   }
 }

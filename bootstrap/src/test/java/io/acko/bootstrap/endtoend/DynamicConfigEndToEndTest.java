@@ -3,18 +3,18 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
-import org.junit.jupiter.api.Test;
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.testkit.aerospike.ConnectionCounters;
 import io.acko.adapters.testkit.aerospike.ModelInfoResponder;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.adapters.testkit.kubelet.PodHooks;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
 
 /** Tests dynamic configuration changes and their rollback. */
 @WithControlPlane
@@ -164,7 +164,8 @@ class DynamicConfigEndToEndTest {
         .memberships(rig.namespace.name())
         .forEach(
             (pod, server) ->
-                answers.put(pod, new ModelInfoResponder(server, new ConnectionCounters()).answer(command)));
+                answers.put(
+                    pod, new ModelInfoResponder(server, new ConnectionCounters()).answer(command)));
     return answers;
   }
 

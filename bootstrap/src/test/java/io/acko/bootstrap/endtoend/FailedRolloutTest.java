@@ -53,7 +53,8 @@ class FailedRolloutTest {
       rig.awaitStatus(
           ClusterUnderLoad.NAME,
           "a stopped rolling restart",
-          r -> r.condition(ClusterUnderLoad.NAME, "DisruptionBlocked").equals("True/RestartFailed"));
+          r ->
+              r.condition(ClusterUnderLoad.NAME, "DisruptionBlocked").equals("True/RestartFailed"));
       Thread.sleep(A_WHILE_MILLIS);
       assertThat(cluster.pods.recreations())
           .isEqualTo(Map.of("memory-3-0-0", 0, "memory-3-0-1", 0, "memory-3-0-2", 1));

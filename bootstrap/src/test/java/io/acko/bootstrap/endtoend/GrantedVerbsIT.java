@@ -2,6 +2,9 @@ package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.testkit.controlplane.UsedVerbs;
+import io.acko.bootstrap.Wiring;
+import io.acko.bootstrap.manifest.RbacPermissions;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
@@ -13,9 +16,6 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import io.acko.adapters.testkit.controlplane.UsedVerbs;
-import io.acko.bootstrap.Wiring;
-import io.acko.bootstrap.manifest.RbacPermissions;
 
 /**
  * Compares the RBAC rules with the requests recorded by all earlier tests. The result is meaningful

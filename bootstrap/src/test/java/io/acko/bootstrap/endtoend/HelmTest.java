@@ -3,6 +3,13 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.testkit.cluster.RequiredPrograms;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.bootstrap.Wiring;
+import io.acko.bootstrap.config.Setting;
+import io.acko.bootstrap.lifecycle.Operator;
+import io.acko.bootstrap.manifest.DeployedSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
@@ -16,13 +23,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import io.acko.adapters.testkit.cluster.RequiredPrograms;
-import io.acko.adapters.testkit.controlplane.ControlPlane;
-import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.bootstrap.Wiring;
-import io.acko.bootstrap.config.Setting;
-import io.acko.bootstrap.lifecycle.Operator;
-import io.acko.bootstrap.manifest.DeployedSettings;
 
 /**
  * Installs, upgrades and uninstalls the chart with Helm, on a control plane without CRDs. No

@@ -19,7 +19,9 @@ final class IdleAssertions {
 
   /** Waits for debounced status updates, then asserts that no write follows. */
   static void assertNoWrites(OperatorFixture rig) throws InterruptedException {
-    await("the final status update").atMost(OperatorFixture.TIMEOUT).until(() -> written(rig).isEmpty());
+    await("the final status update")
+        .atMost(OperatorFixture.TIMEOUT)
+        .until(() -> written(rig).isEmpty());
     assertThat(written(rig)).describedAs("five more minutes without a write").isEmpty();
   }
 

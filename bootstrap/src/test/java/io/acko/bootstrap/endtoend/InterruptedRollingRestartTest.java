@@ -108,7 +108,8 @@ class InterruptedRollingRestartTest {
         first = firstWrite(rig, cluster);
       }
 
-      System.out.println("killed at " + last.stream().map(InterruptedRollingRestartTest::text).toList());
+      System.out.println(
+          "killed at " + last.stream().map(InterruptedRollingRestartTest::text).toList());
       assertThat(last).filteredOn(AuditEntry::isPodRemoval).hasSize(3);
       assertThat(last).filteredOn(InterruptedRollingRestartTest::isStatus).hasSizeGreaterThan(3);
       assertThat(cluster.pods.recreations()).isEqualTo(ONCE_EACH);
@@ -142,7 +143,8 @@ class InterruptedRollingRestartTest {
     return what + "/" + write.name() + " " + write.responseCode();
   }
 
-  private static void killedAt(OperatorFixture rig, AuditLog.Mark since, Predicate<AuditEntry> write)
+  private static void killedAt(
+      OperatorFixture rig, AuditLog.Mark since, Predicate<AuditEntry> write)
       throws InterruptedException {
     try (OperatorProcess operator = OperatorProcess.start(rig)) {
       await("a write")

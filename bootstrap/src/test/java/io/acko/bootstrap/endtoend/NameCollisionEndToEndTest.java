@@ -95,7 +95,8 @@ class NameCollisionEndToEndTest {
         .anyMatch(one -> name.matches(here + "/" + one.getKey() + "/(" + one.getValue() + ")"));
   }
 
-  private static void apply(OperatorFixture rig, String space, AckoCluster cluster, int protoFdMax) {
+  private static void apply(
+      OperatorFixture rig, String space, AckoCluster cluster, int protoFdMax) {
     Clusters.apply(rig.client, space, cluster.spec(protoFdMax));
   }
 

@@ -62,9 +62,13 @@ class NetworkEndToEndTest {
           .isEqualTo(allotted);
 
       reach(rig, yaml(3, "podService: {serviceType: LoadBalancer}"));
-      await("balancers").atMost(OperatorFixture.TIMEOUT).until(() -> types(rig).equals("LoadBalancer"));
+      await("balancers")
+          .atMost(OperatorFixture.TIMEOUT)
+          .until(() -> types(rig).equals("LoadBalancer"));
       reach(rig, yaml(3, "podService: {serviceType: ClusterIP}"));
-      await("the original type").atMost(OperatorFixture.TIMEOUT).until(() -> types(rig).equals("ClusterIP"));
+      await("the original type")
+          .atMost(OperatorFixture.TIMEOUT)
+          .until(() -> types(rig).equals("ClusterIP"));
       assertThat(nodePorts(rig)).isEmpty();
 
       reach(rig, yaml(2, "podService: {serviceType: ClusterIP}"));
@@ -309,7 +313,9 @@ class NetworkEndToEndTest {
             NAME,
             "a Cilium policy",
             r -> r.condition(NAME, "NetworkPolicyApplied").equals("True/Applied"));
-        await("deletion of the other policy").atMost(OperatorFixture.TIMEOUT).until(() -> policy(rig) == null);
+        await("deletion of the other policy")
+            .atMost(OperatorFixture.TIMEOUT)
+            .until(() -> policy(rig) == null);
         isMendedWhenEdited(rig, ciliumPolicy(rig).orElseThrow());
         assertIdle(rig);
 

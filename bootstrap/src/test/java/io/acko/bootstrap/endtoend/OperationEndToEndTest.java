@@ -70,6 +70,9 @@ class OperationEndToEndTest {
   }
 
   private static List<String> taken(OperatorFixture rig, AuditLog.Mark since) {
-    return rig.writes(since).stream().filter(AuditEntry::isPodRemoval).map(AuditEntry::name).toList();
+    return rig.writes(since).stream()
+        .filter(AuditEntry::isPodRemoval)
+        .map(AuditEntry::name)
+        .toList();
   }
 }

@@ -3,6 +3,24 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.simulation.aerospike.data.MigrationRate;
+import io.acko.adapters.simulation.aerospike.server.ClusteringTimings;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.testkit.aerospike.ClusterTiming;
+import io.acko.adapters.testkit.aerospike.ServerBehaviour;
+import io.acko.adapters.testkit.cluster.Clusters;
+import io.acko.adapters.testkit.cluster.CrdStatus;
+import io.acko.adapters.testkit.cluster.SimulatedDataPlane;
+import io.acko.adapters.testkit.controlplane.AuditEntry;
+import io.acko.adapters.testkit.controlplane.AuditLog;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.ScratchNamespace;
+import io.acko.adapters.testkit.kubelet.KubeletSettings;
+import io.acko.adapters.testkit.kubelet.PodHooks;
+import io.acko.bootstrap.Wiring;
+import io.acko.bootstrap.config.Setting;
+import io.acko.bootstrap.lifecycle.Operator;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
@@ -23,24 +41,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.simulation.aerospike.data.MigrationRate;
-import io.acko.adapters.simulation.aerospike.server.ClusteringTimings;
-import io.acko.adapters.simulation.aerospike.server.MeshSettings;
-import io.acko.adapters.testkit.aerospike.ClusterTiming;
-import io.acko.adapters.testkit.aerospike.ServerBehaviour;
-import io.acko.adapters.testkit.cluster.Clusters;
-import io.acko.adapters.testkit.cluster.CrdStatus;
-import io.acko.adapters.testkit.cluster.SimulatedDataPlane;
-import io.acko.adapters.testkit.controlplane.AuditEntry;
-import io.acko.adapters.testkit.controlplane.AuditLog;
-import io.acko.adapters.testkit.controlplane.ControlPlane;
-import io.acko.adapters.testkit.controlplane.ScratchNamespace;
-import io.acko.adapters.testkit.kubelet.KubeletSettings;
-import io.acko.adapters.testkit.kubelet.PodHooks;
-import io.acko.bootstrap.Wiring;
-import io.acko.bootstrap.config.Setting;
-import io.acko.bootstrap.lifecycle.Operator;
 
 /**
  * The end-to-end fixture: a real API server, a simulated kubelet and Aerospike nodes, and the
@@ -92,7 +92,10 @@ final class OperatorFixture implements AutoCloseable {
   }
 
   private OperatorFixture(
-      ControlPlane controlPlane, PodHooks hooks, ClusterTiming timing, Map<Setting, String> delays) {
+      ControlPlane controlPlane,
+      PodHooks hooks,
+      ClusterTiming timing,
+      Map<Setting, String> delays) {
     this.delays = delays;
     this.controlPlane = controlPlane;
     client = controlPlane.newClient();
@@ -102,7 +105,8 @@ final class OperatorFixture implements AutoCloseable {
     await().atMost(TIMEOUT).until(() -> areServed(client));
     namespace = ScratchNamespace.create(client, "acko");
     role = new OperatorServiceAccount(controlPlane, client, namespace.name());
-    machines = SimulatedDataPlane.start(client, KubeletSettings.standard().withHooks(hooks), timing);
+    machines =
+        SimulatedDataPlane.start(client, KubeletSettings.standard().withHooks(hooks), timing);
     startOperator();
   }
 

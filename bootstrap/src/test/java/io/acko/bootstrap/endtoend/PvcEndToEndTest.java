@@ -110,7 +110,9 @@ class PvcEndToEndTest {
 
       rig.clusters().inNamespace(rig.namespace.name()).withName(NAME).delete();
       rig.awaitGone(NAME);
-      await("deletion of the pods").atMost(OperatorFixture.TIMEOUT).until(() -> rig.podNames().isEmpty());
+      await("deletion of the pods")
+          .atMost(OperatorFixture.TIMEOUT)
+          .until(() -> rig.podNames().isEmpty());
       rig.applyText(yaml(volumes, 3, "1Gi", false));
       rig.awaitPhase(NAME, "Completed");
 

@@ -79,7 +79,8 @@ class RollingRestartTest {
   }
 
   /** The stability window is a deliberate delay and does not count as operator latency. */
-  private static void assertNoDelayBeyondStabilityWindow(List<AuditEntry> taken, StabilityRecorder rest) {
+  private static void assertNoDelayBeyondStabilityWindow(
+      List<AuditEntry> taken, StabilityRecorder rest) {
     for (AuditEntry one : taken.subList(1, taken.size())) {
       Duration idle = Duration.between(rest.before(one.at()).orElseThrow(), one.at());
       assertThat(idle.minus(ReconcileDelays.DEFAULT.stabilityWindow()))

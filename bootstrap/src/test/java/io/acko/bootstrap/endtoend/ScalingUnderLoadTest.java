@@ -18,7 +18,8 @@ class ScalingUnderLoadTest {
   @Test
   void scalesDownAndUpWithoutDataLoss(ControlPlane controlPlane) throws InterruptedException {
     try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
-        ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml(SIZE, "size: 5\n"))) {
+        ClusterUnderLoad cluster =
+            ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml(SIZE, "size: 5\n"))) {
       long written = cluster.writes.acknowledged();
 
       cluster.change(ClusterUnderLoad.yaml());
@@ -87,7 +88,8 @@ class ScalingUnderLoadTest {
 
   private static String racks(int size, Integer... ids) {
     String listed = List.of(ids).stream().map(id -> "{id: " + id + "}").toList().toString();
-    return ClusterUnderLoad.yaml(SIZE, "size: " + size + "\n  rackConfig: {racks: " + listed + "}\n");
+    return ClusterUnderLoad.yaml(
+        SIZE, "size: " + size + "\n  rackConfig: {racks: " + listed + "}\n");
   }
 
   private static void grewBeforeItShrank(ClusterUnderLoad cluster, int size) {

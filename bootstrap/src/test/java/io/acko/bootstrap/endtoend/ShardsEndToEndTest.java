@@ -31,7 +31,8 @@ class ShardsEndToEndTest {
       rig.stopOperator();
       rig.startOperator(shard(rig, "west"));
       try (Operator _ = started(shard(rig, "east"), rig);
-          ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ofTheWest("aerospike:ce-8.1.1.1"))) {
+          ClusterUnderLoad cluster =
+              ClusterUnderLoad.start(rig, ofTheWest("aerospike:ce-8.1.1.1"))) {
         assertThat(eventSources(rig))
             .describedAs("operators that report on a cluster of the west shard")
             .hasSize(1);

@@ -2,6 +2,9 @@ package io.acko.bootstrap.endtoend;
 
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.testkit.aerospike.AerospikeNodeHandle;
+import io.acko.adapters.testkit.aerospike.ConnectionCounters;
+import io.acko.adapters.testkit.aerospike.ModelInfoResponder;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,9 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
-import io.acko.adapters.testkit.aerospike.AerospikeNodeHandle;
-import io.acko.adapters.testkit.aerospike.ConnectionCounters;
-import io.acko.adapters.testkit.aerospike.ModelInfoResponder;
 
 /** Records when the simulated Aerospike cluster becomes stable, by inspecting it directly. */
 final class StabilityRecorder implements AutoCloseable {

@@ -73,7 +73,9 @@ class StorageEndToEndTest {
       String claim = uids(rig).get("data-device-3-0-2");
 
       rig.applyText(yaml(SIZE - 1, "first", ""));
-      await("two pods").atMost(OperatorFixture.TIMEOUT).until(() -> rig.podNames().size() == SIZE - 1);
+      await("two pods")
+          .atMost(OperatorFixture.TIMEOUT)
+          .until(() -> rig.podNames().size() == SIZE - 1);
       rig.awaitPhase(NAME, "Completed");
       rig.applyText(yaml(SIZE, "first", ""));
       rig.awaitStatus(
@@ -81,7 +83,9 @@ class StorageEndToEndTest {
       assertThat(rig.podNames()).hasSize(SIZE - 1);
 
       rig.applyText(yaml(SIZE, "first", "annotations: {acko.io/reuse-pvcs: device-3-0-2}"));
-      await("three pods").atMost(OperatorFixture.TIMEOUT).until(() -> rig.podNames().size() == SIZE);
+      await("three pods")
+          .atMost(OperatorFixture.TIMEOUT)
+          .until(() -> rig.podNames().size() == SIZE);
       rig.awaitPhase(NAME, "Completed");
 
       assertThat(uids(rig)).containsEntry("data-device-3-0-2", claim);

@@ -69,7 +69,8 @@ class TakeoverEndToEndTest {
   }
 
   /** Waits until the Aerospike cluster is stable. */
-  private static void awaitStable(OperatorFixture rig, AckoCluster acko) throws InterruptedException {
+  private static void awaitStable(OperatorFixture rig, AckoCluster acko)
+      throws InterruptedException {
     try (StabilityRecorder rest = new StabilityRecorder(rig, acko.size())) {
       rest.awaitAfter(Instant.MIN);
     }

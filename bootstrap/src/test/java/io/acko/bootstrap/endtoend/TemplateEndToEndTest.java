@@ -36,7 +36,13 @@ class TemplateEndToEndTest {
       try {
         rig.awaitPhase(NAME, "Completed");
         assertThat(rig.status(NAME, "health")).isEqualTo("3/3");
-        assertThat(rig.clusters().inNamespace(rig.namespace.name()).withName(NAME).scale().getStatus().getReplicas())
+        assertThat(
+                rig.clusters()
+                    .inNamespace(rig.namespace.name())
+                    .withName(NAME)
+                    .scale()
+                    .getStatus()
+                    .getReplicas())
             .as("the scale subresource of a cluster that its template sizes")
             .isEqualTo(3);
         assertThat(conf(rig)).contains("proto-fd-max 12000").contains("replication-factor 2");
@@ -103,7 +109,8 @@ class TemplateEndToEndTest {
   }
 
   /** The snapshot must survive the status round trip, or every reconcile would write a new one. */
-  private static void assertIdle(ControlPlane controlPlane, OperatorFixture rig) throws InterruptedException {
+  private static void assertIdle(ControlPlane controlPlane, OperatorFixture rig)
+      throws InterruptedException {
     await("the PDB to allow evictions after the stability window")
         .atMost(OperatorFixture.TIMEOUT)
         .until(() -> rig.allowsEviction(NAME));

@@ -3,6 +3,13 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.ScratchNamespace;
+import io.acko.bootstrap.CliRunner;
+import io.acko.bootstrap.Wiring;
+import io.acko.bootstrap.config.Setting;
+import io.acko.bootstrap.lifecycle.Operator;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -30,13 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.awaitility.core.ConditionFactory;
-import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.testkit.controlplane.ControlPlane;
-import io.acko.adapters.testkit.controlplane.ScratchNamespace;
-import io.acko.bootstrap.CliRunner;
-import io.acko.bootstrap.Wiring;
-import io.acko.bootstrap.config.Setting;
-import io.acko.bootstrap.lifecycle.Operator;
 
 /**
  * A real API server that calls the operator's webhook. The operator has only the permissions that

@@ -3,16 +3,16 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites;
 import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
+import io.acko.adapters.simulation.aerospike.data.DataPath;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
+import io.acko.adapters.testkit.aerospike.AerospikeNodeHandle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites;
-import io.acko.adapters.simulation.aerospike.data.DataPath;
-import io.acko.adapters.testkit.aerospike.AerospikeNodeHandle;
 
 /**
  * A client that writes continuously to any available Aerospike node and tracks acknowledged writes.
@@ -93,7 +93,8 @@ final class WriteStream implements AutoCloseable {
     await("an answer for every key")
         .atMost(OperatorFixture.TIMEOUT)
         .until(
-            () -> ledger.audit(this::read).stream().noneMatch(AuditResult.Unknown.class::isInstance));
+            () ->
+                ledger.audit(this::read).stream().noneMatch(AuditResult.Unknown.class::isInstance));
     assertThat(ledger.audit(this::read))
         .hasSizeGreaterThanOrEqualTo(KEYS)
         .filteredOn(verdict -> !(verdict instanceof AuditResult.Kept))

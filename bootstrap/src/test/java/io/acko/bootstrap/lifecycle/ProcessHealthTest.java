@@ -82,7 +82,8 @@ class ProcessHealthTest {
   void staleWatchFailsLiveness() {
     try (VirtualThreadReconcileExecutor ticking = idle()) {
       assertThat(health(new Watch(true, NOTHING), ticking).livenessFailure()).isEmpty();
-      assertThat(health(new Watch(true, Optional.of("Pod data/demo-0-1")), ticking).livenessFailure())
+      assertThat(
+              health(new Watch(true, Optional.of("Pod data/demo-0-1")), ticking).livenessFailure())
           .hasValueSatisfying(
               why -> assertThat(why).contains("a watch is stale", "Pod data/demo-0-1"));
     }

@@ -1,8 +1,8 @@
 package io.acko.domain.admission;
 
-import java.util.List;
 import io.acko.domain.failure.Severity;
 import io.acko.domain.failure.ValidationFinding;
+import java.util.List;
 
 /** Whether a change is admitted. Findings are ordered by rule, then by position in the document. */
 public sealed interface AdmissionResult {
@@ -31,7 +31,8 @@ public sealed interface AdmissionResult {
   }
 
   /** The change is denied; {@code findings} lists every error. */
-  record Denied(List<ValidationFinding> findings, List<ValidationFinding> warnings) implements AdmissionResult {
+  record Denied(List<ValidationFinding> findings, List<ValidationFinding> warnings)
+      implements AdmissionResult {
     public Denied {
       findings = List.copyOf(findings);
       warnings = List.copyOf(warnings);

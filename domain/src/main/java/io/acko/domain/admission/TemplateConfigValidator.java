@@ -1,6 +1,5 @@
 package io.acko.domain.admission;
 
-import java.util.List;
 import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.FieldPath;
@@ -9,6 +8,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
+import java.util.List;
 
 /**
  * Validates the partial Aerospike configuration of a template, as that of a cluster which adds only

@@ -1,12 +1,12 @@
 package io.acko.domain.admission;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.acko.domain.admission.rules.RuleCatalog;
 import io.acko.domain.admission.rules.ValidationInput;
 import io.acko.domain.failure.Severity;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.ClusterResource;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The findings of all validation rules for the spec of a cluster. */
 public record ValidatedSpec(List<ValidationFinding> findings) {

@@ -1,12 +1,12 @@
 package io.acko.domain.admission;
 
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
 import io.acko.domain.failure.Severity;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.FieldPath;
 import io.acko.domain.json.JsonObject;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 
 /**
  * Downgrades an error to a warning if the stored object already has it (validation ratcheting).

@@ -19,5 +19,6 @@ public sealed interface CircuitBreakerDecision {
   record Trial(CircuitBreakerTransition transition) implements CircuitBreakerDecision {}
 
   /** The spec must not be applied before {@code until}. */
-  record Deny(CircuitBreakerTransition transition, Instant until) implements CircuitBreakerDecision {}
+  record Deny(CircuitBreakerTransition transition, Instant until)
+      implements CircuitBreakerDecision {}
 }

@@ -13,7 +13,11 @@ public sealed interface CircuitBreakerEvent {
 
   /** The breaker opened, so automatic retries have stopped. */
   record Opened(
-      BreakerOpenCause cause, FailureReason reason, String message, Instant nextTrial, int openCount)
+      BreakerOpenCause cause,
+      FailureReason reason,
+      String message,
+      Instant nextTrial,
+      int openCount)
       implements CircuitBreakerEvent {}
 
   /** A trial reconcile has started. */

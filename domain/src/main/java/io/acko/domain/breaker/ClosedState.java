@@ -20,7 +20,10 @@ import java.util.TreeSet;
  * @param message the message of the last failure; empty without failures
  */
 public record ClosedState(
-    int failures, Optional<Instant> nextAttempt, SortedSet<FailureReason> reportedReasons, String message)
+    int failures,
+    Optional<Instant> nextAttempt,
+    SortedSet<FailureReason> reportedReasons,
+    String message)
     implements CircuitBreakerState {
 
   /** The longest {@code Retry-After} delay that is honored. */
@@ -41,11 +44,13 @@ public record ClosedState(
   }
 
   @Override
-  public CircuitBreakerDecision permit(CircuitBreaker breaker, Instant at, CircuitBreakerConfig config) {
+  public CircuitBreakerDecision permit(
+      CircuitBreaker breaker, Instant at, CircuitBreakerConfig config) {
     // A later time can only have been written with a wrong clock.
     Instant latest = at.plus(max(config.backoff().cap(), MAX_RETRY_AFTER));
     if (nextAttempt.filter(latest::isBefore).isPresent()) {
-      return new CircuitBreakerDecision.Proceed(CircuitBreakerTransition.to(breaker.withState(withoutBackoff())));
+      return new CircuitBreakerDecision.Proceed(
+          CircuitBreakerTransition.to(breaker.withState(withoutBackoff())));
     }
     CircuitBreakerTransition unchanged = CircuitBreakerTransition.to(breaker);
     return nextAttempt
@@ -81,7 +86,8 @@ public record ClosedState(
           Math.max(count, config.threshold()));
     }
     if (count >= config.threshold()) {
-      return OpenState.opened(breaker, BreakerOpenCause.CONSECUTIVE_FAILURES, failure, at, config, count);
+      return OpenState.opened(
+          breaker, BreakerOpenCause.CONSECUTIVE_FAILURES, failure, at, config, count);
     }
     return backOff(breaker, failure, at, config, count);
   }

@@ -17,7 +17,8 @@ public record HalfOpenState(OpenState opened) implements CircuitBreakerState {
 
   /** Continues the trial, because a reconcile that ended in a conflict has not decided it. */
   @Override
-  public CircuitBreakerDecision permit(CircuitBreaker breaker, Instant at, CircuitBreakerConfig config) {
+  public CircuitBreakerDecision permit(
+      CircuitBreaker breaker, Instant at, CircuitBreakerConfig config) {
     return new CircuitBreakerDecision.Trial(CircuitBreakerTransition.to(breaker));
   }
 

@@ -73,7 +73,8 @@ public record OpenState(
   }
 
   @Override
-  public CircuitBreakerDecision permit(CircuitBreaker breaker, Instant at, CircuitBreakerConfig config) {
+  public CircuitBreakerDecision permit(
+      CircuitBreaker breaker, Instant at, CircuitBreakerConfig config) {
     // A trial time beyond the maximum delay comes from a wrong clock or from a setting that has
     // since been shortened. Waiting for it could take indefinitely.
     boolean due = !at.isBefore(nextTrial) || at.plus(config.maxOpenDuration()).isBefore(nextTrial);

@@ -19,13 +19,16 @@ final class CapacityChecks {
   static List<String> checkCapacity(SafetyContext context) {
     return NamespaceHealthChecks.names(context).stream()
         .filter(name -> NamespacePresence.isInSpec(context, name))
-        .filter(name -> !NamespacePresence.podsWithNamespace(context, context.targets(), name).isEmpty())
+        .filter(
+            name ->
+                !NamespacePresence.podsWithNamespace(context, context.targets(), name).isEmpty())
         .flatMap(name -> checkCapacity(context, name))
         .toList();
   }
 
   private static Stream<String> checkCapacity(SafetyContext context, String namespace) {
-    List<String> holders = NamespacePresence.podsWithNamespace(context, context.members(), namespace);
+    List<String> holders =
+        NamespacePresence.podsWithNamespace(context, context.members(), namespace);
     List<String> staying =
         holders.stream().filter(pod -> !context.targets().contains(pod)).toList();
     Optional<Long> used = used(context, holders, namespace);
@@ -78,7 +81,8 @@ final class CapacityChecks {
   private static boolean isBelowUsedLimit(
       Reading<Long> total, double share, Reading<Integer> limit) {
     return total
-        .flatMap(bytes -> limit.map(most -> share * PERCENT <= bytes * (most == 0 ? PERCENT : most)))
+        .flatMap(
+            bytes -> limit.map(most -> share * PERCENT <= bytes * (most == 0 ? PERCENT : most)))
         .is(true);
   }
 

@@ -70,7 +70,8 @@ public sealed interface DisruptionApproval {
     request.pods().forEach(name -> context.pod(name).ifPresent(pod -> pods.put(name, pod.uid())));
     DisruptionType type =
         request.type() instanceof DisruptionType.ScaleDown(String set, int replicas, var _)
-            ? new DisruptionType.ScaleDown(set, replicas, NamespaceHealthChecks.recordCounts(context))
+            ? new DisruptionType.ScaleDown(
+                set, replicas, NamespaceHealthChecks.recordCounts(context))
             : request.type();
     return new PendingDisruption(
         type, pods, !context.targetIsDown(), key, context.now().truncatedTo(ChronoUnit.MILLIS));

@@ -26,8 +26,10 @@ public final class DisruptionGuard {
   /**
    * Checks that the cluster is stable and that the Aerospike nodes have noticed every node loss.
    */
-  public static SafetyResult checkStable(ObservedCluster observed, OperatorState state, Instant now) {
-    return runChecks(SafetyContext.withoutTarget(observed, state, now), SafetyCheckProfile.STABILITY);
+  public static SafetyResult checkStable(
+      ObservedCluster observed, OperatorState state, Instant now) {
+    return runChecks(
+        SafetyContext.withoutTarget(observed, state, now), SafetyCheckProfile.STABILITY);
   }
 
   /**
@@ -44,7 +46,8 @@ public final class DisruptionGuard {
   }
 
   /** Returns whether the user accepts data loss in every namespace. */
-  public static boolean allowsTotalDataLoss(ObservedCluster observed, OperatorState state, Instant now) {
+  public static boolean allowsTotalDataLoss(
+      ObservedCluster observed, OperatorState state, Instant now) {
     return SafetyContext.withoutTarget(observed, state, now).allowsTotalDataLoss();
   }
 

@@ -19,7 +19,10 @@ public final class DisruptionProgress {
   public static boolean hasStarted(PendingDisruption disruption, ObservedCluster observed) {
     return switch (disruption.type()) {
       case DisruptionType.ScaleDown(String set, int replicas, var _) ->
-          RackTopology.of(observed).named(set).filter(one -> one.replicasIncludingHibernated() >= replicas).isEmpty();
+          RackTopology.of(observed)
+              .named(set)
+              .filter(one -> one.replicasIncludingHibernated() >= replicas)
+              .isEmpty();
       case DisruptionType.Hibernation _ ->
           false; // Once it starts, the hibernation state replaces this record.
       case DisruptionType.Restart _, DisruptionType.Repair _ ->
@@ -29,7 +32,8 @@ public final class DisruptionProgress {
   }
 
   /** Returns the objects that the disruption has yet to write to. */
-  public static List<ObjectRef> remainingTargets(PendingDisruption disruption, ObservedCluster observed) {
+  public static List<ObjectRef> remainingTargets(
+      PendingDisruption disruption, ObservedCluster observed) {
     return switch (disruption.type()) {
       case DisruptionType.ScaleDown(String set, var _, var _) ->
           hasStarted(disruption, observed)

@@ -87,12 +87,17 @@ public final class DisruptionStateTracker {
       PendingDisruption started = begun.get();
       return state.withScaleDown(
           new ScaleDownProgress(
-              removal, started.pods(), started.wasReady(), started.clusterKey(), started.startTime()));
+              removal,
+              started.pods(),
+              started.wasReady(),
+              started.clusterKey(),
+              started.startTime()));
     }
     return state
             .scaleDown()
             .filter(
-                one -> !isSmaller(context, one.scaleDown().statefulSet(), one.scaleDown().replicas()))
+                one ->
+                    !isSmaller(context, one.scaleDown().statefulSet(), one.scaleDown().replicas()))
             .isPresent()
         ? state.withoutScaleDown()
         : state;
@@ -112,11 +117,16 @@ public final class DisruptionStateTracker {
 
   /** A StatefulSet that no longer exists counts as smaller. */
   private static boolean isSmaller(SafetyContext context, String set, int replicas) {
-    return context.topology().named(set).filter(one -> one.replicasIncludingHibernated() >= replicas).isEmpty();
+    return context
+        .topology()
+        .named(set)
+        .filter(one -> one.replicasIncludingHibernated() >= replicas)
+        .isEmpty();
   }
 
   /** Drops the current disruption unless it has started. */
-  public static OperatorState withoutUnstartedDisruption(OperatorState ledger, ObservedCluster observed) {
+  public static OperatorState withoutUnstartedDisruption(
+      OperatorState ledger, ObservedCluster observed) {
     return ledger
             .disruption()
             .current()
@@ -127,7 +137,8 @@ public final class DisruptionStateTracker {
   }
 
   /** Lists the stored disruption as cancelled if {@code next} drops it before it has completed. */
-  public static OperatorState withCancelledDisruption(OperatorState next, ObservedCluster observed) {
+  public static OperatorState withCancelledDisruption(
+      OperatorState next, ObservedCluster observed) {
     DisruptionState state = next.disruption();
     return observed
         .resource()

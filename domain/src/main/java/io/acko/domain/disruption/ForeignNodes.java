@@ -31,7 +31,8 @@ public final class ForeignNodes {
   private ForeignNodes() {}
 
   /** Returns a message if there is evidence of a foreign node. */
-  public static Optional<String> detect(ObservedCluster observed, OperatorState state, Instant now) {
+  public static Optional<String> detect(
+      ObservedCluster observed, OperatorState state, Instant now) {
     List<AerospikeNodeInfo> nodes =
         observed.servers().stream()
             .flatMap(server -> observed.node(server.pod()).known().stream())

@@ -152,14 +152,16 @@ final class NamespaceHealthChecks {
       danger
           .filter(_ -> !context.dataLossOverride().covers(name))
           .ifPresent(
-              text -> failures.add("namespace " + name + text + "; " + DataLossOverride.hint(name)));
+              text ->
+                  failures.add("namespace " + name + text + "; " + DataLossOverride.hint(name)));
     }
     return failures;
   }
 
   private static Optional<String> lastReplica(
       SafetyContext context, String name, Function<ObservedNamespace, Reading<Integer>> factor) {
-    Set<String> down = new TreeSet<>(NamespacePresence.podsWithNamespace(context, context.targets(), name));
+    Set<String> down =
+        new TreeSet<>(NamespacePresence.podsWithNamespace(context, context.targets(), name));
     down.addAll(context.operatorState().disruption().lostNodes().keySet());
     Optional<Integer> copies = values(context, name, factor).min(Integer::compare);
     return copies.filter(count -> down.size() < count).isPresent()

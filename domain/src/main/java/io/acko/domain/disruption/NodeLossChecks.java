@@ -56,7 +56,12 @@ final class NodeLossChecks {
     Optional<String> key = MembershipChecks.key(context);
     List<String> failures = new ArrayList<>();
     for (Map.Entry<String, LostNode> lost :
-        context.operatorState().disruption().withLostNodes(replaced(context)).lostNodes().entrySet()) {
+        context
+            .operatorState()
+            .disruption()
+            .withLostNodes(replaced(context))
+            .lostNodes()
+            .entrySet()) {
       if (key.equals(Optional.of(lost.getValue().clusterKey()))
           && !hasStayed(context, lost.getKey(), lost.getValue().pod())) {
         failures.add(unnoticed(lost.getKey()));

@@ -45,7 +45,10 @@ public final class OrphanNodes {
         && node.membership().member().is(true)
         && node.membership().integrity().is(true)
         && node.migrations().allowed().is(false)
-        && node.host().uptime().map(up -> up.compareTo(StalledMigrations.STALL_THRESHOLD) > 0).is(true)
+        && node.host()
+            .uptime()
+            .map(up -> up.compareTo(StalledMigrations.STALL_THRESHOLD) > 0)
+            .is(true)
         && node.namespaces().map(OrphanNodes::areEmpty).is(true);
   }
 

@@ -50,7 +50,11 @@ final class PodChecks {
 
   /** Returns whether an on-demand operation requests the restart of this pod UID. */
   private static boolean isRestartRequested(SafetyContext context, ObservedPod pod) {
-    return context.operatorState().operation().filter(run -> run.isPending(pod.name(), pod.uid())).isPresent();
+    return context
+        .operatorState()
+        .operation()
+        .filter(run -> run.isPending(pod.name(), pod.uid()))
+        .isPresent();
   }
 
   static List<String> stateKnown(SafetyContext context) {

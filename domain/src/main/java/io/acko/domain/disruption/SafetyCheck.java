@@ -17,9 +17,11 @@ public enum SafetyCheck {
    * disruption may depend on it; it requires all other pods to be ready and counts earlier node
    * losses instead.
    */
-  NO_OTHER_DISRUPTION("DisruptionInProgress", TimingChecks::checkNoOtherDisruption, CheckGroup.EXCLUSIVE),
+  NO_OTHER_DISRUPTION(
+      "DisruptionInProgress", TimingChecks::checkNoOtherDisruption, CheckGroup.EXCLUSIVE),
   /** The StatefulSet controller has observed the current pod template and replica count. */
-  STATEFULSETS_OBSERVED("StatefulSetNotObserved", PodChecks::checkStatefulSetsObserved, CheckGroup.EVERY_DISRUPTION),
+  STATEFULSETS_OBSERVED(
+      "StatefulSetNotObserved", PodChecks::checkStatefulSetsObserved, CheckGroup.EVERY_DISRUPTION),
   /** The pod to restart is a member of the cluster. */
   TARGET_READY("TargetPodNotReady", PodChecks::checkTargetReady, CheckGroup.ROLLING_RESTART),
   /**
@@ -33,7 +35,8 @@ public enum SafetyCheck {
   /** It is known whether the target's server container is running. */
   STATE_KNOWN("PodStateUnknown", PodChecks::stateKnown, CheckGroup.TARGET_MAY_BE_UNREADY),
   /** No emptyDir volume of the target holds data. */
-  NO_EPHEMERAL_DATA("EphemeralData", PodChecks::checkNoEphemeralData, CheckGroup.DEAD_POD_REPLACEMENT),
+  NO_EPHEMERAL_DATA(
+      "EphemeralData", PodChecks::checkNoEphemeralData, CheckGroup.DEAD_POD_REPLACEMENT),
   /** An unready pod may hold the last replica, so removing it requires {@code maxIgnorablePods}. */
   UNREADY_POD_IGNORABLE(
       "UnreadyPodMayHoldData", PodChecks::checkUnreadyPodIgnorable, CheckGroup.MEMBER_REMOVAL),
@@ -44,7 +47,8 @@ public enum SafetyCheck {
   /** If pods are ignored, at least two nodes remain, because a single node always looks stable. */
   MIN_TWO_NODES("TooFewServers", PodChecks::checkMinTwoNodes, CheckGroup.MEMBER_COUNT),
   /** Every Aerospike node responds. */
-  NODES_REACHABLE("AerospikeUnreachable", MembershipChecks::checkReachable, CheckGroup.CLUSTER_HEALTH),
+  NODES_REACHABLE(
+      "AerospikeUnreachable", MembershipChecks::checkReachable, CheckGroup.CLUSTER_HEALTH),
   /** Node IDs are unique. Two nodes with the same ID are both excluded from the cluster. */
   NODE_IDS_UNIQUE("DuplicateNodeId", MembershipChecks::ids, CheckGroup.CLUSTER_HEALTH),
   /** Every node reports the expected cluster size. */
@@ -67,36 +71,49 @@ public enum SafetyCheck {
    * Each namespace is complete and configured alike on all nodes, unless a rollout is adding or
    * removing it.
    */
-  NAMESPACES_AGREE("NamespaceMismatch", NamespaceHealthChecks::checkConsistent, CheckGroup.CLUSTER_HEALTH),
+  NAMESPACES_AGREE(
+      "NamespaceMismatch", NamespaceHealthChecks::checkConsistent, CheckGroup.CLUSTER_HEALTH),
   /** No pod would restart with a different replication factor, which would stall migrations. */
   REPLICATION_FACTOR_UNCHANGED(
-      "ReplicationFactorChanges", NamespaceHealthChecks::checkReplicationFactorUnchanged, CheckGroup.POD_RECREATION),
+      "ReplicationFactorChanges",
+      NamespaceHealthChecks::checkReplicationFactorUnchanged,
+      CheckGroup.POD_RECREATION),
   /** No namespace is in stop-writes. */
   NO_STOP_WRITES("StopWrites", NamespaceHealthChecks::checkNoStopWrites, CheckGroup.PLANNED),
   /** Clock skew is below the stop-writes limit. */
   NO_CLOCK_SKEW("ClockSkew", MembershipChecks::clocks, CheckGroup.PLANNED),
   /** A replica of every record remains, or the user accepts data loss in that namespace. */
-  REPLICA_AVAILABLE("LastReplica", NamespaceHealthChecks::checkReplicaAvailable, CheckGroup.PLANNED),
+  REPLICA_AVAILABLE(
+      "LastReplica", NamespaceHealthChecks::checkReplicaAvailable, CheckGroup.PLANNED),
   /** Every namespace is stored on PVCs, or the user accepts data loss in it. */
   DATA_PERSISTED("DataNotPersisted", NamespaceHealthChecks::checkPersisted, CheckGroup.HIBERNATION),
 
   /** The user has approved the canary pod, if one is required. */
-  CANARY_APPROVED("AwaitingCanaryApproval", CanaryRollout::checkApproved, CheckGroup.ROLLING_RESTART),
+  CANARY_APPROVED(
+      "AwaitingCanaryApproval", CanaryRollout::checkApproved, CheckGroup.ROLLING_RESTART),
   /** The cluster has been stable before, so later node losses are known. */
   LOSS_HISTORY_KNOWN(
       "NodeHistoryUnknown", NodeLossChecks::checkHistoryKnown, CheckGroup.UNREADY_POD_REPLACEMENT),
   /** Fewer nodes are lost, including the target, than the replication factor. */
   LOSSES_BELOW_REPLICATION_FACTOR(
-      "TooManyNodesLost", NamespaceHealthChecks::checkNodeLosses, CheckGroup.UNREADY_POD_REPLACEMENT),
+      "TooManyNodesLost",
+      NamespaceHealthChecks::checkNodeLosses,
+      CheckGroup.UNREADY_POD_REPLACEMENT),
   /** A target that formed a separate cluster holds no data that a restart would lose. */
   ISOLATED_NODE_EMPTY(
-      "IsolatedNodeHasData", SplitBrainNodes::checkIsolatedNodeEmpty, CheckGroup.UNREADY_POD_REPLACEMENT),
+      "IsolatedNodeHasData",
+      SplitBrainNodes::checkIsolatedNodeEmpty,
+      CheckGroup.UNREADY_POD_REPLACEMENT),
   /** Enough nodes remain for the replication factor and {@code min-cluster-size}. */
-  ENOUGH_NODES("InsufficientNodes", NamespaceHealthChecks::checkEnoughNodes, CheckGroup.MEMBER_REMOVAL),
+  ENOUGH_NODES(
+      "InsufficientNodes", NamespaceHealthChecks::checkEnoughNodes, CheckGroup.MEMBER_REMOVAL),
   /** The remaining nodes have capacity for the data of the removed node. */
   ENOUGH_CAPACITY("InsufficientCapacity", CapacityChecks::checkCapacity, CheckGroup.MEMBER_REMOVAL),
   /** Record counts are known, so that they can be compared after the scale-down. */
-  RECORDS_COUNTED("RecordCountUnknown", NamespaceHealthChecks::checkRecordCountsKnown, CheckGroup.MEMBER_REMOVAL);
+  RECORDS_COUNTED(
+      "RecordCountUnknown",
+      NamespaceHealthChecks::checkRecordCountsKnown,
+      CheckGroup.MEMBER_REMOVAL);
 
   private final String reason;
 

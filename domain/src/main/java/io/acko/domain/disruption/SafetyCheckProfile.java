@@ -50,7 +50,8 @@ enum SafetyCheckProfile {
   }
 
   private static boolean isDead(String pod, SafetyContext context) {
-    return (context.neverFormed() && (!context.mayHoldRecords(pod) || context.allowsTotalDataLoss()))
+    return (context.neverFormed()
+            && (!context.mayHoldRecords(pod) || context.allowsTotalDataLoss()))
         || OrphanNodes.isOrphan(context.observed(), pod)
         || (context.pod(pod).filter(one -> one.server().isKnownToBeDown()).isPresent()
             && !context.hasLostVolume(pod)

@@ -41,7 +41,9 @@ public final class SplitBrainNodes {
                 NonPersistentNamespaces.namespaces(context.spec(), observed.resource().names())
                     .stream()
                     .filter(
-                        name -> !context.dataLossOverride().covers(name) && !isEmpty(observed, pod, name))
+                        name ->
+                            !context.dataLossOverride().covers(name)
+                                && !isEmpty(observed, pod, name))
                     .map(
                         name ->
                             pod

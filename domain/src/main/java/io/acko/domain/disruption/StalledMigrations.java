@@ -41,7 +41,8 @@ public final class StalledMigrations {
    * cluster key and no process has restarted since. A restart is then as safe as in a stable
    * cluster.
    */
-  public static boolean isStalledWithAllReplicas(ObservedCluster observed, OperatorState state, Instant now) {
+  public static boolean isStalledWithAllReplicas(
+      ObservedCluster observed, OperatorState state, Instant now) {
     return isStalledWithAllReplicas(SafetyContext.withoutTarget(observed, state, now));
   }
 

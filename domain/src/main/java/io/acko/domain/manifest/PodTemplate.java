@@ -67,7 +67,11 @@ public record PodTemplate(
     ServerConfig config = ServerConfig.of(spec, rack);
     VolumeLayout layout =
         new VolumeLayout(
-            names, spec.storageOf(rack), rack.id(), !config.injectedAddresses(spec).isEmpty(), mark);
+            names,
+            spec.storageOf(rack),
+            rack.id(),
+            !config.injectedAddresses(spec).isEmpty(),
+            mark);
     JsonObjectBuilder podSpec = JsonObject.build();
     if (pod.hostNetwork()) {
       // An explicit dnsPolicy replaces this default below.

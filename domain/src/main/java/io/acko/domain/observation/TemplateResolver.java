@@ -17,7 +17,8 @@ import java.util.Optional;
  * @param snapshot the snapshot in the status
  * @param resyncRequested whether the resync annotation is set
  */
-public record TemplateResolver(JsonObject spec, Optional<TemplateSnapshot> snapshot, boolean resyncRequested) {
+public record TemplateResolver(
+    JsonObject spec, Optional<TemplateSnapshot> snapshot, boolean resyncRequested) {
   /** The annotation that requests a new snapshot if its value is {@code true}. */
   public static final String RESYNC = "acko.io/resync-template";
 

@@ -13,8 +13,8 @@ import java.util.TreeSet;
  *
  * @param objects the result of each lookup
  * @param schedulableNodes the names of the ready, schedulable Kubernetes nodes
- * @param volumeNodes for each PersistentVolume, the Kubernetes nodes that can access it; no entry if all
- *     can
+ * @param volumeNodes for each PersistentVolume, the Kubernetes nodes that can access it; no entry
+ *     if all can
  */
 public record UnwatchedResources(
     SortedMap<ObjectRef, ObjectLookup> objects,
@@ -30,7 +30,8 @@ public record UnwatchedResources(
 
   public UnwatchedResources {
     objects = ImmutableSortedMap.copyOf(objects);
-    schedulableNodes = schedulableNodes.map(names -> Collections.unmodifiableSortedSet(new TreeSet<>(names)));
+    schedulableNodes =
+        schedulableNodes.map(names -> Collections.unmodifiableSortedSet(new TreeSet<>(names)));
     volumeNodes = ImmutableSortedMap.copyOf(volumeNodes);
   }
 

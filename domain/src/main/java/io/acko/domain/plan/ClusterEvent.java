@@ -4,8 +4,8 @@ package io.acko.domain.plan;
  * A Kubernetes Event to record on the cluster resource.
  *
  * @param reason the CamelCase event reason
- * @param dedupKey the deduplication key. It determines the name of the Event, so the API server drops a
- *     repetition with the same key.
+ * @param dedupKey the deduplication key. It determines the name of the Event, so the API server
+ *     drops a repetition with the same key.
  */
 public record ClusterEvent(Severity severity, String reason, String message, String dedupKey) {
 

@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * @param events the events to record before the status is written; best effort
  * @param status the status to write if it differs from the current one; empty if none is due
- * @param postStatusSteps steps that must follow the status write, such as removing a force annotation
+ * @param postStatusSteps steps that must follow the status write, such as removing a force
+ *     annotation
  */
 public record ReconcileResult(
     List<ClusterEvent> events,

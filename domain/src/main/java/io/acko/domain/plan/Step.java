@@ -91,7 +91,8 @@ public sealed interface Step {
    * Deletes an object without causing a further disruption: a PDB, an empty StatefulSet, a pod
    * whose Aerospike node is down, or the PVC of a pod that was just deleted.
    */
-  record Delete(ObjectRef target, WritePrecondition precondition, String reason) implements ApiWrite {
+  record Delete(ObjectRef target, WritePrecondition precondition, String reason)
+      implements ApiWrite {
     @Override
     public boolean requiresFreshRead() {
       return true;
@@ -103,7 +104,8 @@ public sealed interface Step {
    *
    * @param from the current replica count
    */
-  record Scale(ObjectRef target, int from, int replicas, WritePrecondition precondition, String reason)
+  record Scale(
+      ObjectRef target, int from, int replicas, WritePrecondition precondition, String reason)
       implements ApiWrite {
     @Override
     public boolean disrupts() {
@@ -142,8 +144,8 @@ public sealed interface Step {
    * change.
    *
    * @param configHash the hash of the new configuration
-   * @param containerRunId the container run that has the change; the next run starts from the old file
-   *     again
+   * @param containerRunId the container run that has the change; the next run starts from the old
+   *     file again
    */
   record RecordConfigHash(
       String pod, String configHash, String containerRunId, WritePrecondition precondition)
@@ -197,7 +199,8 @@ public sealed interface Step {
    * @param target the cluster resource that the nodes belong to
    */
   record SendInfoCommands(
-      ObjectRef target, List<AerospikeEndpoint> nodes, List<AdminCommand> commands) implements Step {
+      ObjectRef target, List<AerospikeEndpoint> nodes, List<AdminCommand> commands)
+      implements Step {
     public SendInfoCommands {
       nodes = List.copyOf(nodes);
       commands = List.copyOf(commands);

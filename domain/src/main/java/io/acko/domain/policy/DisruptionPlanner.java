@@ -78,7 +78,9 @@ public final class DisruptionPlanner {
         pod.name(),
         new WritePrecondition(pod.uid(), pod.version()),
         reason,
-        context.spec().disruptionBudgetDisabled() ? Step.RemovalMethod.EVICT : Step.RemovalMethod.DELETE);
+        context.spec().disruptionBudgetDisabled()
+            ? Step.RemovalMethod.EVICT
+            : Step.RemovalMethod.DELETE);
   }
 
   private static PolicyResult start(
@@ -89,7 +91,9 @@ public final class DisruptionPlanner {
       all.addAll(LocalPvcs.release(context.observed(), request.pods()));
     }
     return new PolicyResult.Apply(
-        List.copyOf(all), Optional.of(context.operatorState()), Optional.of(context.operatorState()));
+        List.copyOf(all),
+        Optional.of(context.operatorState()),
+        Optional.of(context.operatorState()));
   }
 
   private static PolicyResult blocked(String description, List<DisruptionBlocker> blockers) {

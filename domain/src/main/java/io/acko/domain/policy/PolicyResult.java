@@ -1,12 +1,12 @@
 package io.acko.domain.policy;
 
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.status.OperatorState;
+import java.util.List;
+import java.util.Optional;
 
 /** The result of evaluating a {@link ReconcilePolicy}. */
 public sealed interface PolicyResult {

@@ -1,14 +1,5 @@
 package io.acko.domain.reconcile;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.breaker.CircuitBreakerEvent;
@@ -35,6 +26,15 @@ import io.acko.domain.reconcile.report.StatusInput;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.OperatorState;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Derives the circuit breaker state, status, events and requeue time from the step outcomes. */
 final class OutcomeEvaluator {
@@ -55,7 +55,8 @@ final class OutcomeEvaluator {
     CircuitBreakerTransition transition = transition(decision, outcomes, now);
     List<ClusterEvent> events = events(decision, outcomes, transition);
     if (decision.mode() instanceof ReconcileMode.Deleting(List<WaitReason> waits)) {
-      Optional<ClusterStatus> deleting = StatusCalculator.deletingStatus(resource.status(), waits, now);
+      Optional<ClusterStatus> deleting =
+          StatusCalculator.deletingStatus(resource.status(), waits, now);
       return new ReconcileResult(
           events, deleting, List.of(), RequeueCalculator.ofDeletion(outcomes, now));
     }
@@ -98,7 +99,8 @@ final class OutcomeEvaluator {
     return StepOutcomes.endedBeforeInfoCommands(decision, outcomes)
         ? decision
             .stateAlways()
-            .withDynamicConfig(decision.observed().resource().status().operatorState().dynamicConfig())
+            .withDynamicConfig(
+                decision.observed().resource().status().operatorState().dynamicConfig())
         : decision.stateAlways();
   }
 
@@ -151,7 +153,8 @@ final class OutcomeEvaluator {
   private CircuitBreakerTransition transition(
       ReconcileDecision decision, List<StepOutcome> outcomes, Instant now) {
     CircuitBreaker breaker = decision.breaker();
-    CircuitBreakerConfig config = Reconciler.breakerConfig(decision.observed().resource(), defaultConfig);
+    CircuitBreakerConfig config =
+        Reconciler.breakerConfig(decision.observed().resource(), defaultConfig);
     return switch (decision.mode()) {
       case ReconcileMode.Deleting _, ReconcileMode.Paused _, ReconcileMode.BreakerBlocked _ ->
           unchanged(breaker);

@@ -1,10 +1,5 @@
 package io.acko.domain.reconcile;
 
-import io.acko.domain.reconcile.PipelineStage.Mode;
-import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.breaker.CircuitBreakerDecision;
 import io.acko.domain.breaker.CircuitBreakerTransition;
@@ -23,9 +18,14 @@ import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.reconcile.PipelineStage.Mode;
 import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.state.dynamicconfig.GetConfigQuery;
 import io.acko.domain.status.OperatorState;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Reconciles a cluster in two pure functions.
@@ -67,7 +67,8 @@ public final class Reconciler {
     ClusterResource resource = observed.resource();
     boolean blocked =
         resource.status().breaker().state() instanceof OpenState
-            && (resource.spec().paused() || permit(resource, now) instanceof CircuitBreakerDecision.Deny);
+            && (resource.spec().paused()
+                || permit(resource, now) instanceof CircuitBreakerDecision.Deny);
     boolean skipQueries = blocked && observed.pods().stream().noneMatch(ObservedPod::waitsForGate);
     return resource.deleting() || skipQueries ? List.of() : observed.servers();
   }
@@ -93,7 +94,8 @@ public final class Reconciler {
     }
     CircuitBreakerDecision permit = permit(resource, now);
     if (permit
-        instanceof CircuitBreakerDecision.Deny(CircuitBreakerTransition transition, Instant until)) {
+        instanceof
+        CircuitBreakerDecision.Deny(CircuitBreakerTransition transition, Instant until)) {
       // The nodes were queried only for the readiness gates, so the status must not use the
       // answers.
       ReconcileContext withoutNodes =
@@ -104,7 +106,8 @@ public final class Reconciler {
           evaluate(Mode.BREAKER_OPEN, context),
           transition);
     }
-    PolicyResults results = evaluate(context.isHibernating() ? Mode.HIBERNATED : Mode.ACTIVE, context);
+    PolicyResults results =
+        evaluate(context.isHibernating() ? Mode.HIBERNATED : Mode.ACTIVE, context);
     ReconcileMode mode =
         results
             .failure()
@@ -129,7 +132,8 @@ public final class Reconciler {
       PolicyResults results,
       CircuitBreakerTransition breaker) {
     ObservedCluster observed = context.observed();
-    OperatorState current = DisruptionStateTracker.withoutUnstartedDisruption(context.operatorState(), observed);
+    OperatorState current =
+        DisruptionStateTracker.withoutUnstartedDisruption(context.operatorState(), observed);
     OperatorState always = results.stateAlways().orElse(current);
     return new ReconcileDecision(
         observed,
@@ -138,7 +142,8 @@ public final class Reconciler {
         breaker.next(),
         breaker.events(),
         DisruptionStateTracker.withCancelledDisruption(always, observed),
-        DisruptionStateTracker.withCancelledDisruption(results.stateOnSuccess().orElse(always), observed),
+        DisruptionStateTracker.withCancelledDisruption(
+            results.stateOnSuccess().orElse(always), observed),
         context.validation().warnings(),
         context.now());
   }
@@ -168,7 +173,8 @@ public final class Reconciler {
     };
   }
 
-  static CircuitBreakerConfig breakerConfig(ClusterResource resource, CircuitBreakerConfig defaultConfig) {
+  static CircuitBreakerConfig breakerConfig(
+      ClusterResource resource, CircuitBreakerConfig defaultConfig) {
     return resource.spec().circuitBreaker().applyTo(defaultConfig);
   }
 }

@@ -1,8 +1,5 @@
 package io.acko.domain.reconcile;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.ClosedState;
 import io.acko.domain.breaker.HalfOpenState;
@@ -18,6 +15,9 @@ import io.acko.domain.plan.WaitReason;
 import io.acko.domain.reconcile.report.StatusCalculator;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.MigrationStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 
 /** Computes when to reconcile a cluster again if no watch event arrives earlier. */
 final class RequeueCalculator {
@@ -107,7 +107,8 @@ final class RequeueCalculator {
   /** Schedules the stability confirmation, which the PDB waits for before it allows evictions. */
   private static Requeue stabilityConfirmation(
       ClusterStatus status, Instant now, ReconcileDelays delays) {
-    return new Requeue(PdbMode.untilConfirmation(status.operatorState(), now, delays).map(now::plus));
+    return new Requeue(
+        PdbMode.untilConfirmation(status.operatorState(), now, delays).map(now::plus));
   }
 
   private static Requeue recheck(List<WaitReason> waits, Instant now) {
@@ -130,8 +131,7 @@ final class RequeueCalculator {
 
   private static Requeue nodePoll(
       ReconcileDecision decision, ClusterStatus status, Instant now, ReconcileDelays delays) {
-    if (StatusCalculator.isIdle(
-        status, decision.observed().resource().spec(), decision.mode())) {
+    if (StatusCalculator.isIdle(status, decision.observed().resource().spec(), decision.mode())) {
       return Requeue.at(alignedToBatch(now.plus(STABLE_POLL_INTERVAL)));
     }
     boolean anyReady =

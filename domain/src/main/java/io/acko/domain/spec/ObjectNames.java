@@ -52,7 +52,9 @@ public record ObjectNames(ClusterKey cluster) {
   /** Pod annotation: the access addresses that the operator passes to the init container. */
   public static final String ADVERTISED_ADDRESSES = "acko.io/advertised-addresses";
 
-  /** The downward API volume that exposes {@link #ADVERTISED_ADDRESSES}, in the pods that need it. */
+  /**
+   * The downward API volume that exposes {@link #ADVERTISED_ADDRESSES}, in the pods that need it.
+   */
   public static final String ADVERTISED_VOLUME = "aerospike-advertised";
 
   /** Pod annotation: the Kubernetes nodes that were on the block list when the pod was created. */

@@ -9,11 +9,12 @@ import java.util.Optional;
  * The volumes of a cluster or rack.
  *
  * @param cleanupThreads how many volumes of a pod are initialized or wiped in parallel
- * @param classesDeletedOnRestart the storage classes whose PVCs are deleted on a planned restart, so that
- *     the pod can move to another Kubernetes node; empty unless {@code deleteLocalStorageOnRestart}
- *     is set
+ * @param classesDeletedOnRestart the storage classes whose PVCs are deleted on a planned restart,
+ *     so that the pod can move to another Kubernetes node; empty unless {@code
+ *     deleteLocalStorageOnRestart} is set
  */
-public record Storage(List<Volume> volumes, int cleanupThreads, List<String> classesDeletedOnRestart) {
+public record Storage(
+    List<Volume> volumes, int cleanupThreads, List<String> classesDeletedOnRestart) {
 
   /** No volumes. */
   public static final Storage NONE = new Storage(List.of(), 1, List.of());

@@ -56,7 +56,8 @@ public record DynamicConfigRollout(
   }
 
   public DynamicConfigRollout withStage(Stage next) {
-    return new DynamicConfigRollout(configHash, next, 0, pods, desiredHashes, previousValues, rejected, startTime);
+    return new DynamicConfigRollout(
+        configHash, next, 0, pods, desiredHashes, previousValues, rejected, startTime);
   }
 
   /** Returns a copy with the given rejected values, by pod name. */

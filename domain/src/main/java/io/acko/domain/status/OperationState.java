@@ -14,8 +14,8 @@ import java.util.TreeSet;
  * The progress of an on-demand operation, kept until it is removed from the spec.
  *
  * @param id the operation id; each id runs once, even if other fields change
- * @param pendingPods the pods still to restart, with their UIDs at the start. A pod that was recreated for
- *     any reason counts as restarted
+ * @param pendingPods the pods still to restart, with their UIDs at the start. A pod that was
+ *     recreated for any reason counts as restarted
  * @param completed the pods that were restarted
  * @param failed the pods that did not start again or do not belong to the cluster
  * @param message details for the user; may be empty

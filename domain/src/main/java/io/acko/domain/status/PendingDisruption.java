@@ -13,7 +13,8 @@ import java.util.SortedMap;
  *
  * @param type the kind of disruption
  * @param pods the pods to restart or remove
- * @param wasReady whether the pods were ready, in which case the cluster key changes when they leave
+ * @param wasReady whether the pods were ready, in which case the cluster key changes when they
+ *     leave
  * @param clusterKey the cluster key of the first reading; empty if no reading was required
  * @param startTime the time of the first reading
  */
@@ -30,7 +31,9 @@ public record PendingDisruption(
 
   /** Returns whether both are equal except for their time. */
   public boolean isSameAs(PendingDisruption other) {
-    return hasSameTargetAs(other) && wasReady == other.wasReady && clusterKey.equals(other.clusterKey);
+    return hasSameTargetAs(other)
+        && wasReady == other.wasReady
+        && clusterKey.equals(other.clusterKey);
   }
 
   /** Returns whether both have the same type and pods, and therefore need the same writes. */

@@ -10,7 +10,8 @@ import java.util.SortedMap;
  * records and no longer list the removed node.
  *
  * @param pods the pods being removed
- * @param wasReady whether the pods were ready, in which case the cluster key changes when they leave
+ * @param wasReady whether the pods were ready, in which case the cluster key changes when they
+ *     leave
  * @param clusterKey the cluster key before the scale-down; empty if no reading was required
  * @param startTime when the scale-down was recorded
  */

@@ -2,10 +2,6 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
-import java.util.Random;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.aerospike.conffile.ConfParseResult;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.parameter.ParameterTable;
@@ -14,6 +10,10 @@ import io.acko.domain.aerospike.validation.ConfigValidationResult;
 import io.acko.domain.aerospike.validation.EffectiveConfig;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.spec.ClusterSpec;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** The rendered file parses to the same tree and has no validation errors. */
 @Tag("slow")

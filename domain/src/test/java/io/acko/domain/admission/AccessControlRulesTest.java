@@ -2,15 +2,15 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.Clusters;
+import io.acko.domain.admission.rules.RuleCatalog;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.ValidationFinding;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import io.acko.domain.Clusters;
-import io.acko.domain.admission.rules.RuleCatalog;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.failure.ValidationFinding;
 
 class AccessControlRulesTest {
 

@@ -2,6 +2,10 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.admission.rules.RuleCatalog;
+import io.acko.domain.admission.rules.ValidationRule;
+import io.acko.domain.failure.Severity;
+import io.acko.domain.failure.ValidationFinding;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -11,10 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import io.acko.domain.admission.rules.RuleCatalog;
-import io.acko.domain.admission.rules.ValidationRule;
-import io.acko.domain.failure.Severity;
-import io.acko.domain.failure.ValidationFinding;
 
 /**
  * Every rule accepts its valid example and reports its invalid one with the declared path and

@@ -2,12 +2,12 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.failure.ValidationFinding;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import io.acko.domain.failure.ValidationFinding;
 
 /** One mistake causes one error, with a fix that fits what the user wrote. */
 class FindingHintsTest {
@@ -42,7 +42,9 @@ class FindingHintsTest {
         "{rackConfig: {racks: [{id: 1}], maxIgnorablePods: \"0\"}}"
       })
   void suggestsRemovingQuotesFromNumber(String spec) {
-    assertThat(errors(spec)).extracting(ValidationFinding::fix).containsExactly("remove the quotes");
+    assertThat(errors(spec))
+        .extracting(ValidationFinding::fix)
+        .containsExactly("remove the quotes");
   }
 
   @Tag("B197")

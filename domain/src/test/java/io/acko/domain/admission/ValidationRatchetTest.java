@@ -2,24 +2,25 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import io.acko.domain.Doc;
 import io.acko.domain.admission.rules.ResourceKind;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Existing errors become warnings; errors that an update introduces are denied. */
 class ValidationRatchetTest {
   private static List<RuleExample> refused() {
     return RuleExamples.all().stream()
         .filter(example -> example.request().before().isEmpty())
-        .filter(example -> SpecValidator.validate(example.request()) instanceof AdmissionResult.Denied)
+        .filter(
+            example -> SpecValidator.validate(example.request()) instanceof AdmissionResult.Denied)
         .toList();
   }
 

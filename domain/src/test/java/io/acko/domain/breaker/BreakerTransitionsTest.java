@@ -8,6 +8,10 @@ import io.acko.domain.breaker.CircuitBreakerEvent.HalfOpened;
 import io.acko.domain.breaker.CircuitBreakerEvent.Opened;
 import io.acko.domain.breaker.CircuitBreakerEvent.Recovered;
 import io.acko.domain.breaker.CircuitBreakerEvent.Reset;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.Severity;
+import io.acko.domain.failure.ValidationFinding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,10 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.FailureReason;
-import io.acko.domain.failure.Severity;
-import io.acko.domain.failure.ValidationFinding;
 
 /** The transition table of the circuit breaker. */
 class BreakerTransitionsTest {
@@ -34,7 +34,8 @@ class BreakerTransitionsTest {
       new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true");
   private static final Failure PERMANENT =
       new Failure.InvalidSpec(
-          List.of(new ValidationFinding("size", Severity.ERROR, "spec.size", "9", "is 9", "use 8")));
+          List.of(
+              new ValidationFinding("size", Severity.ERROR, "spec.size", "9", "is 9", "use 8")));
   private static final Failure TRANSIENT =
       new Failure.Rejected(FailureReason.API_SERVER_ERROR, "500");
 

@@ -163,11 +163,13 @@ record Degradation(String name, Consumer<TestCluster> change) {
     for (ServerContainerState state : ServerContainerState.values()) {
       if (state != ServerContainerState.READY) {
         all.add(
-            new Degradation(pod + " is " + state, at -> ifThere(at, pod, one -> one.server(state))));
+            new Degradation(
+                pod + " is " + state, at -> ifThere(at, pod, one -> one.server(state))));
       }
     }
     all.add(new Degradation(pod + " goes", at -> ifThere(at, pod, TestCluster.Pod::terminating)));
-    all.add(new Degradation(pod + " is silent", at -> ifThere(at, pod, TestCluster.Pod::unreachable)));
+    all.add(
+        new Degradation(pod + " is silent", at -> ifThere(at, pod, TestCluster.Pod::unreachable)));
     all.add(new Degradation(pod + " is missing", at -> at.without(pod)));
     return all;
   }
@@ -182,7 +184,8 @@ record Degradation(String name, Consumer<TestCluster> change) {
     return List.of(
         new Degradation("the spec is not observed", at -> at.observedGeneration(0)),
         new Degradation("a controller is behind", TestCluster::withUnobservedStatefulSets),
-        new Degradation("the cluster is paused", at -> at.withSpec(with(at.spec(), "paused", true))),
+        new Degradation(
+            "the cluster is paused", at -> at.withSpec(with(at.spec(), "paused", true))),
         new Degradation("a pod too many is there", at -> at.addPod("demo-0-7", 0, TestCluster.KEY)),
         new Degradation("another pod is under way", Degradation::busy));
   }
@@ -195,7 +198,8 @@ record Degradation(String name, Consumer<TestCluster> change) {
             true,
             "0LD",
             Clusters.NOON);
-    cluster.operatorState(cluster.operatorState().withDisruption(state -> state.withCurrent(other)));
+    cluster.operatorState(
+        cluster.operatorState().withDisruption(state -> state.withCurrent(other)));
   }
 
   static ClusterSpec with(ClusterSpec spec, String field, boolean value) {

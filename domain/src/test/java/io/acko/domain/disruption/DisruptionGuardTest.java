@@ -36,7 +36,8 @@ class DisruptionGuardTest {
   }
 
   private static SafetyResult examine(TestCluster cluster, DisruptionRequest request) {
-    return DisruptionGuard.check(cluster.observed(), cluster.operatorState(), request, cluster.now());
+    return DisruptionGuard.check(
+        cluster.observed(), cluster.operatorState(), request, cluster.now());
   }
 
   /** Both would be orphans, and each would only report a size mismatch. */
@@ -45,7 +46,8 @@ class DisruptionGuardTest {
     TestCluster cluster = TestCluster.stable(3);
     cluster.pod("demo-0-0").responses().set("node", "A1");
     cluster.pod("demo-0-1").responses().set("node", "A1");
-    SafetyResult state = DisruptionGuard.checkStable(cluster.observed(), cluster.operatorState(), cluster.now());
+    SafetyResult state =
+        DisruptionGuard.checkStable(cluster.observed(), cluster.operatorState(), cluster.now());
     assertThat(((SafetyResult.Unsafe) state).blockers().getFirst())
         .isEqualTo(
             new DisruptionBlocker(
@@ -85,7 +87,9 @@ class DisruptionGuardTest {
     TestCluster cluster = TestCluster.stable(3);
     LostNode left = new LostNode(new Uid("uid-demo-0-1"), TestCluster.KEY, Clusters.NOON);
     cluster.operatorState(
-        cluster.operatorState().withDisruption(state -> state.withLostNodes(Map.of("demo-0-1", left))));
+        cluster
+            .operatorState()
+            .withDisruption(state -> state.withLostNodes(Map.of("demo-0-1", left))));
     cluster.addPod("demo-0-1", 0, TestCluster.KEY);
     assertThat(against(cluster, LAST_RESTARTS)).contains(SafetyCheck.KEY_CHANGED);
     assertThat(text(cluster, LAST_RESTARTS)).contains("key has not changed since demo-0-1 left");
@@ -105,7 +109,8 @@ class DisruptionGuardTest {
             false,
             TestCluster.KEY,
             Clusters.NOON);
-    cluster.operatorState(cluster.operatorState().withDisruption(state -> state.withCurrent(repair)));
+    cluster.operatorState(
+        cluster.operatorState().withDisruption(state -> state.withCurrent(repair)));
     assertThat(against(cluster, LAST_RESTARTS)).doesNotContain(SafetyCheck.KEY_CHANGED);
 
     cluster.pod("demo-0-1").down("starting");
@@ -169,7 +174,10 @@ class DisruptionGuardTest {
   void overrideDoesNotCoverLaterNamespace() {
     DataLossOverride override =
         DataLossOverride.of(
-            TestCluster.stable(3).annotate(DataLossOverride.ANNOTATION, "cache, ").observed().resource());
+            TestCluster.stable(3)
+                .annotate(DataLossOverride.ANNOTATION, "cache, ")
+                .observed()
+                .resource());
     assertThat(override.covers("cache")).isTrue();
     assertThat(override.covers("cache2")).isFalse();
     assertThat(override.covers("")).isFalse();
@@ -178,7 +186,8 @@ class DisruptionGuardTest {
 
   @Test
   void batchOfTwoRequiresThreeReplicas() {
-    TestCluster cluster = TestCluster.stable(TestCluster.withReplicationFactor(Clusters.spec(4), 3));
+    TestCluster cluster =
+        TestCluster.stable(TestCluster.withReplicationFactor(Clusters.spec(4), 3));
     DisruptionRequest both = restart("demo-0-2", "demo-0-3");
     assertThat(against(cluster, both)).contains(SafetyCheck.REPLICA_AVAILABLE);
     cluster
@@ -244,10 +253,14 @@ class DisruptionGuardTest {
     cluster.joined("5EEE").withSpec(TestCluster.changed(cluster.spec()));
     LostNode left = new LostNode(new Uid("old"), TestCluster.KEY, Clusters.NOON);
     cluster.operatorState(
-        cluster.operatorState().withDisruption(state -> state.withLostNodes(Map.of("demo-0-2", left))));
+        cluster
+            .operatorState()
+            .withDisruption(state -> state.withLostNodes(Map.of("demo-0-2", left))));
     assertThat(examine(cluster, repair("demo-0-2"))).isInstanceOf(SafetyResult.Safe.class);
     cluster.operatorState(
-        cluster.operatorState().withDisruption(state -> state.withLostNodes(Map.of("demo-0-1", left))));
+        cluster
+            .operatorState()
+            .withDisruption(state -> state.withLostNodes(Map.of("demo-0-1", left))));
     assertThat(against(cluster, repair("demo-0-2")))
         .containsExactly(SafetyCheck.LOSSES_BELOW_REPLICATION_FACTOR);
   }
@@ -467,7 +480,8 @@ class DisruptionGuardTest {
 
   @Test
   void blocksRestartWithDifferentReplicationFactor() {
-    TestCluster cluster = TestCluster.stable(3).withSpec(TestCluster.withReplicationFactor(Clusters.spec(3), 3));
+    TestCluster cluster =
+        TestCluster.stable(3).withSpec(TestCluster.withReplicationFactor(Clusters.spec(3), 3));
     assertThat(against(cluster, LAST_RESTARTS))
         .containsExactly(SafetyCheck.REPLICATION_FACTOR_UNCHANGED);
     cluster.pod("demo-0-2").down("CrashLoopBackOff");

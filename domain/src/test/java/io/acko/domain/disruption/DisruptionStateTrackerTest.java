@@ -75,7 +75,8 @@ class DisruptionStateTrackerTest {
     cluster.addPod("demo-0-1", 0, "A2");
     cluster.without("demo-0-2").joined("A2");
     cluster.operatorState(follow(cluster));
-    assertThat(cluster.operatorState().disruption().lostNodes()).containsOnlyKeys("demo-0-1", "demo-0-2");
+    assertThat(cluster.operatorState().disruption().lostNodes())
+        .containsOnlyKeys("demo-0-1", "demo-0-2");
   }
 
   @Test
@@ -139,13 +140,15 @@ class DisruptionStateTrackerTest {
     cluster.withSpec(TestCluster.changed(cluster.spec())).reconcile();
     assertThat(cluster.operatorState().disruption().current()).isPresent();
     assertThat(
-            DisruptionStateTracker.withoutUnstartedDisruption(cluster.operatorState(), cluster.observed())
+            DisruptionStateTracker.withoutUnstartedDisruption(
+                    cluster.operatorState(), cluster.observed())
                 .disruption()
                 .current())
         .isEqualTo(Optional.empty());
     cluster.pod("demo-0-2").terminating();
     assertThat(
-            DisruptionStateTracker.withoutUnstartedDisruption(cluster.operatorState(), cluster.observed())
+            DisruptionStateTracker.withoutUnstartedDisruption(
+                    cluster.operatorState(), cluster.observed())
                 .disruption()
                 .current())
         .isPresent();

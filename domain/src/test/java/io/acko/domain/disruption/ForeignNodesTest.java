@@ -99,7 +99,8 @@ class ForeignNodesTest {
   void unknownDuplicateIdsBlockDisruptions() {
     TestCluster cluster = TestCluster.stable(3);
     cluster.pod("demo-0-1").responses().omit("statistics/cluster_duplicate_nodes");
-    assertThat(DisruptionGuard.checkStable(cluster.observed(), cluster.operatorState(), cluster.now()))
+    assertThat(
+            DisruptionGuard.checkStable(cluster.observed(), cluster.operatorState(), cluster.now()))
         .isInstanceOf(SafetyResult.Unsafe.class);
   }
 
@@ -108,6 +109,7 @@ class ForeignNodesTest {
   void recentlyRemovedMemberIsNotForeign() {
     TestCluster cluster = TestCluster.stable(4);
     cluster.without("demo-0-3").reconcile();
-    assertThat(ForeignNodes.detect(cluster.observed(), cluster.operatorState(), cluster.now())).isEmpty();
+    assertThat(ForeignNodes.detect(cluster.observed(), cluster.operatorState(), cluster.now()))
+        .isEmpty();
   }
 }

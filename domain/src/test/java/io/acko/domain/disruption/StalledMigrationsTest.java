@@ -75,7 +75,8 @@ class StalledMigrationsTest {
             Map.entry("silence", cluster -> cluster.pod("demo-0-1").unreachable()),
             fact("a new process", "statistics/uptime", "5", false),
             Map.entry("a new pod", cluster -> frozen(again(cluster))),
-            Map.entry("nobody saw them at rest", cluster -> cluster.operatorState(OperatorState.EMPTY)));
+            Map.entry(
+                "nobody saw them at rest", cluster -> cluster.operatorState(OperatorState.EMPTY)));
     doubts.forEach(
         (name, doubt) -> {
           TestCluster cluster = frozen(TestCluster.stable(3));

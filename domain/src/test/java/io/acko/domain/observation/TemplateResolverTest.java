@@ -102,7 +102,8 @@ class TemplateResolverTest {
         .isEqualTo(new TemplateResolution.Applied(taken(NEW)));
     assertThat(use(Optional.of(other), false, ABSENT))
         .isInstanceOf(TemplateResolution.Unavailable.class);
-    assertThat(use(Optional.of(other), false, ABSENT).snapshotToStore(Optional.of(other))).contains(other);
+    assertThat(use(Optional.of(other), false, ABSENT).snapshotToStore(Optional.of(other)))
+        .contains(other);
   }
 
   @Test

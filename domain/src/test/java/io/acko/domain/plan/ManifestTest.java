@@ -36,8 +36,7 @@ class ManifestTest {
   @Test
   void doesNotMatchAChangedValue() {
     assertThat(
-            manifest(spec("memory", "2Gi"))
-                .matches(object(manifest(spec("memory", "1Gi")).body())))
+            manifest(spec("memory", "2Gi")).matches(object(manifest(spec("memory", "1Gi")).body())))
         .isFalse();
   }
 
@@ -80,7 +79,8 @@ class ManifestTest {
     assertThat(ManifestMatcher.matches(JsonObject.EMPTY, unset)).isTrue();
     assertThat(ManifestMatcher.matches(JsonObject.build().put("value", "x").build(), unset))
         .isFalse();
-    assertThat(ManifestMatcher.matches(JsonObject.build().put("tty", true).build(), unset)).isFalse();
+    assertThat(ManifestMatcher.matches(JsonObject.build().put("tty", true).build(), unset))
+        .isFalse();
     assertThat(
             ManifestMatcher.matches(JsonObject.EMPTY, JsonObject.build().put("value", "x").build()))
         .isFalse();

@@ -124,7 +124,9 @@ class KnownBugsTest {
   @Test
   @Tag("F026")
   void respectsUserPdb() {
-    assertThat(manner(changed(3))).as("the operator owns the PDB").isEqualTo(Step.RemovalMethod.DELETE);
+    assertThat(manner(changed(3)))
+        .as("the operator owns the PDB")
+        .isEqualTo(Step.RemovalMethod.DELETE);
     ClusterSpec spec =
         ClusterSpec.read(TestCluster.spec(3).document().with("disablePDB", JsonValue.of(true)));
     TestCluster guardedByOthers = TestCluster.stable(spec).withSpec(TestCluster.changed(spec));

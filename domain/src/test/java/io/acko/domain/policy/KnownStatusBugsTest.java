@@ -49,7 +49,9 @@ class KnownStatusBugsTest {
     TestCluster cluster = TestCluster.stable(3);
     ClusterSpec good = cluster.spec();
     JsonObject config = good.aerospikeConfig().orElseThrow().with("xdr", JsonObject.EMPTY);
-    cluster.withUnappliedSpec(ClusterSpec.read(good.document().with("aerospikeConfig", config))).reconcile();
+    cluster
+        .withUnappliedSpec(ClusterSpec.read(good.document().with("aerospikeConfig", config)))
+        .reconcile();
     assertThat(cluster.status().lastReconcileError()).contains("xdr");
     cluster.withUnappliedSpec(good).reconcile();
     assertThat(cluster.status().lastReconcileError()).isEmpty();
@@ -81,7 +83,10 @@ class KnownStatusBugsTest {
   @Test
   void discardsBackoffWrittenWithWrongClock() {
     TestCluster cluster = TestCluster.stable(3);
-    cluster.withUnappliedSpec(TestCluster.changed(cluster.spec())).later(Duration.ofDays(1)).reconcile(FAILED);
+    cluster
+        .withUnappliedSpec(TestCluster.changed(cluster.spec()))
+        .later(Duration.ofDays(1))
+        .reconcile(FAILED);
     assertThat(cluster.status().phaseReason()).startsWith("Retrying");
     cluster.pod("demo-0-0").unreachable();
     cluster.later(Duration.ofDays(-1));

@@ -72,7 +72,8 @@ class OutcomeEvaluatorTest {
     cluster.withSpec(TestCluster.changed(cluster.spec())).pod("demo-0-0").unreachable();
     cluster.reconcile();
     TestCluster stale = cluster.copy();
-    cluster.status(cluster.status().withLastReconcileTime(Optional.of(cluster.now().plusSeconds(30))));
+    cluster.status(
+        cluster.status().withLastReconcileTime(Optional.of(cluster.now().plusSeconds(30))));
 
     assertThat(overdue(stale, 31)).hasSize(1).isEqualTo(overdue(cluster, 32));
   }

@@ -165,7 +165,8 @@ class ReconcilerPropertiesTest {
             pods.subList(one.replicas(), one.from())
                 .forEach(pod -> disrupt(pod.name(), Event.SCALED_DOWN));
         case Step.SendInfoCommands one ->
-            one.nodes().forEach(node -> one.commands().forEach(command -> send(node.pod(), command)));
+            one.nodes()
+                .forEach(node -> one.commands().forEach(command -> send(node.pod(), command)));
         case Step.RecordConfigHash one -> {
           assertThat(readBack)
               .as("pods that reported the new value, of %s", pods)

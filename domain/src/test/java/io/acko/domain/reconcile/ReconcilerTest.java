@@ -2,17 +2,6 @@ package io.acko.domain.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.status.Condition.Status;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.Backoff;
 import io.acko.domain.breaker.CircuitBreakerConfig;
@@ -38,7 +27,18 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReconcilerTest {
   private static final Instant NOON = Clusters.NOON;
@@ -183,8 +183,7 @@ class ReconcilerTest {
     ClusterStatus open = reconcile(bad, List.of(), NOON).status().orElseThrow();
     ObservedCluster same = withStatus(bad, open, 1, Map.of());
     Instant soon = NOON.plusSeconds(5);
-    assertThat(reconciler.plan(same, soon).mode())
-        .isInstanceOf(ReconcileMode.BreakerBlocked.class);
+    assertThat(reconciler.plan(same, soon).mode()).isInstanceOf(ReconcileMode.BreakerBlocked.class);
     Reconciler newer = new Reconciler("newer", CircuitBreakerConfig.DEFAULT);
     assertThat(newer.plan(same, soon).mode()).isInstanceOf(ReconcileMode.Invalid.class);
   }

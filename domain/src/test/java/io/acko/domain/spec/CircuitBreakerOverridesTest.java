@@ -38,7 +38,10 @@ class CircuitBreakerOverridesTest {
   void keepsMaxBackoffAtLeastInitialBackoff() {
     JsonObject given = JsonObject.build().put("initialBackoff", "10m").build();
     assertThat(
-            CircuitBreakerOverrides.read(given).applyTo(CircuitBreakerConfig.DEFAULT).backoff().cap())
+            CircuitBreakerOverrides.read(given)
+                .applyTo(CircuitBreakerConfig.DEFAULT)
+                .backoff()
+                .cap())
         .isEqualTo(Duration.ofMinutes(10));
   }
 }

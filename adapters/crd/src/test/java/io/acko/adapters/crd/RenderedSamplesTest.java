@@ -4,20 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 import io.acko.adapters.crd.mapping.ClusterMapping;
 import io.acko.adapters.crd.yaml.InvalidYamlException;
 import io.acko.adapters.crd.yaml.ParsedResource;
@@ -34,6 +20,20 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.EffectiveSpec;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.topology.PodSpecHash;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 /**
  * Compares the aerospike.conf of every sample with a golden file.
@@ -92,7 +92,8 @@ class RenderedSamplesTest {
         () -> {
           for (ClusterResource cluster : clusters(sample)) {
             ClusterSpec spec = effectiveSpec(cluster, sample.toAbsolutePath().getParent());
-            assertThat(ValidationFinding.errors(ConfigValidator.findings(spec, cluster.names()))).isEmpty();
+            assertThat(ValidationFinding.errors(ConfigValidator.findings(spec, cluster.names())))
+                .isEmpty();
             for (Rack rack : spec.racks()) {
               String text = ServerConfig.of(spec, rack).render(cluster.names(), spec, List.of(), 0);
               assertThat(ConfParser.parse(text))

@@ -4,7 +4,6 @@ import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
 import com.google.inject.name.Named;
-import java.time.Duration;
 import io.acko.adapters.kubernetes.client.ConcurrencyLimiter;
 import io.acko.adapters.kubernetes.client.KubernetesClients;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
@@ -51,6 +50,7 @@ import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.kubernetes.WebhookCertificateStore;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
+import java.time.Duration;
 
 /**
  * Binds the Kubernetes ports. Requires {@link KubernetesSettings} and a {@link TimeSource}.

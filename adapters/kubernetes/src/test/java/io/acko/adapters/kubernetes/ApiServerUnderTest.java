@@ -3,8 +3,8 @@ package io.acko.adapters.kubernetes;
 import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.ApiResponse;
 import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
-import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
 import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
+import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
 import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
@@ -27,7 +27,8 @@ final class ApiServerUnderTest {
   private final RestClient api;
   private final String namespace;
   private final String owner;
-  private final Map<SampleObject, Map<Integer, Deque<JsonObject>>> seen = new EnumMap<>(SampleObject.class);
+  private final Map<SampleObject, Map<Integer, Deque<JsonObject>>> seen =
+      new EnumMap<>(SampleObject.class);
 
   ApiServerUnderTest(RestClient api, String namespace) {
     this.api = api;
@@ -71,7 +72,8 @@ final class ApiServerUnderTest {
         });
     ApiResponse answer = send(call, before.orElse(JsonObject.EMPTY), versions);
     Optional<JsonObject> written = find(path(call));
-    boolean moved = !written.map(ApiServerUnderTest::version).equals(before.map(ApiServerUnderTest::version));
+    boolean moved =
+        !written.map(ApiServerUnderTest::version).equals(before.map(ApiServerUnderTest::version));
     return new Result(text(answer), rested(call).map(this::plain), moved);
   }
 
@@ -170,7 +172,8 @@ final class ApiServerUnderTest {
     return JsonObject.build().put("op", operation).put("path", path).put("value", value).build();
   }
 
-  private JsonObject held(ApiCall call, JsonObject body, JsonObject live, Deque<JsonObject> versions) {
+  private JsonObject held(
+      ApiCall call, JsonObject body, JsonObject live, Deque<JsonObject> versions) {
     JsonObject metadata = body.map("metadata").overlaidBy(expectation(call, live, versions));
     return body.with("metadata", metadata);
   }
@@ -230,7 +233,8 @@ final class ApiServerUnderTest {
   }
 
   private static boolean isUnrested(ApiCall call, JsonObject object) {
-    boolean controlled = call.kind() == SampleObject.STATEFUL_SET || call.kind() == SampleObject.BUDGET;
+    boolean controlled =
+        call.kind() == SampleObject.STATEFUL_SET || call.kind() == SampleObject.BUDGET;
     return controlled
         && object.get("status").isPresent()
         && object.at("metadata", "deletionTimestamp").isEmpty()

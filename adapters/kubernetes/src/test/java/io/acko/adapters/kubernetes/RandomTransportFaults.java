@@ -1,9 +1,5 @@
 package io.acko.adapters.kubernetes;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.testkit.apiclient.TransportFaults;
@@ -11,6 +7,10 @@ import io.acko.adapters.testkit.apiserver.Request;
 import io.acko.adapters.testkit.apiserver.Response;
 import io.acko.adapters.testkit.apiserver.WatchStreams;
 import io.acko.domain.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Injects read and watch faults during the first minutes of a run. Write faults are injected

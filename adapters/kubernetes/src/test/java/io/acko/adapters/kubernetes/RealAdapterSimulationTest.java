@@ -2,13 +2,6 @@ package io.acko.adapters.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.LongStream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Simulation;
@@ -18,6 +11,13 @@ import io.acko.adapters.testkit.apiclient.QueuedExecutor;
 import io.acko.adapters.testkit.apiclient.SimulatedHttp;
 import io.acko.adapters.testkit.apiserver.ApiRequestHandler;
 import io.acko.adapters.testkit.apiserver.WatchStreams;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the simulation with the real Kubernetes adapter, including informers, serialization, patches
@@ -34,7 +34,8 @@ class RealAdapterSimulationTest {
 
   @Test
   void basicWorkloadMatchesSimulatedAdapter() {
-    SimulationResult wire = Simulation.run(Scenario.basic().with(RealAdapterSimulationTest::fairly));
+    SimulationResult wire =
+        Simulation.run(Scenario.basic().with(RealAdapterSimulationTest::fairly));
     assertThat(wire.violations()).as(wire.text()).isEmpty();
     assertThat(plain(wire)).isEqualTo(plain(Simulation.run(Scenario.basic())));
   }
@@ -42,14 +43,16 @@ class RealAdapterSimulationTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void oraclesPassUnderTransportFaults(long seed) {
-    SimulationResult wire = Simulation.run(Scenario.of(seed).with(RealAdapterSimulationTest::roughly));
+    SimulationResult wire =
+        Simulation.run(Scenario.of(seed).with(RealAdapterSimulationTest::roughly));
     assertThat(wire.violations()).as(wire.text()).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
   void losesNoAcknowledgedWrite(long seed) {
-    SimulationResult wire = Simulation.run(Scenario.durability(seed).with(RealAdapterSimulationTest::roughly));
+    SimulationResult wire =
+        Simulation.run(Scenario.durability(seed).with(RealAdapterSimulationTest::roughly));
 
     assertThat(wire.violations()).as(wire.text()).isEmpty();
   }

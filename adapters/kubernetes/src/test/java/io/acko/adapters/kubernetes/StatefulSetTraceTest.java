@@ -2,12 +2,6 @@ package io.acko.adapters.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.time.Duration;
-import java.util.List;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.SimulationEngine;
@@ -19,6 +13,12 @@ import io.acko.adapters.testkit.apiserver.ApiRequestHandler;
 import io.acko.adapters.testkit.apiserver.WatchStreams;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The simulated StatefulSet controller creates and deletes pods in the same order as the real one.
@@ -38,7 +38,8 @@ class StatefulSetTraceTest {
   @EnumSource
   void podOrderMatchesRealController(StatefulSetScenario story) {
     List<String> real =
-        new StatefulSetTrace(world.api(), world.namespace(), StatefulSetTraceTest::wait).play(story);
+        new StatefulSetTrace(world.api(), world.namespace(), StatefulSetTraceTest::wait)
+            .play(story);
     assertThat(simulated(story)).isEqualTo(real);
   }
 
@@ -56,7 +57,8 @@ class StatefulSetTraceTest {
     SimulatedKubernetes kubernetes = SimulatedKubernetes.withoutNodes(virtual);
     KubernetesClient client =
         new SimulatedHttp(
-                new ApiRequestHandler(kubernetes.store(), StoreWriter.USER, ApiRequestHandler.WriteInterceptor.OPEN),
+                new ApiRequestHandler(
+                    kubernetes.store(), StoreWriter.USER, ApiRequestHandler.WriteInterceptor.OPEN),
                 new WatchStreams(virtual, kubernetes.store()),
                 new QueuedExecutor())
             .client();

@@ -2,16 +2,6 @@ package io.acko.adapters.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.SplittableRandom;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.SimulationEngine;
@@ -23,6 +13,16 @@ import io.acko.adapters.testkit.apiserver.ApiRequestHandler;
 import io.acko.adapters.testkit.apiserver.WatchStreams;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The simulated store responds like a real API server to random request sequences. */
 @WithControlPlane
@@ -65,7 +65,8 @@ class StoreConformanceTest {
   }
 
   /** Describes the requests to the last object and both results. */
-  private static String told(List<ApiCall> asked, ApiServerUnderTest.Result wanted, ApiServerUnderTest.Result found) {
+  private static String told(
+      List<ApiCall> asked, ApiServerUnderTest.Result wanted, ApiServerUnderTest.Result found) {
     return asked.stream()
             .filter(call -> call.isBeside(asked.getLast()))
             .map(ApiCall::toString)
@@ -81,7 +82,8 @@ class StoreConformanceTest {
     SimulatedKubernetes kubernetes = SimulatedKubernetes.withoutControllers(world);
     KubernetesClient client =
         new SimulatedHttp(
-                new ApiRequestHandler(kubernetes.store(), StoreWriter.USER, ApiRequestHandler.WriteInterceptor.OPEN),
+                new ApiRequestHandler(
+                    kubernetes.store(), StoreWriter.USER, ApiRequestHandler.WriteInterceptor.OPEN),
                 new WatchStreams(world, kubernetes.store()),
                 new QueuedExecutor())
             .client();

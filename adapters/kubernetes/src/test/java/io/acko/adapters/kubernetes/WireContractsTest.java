@@ -1,10 +1,5 @@
 package io.acko.adapters.kubernetes;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Nested;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.adapters.kubernetes.read.KubernetesClusterReader;
@@ -40,6 +35,11 @@ import io.acko.application.port.kubernetes.StatusWriterContract;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.kubernetes.UnwatchedResourceReaderContract;
 import io.acko.domain.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Nested;
 
 /** Runs the port contracts on the real adapter against the simulated API server. */
 class WireContractsTest {
@@ -52,7 +52,8 @@ class WireContractsTest {
     kubernetes.store().admit((_, key, next) -> oddKeyOfData(key, next));
     SimulatedHttp way =
         new SimulatedHttp(
-            new ApiRequestHandler(kubernetes.store(), StoreWriter.USER, ApiRequestHandler.WriteInterceptor.OPEN),
+            new ApiRequestHandler(
+                kubernetes.store(), StoreWriter.USER, ApiRequestHandler.WriteInterceptor.OPEN),
             new WatchStreams(world, kubernetes.store()),
             new QueuedExecutor());
     way.setFaults(

@@ -30,7 +30,11 @@ public final class SimulationModule extends AbstractModule {
   public SimulationModule(OperatorProcess process) {
     this(
         new OperatorPorts(
-            process, process.infoReader(), process.commander(), process.leadership(), process.time()));
+            process,
+            process.infoReader(),
+            process.commander(),
+            process.leadership(),
+            process.time()));
   }
 
   @Override

@@ -38,9 +38,17 @@ public interface ReconcileListener {
       String remark,
       Duration took,
       List<CallTime> calls) {
+    /** The prefix of the remark after an unexpected exception in the operator. */
+    public static final String INTERNAL_ERROR = "internal operator error: ";
+
     public ReconcileReport {
       steps = List.copyOf(steps);
       calls = List.copyOf(calls);
+    }
+
+    /** Returns whether the reconcile ended with an unexpected exception. */
+    public boolean isInternalError() {
+      return remark.startsWith(INTERNAL_ERROR);
     }
 
     /** A step and its outcome. */

@@ -2,15 +2,15 @@ package io.acko.application.port.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
 import io.acko.application.port.ContractEnvironment;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link ClusterAnnotator} implementation. */
 public abstract class ClusterAnnotatorContract {

@@ -2,7 +2,6 @@ package io.acko.application.port.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
 import io.acko.application.port.ContractEnvironment;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.json.JsonObject;
@@ -12,6 +11,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.Uid;
+import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link ClusterEditor} implementation. */
 public abstract class ClusterEditorContract {

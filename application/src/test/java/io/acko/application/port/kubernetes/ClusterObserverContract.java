@@ -2,9 +2,6 @@ package io.acko.application.port.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
-import java.util.function.Predicate;
-import org.junit.jupiter.api.Test;
 import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.Fixtures;
 import io.acko.domain.failure.ReadResult;
@@ -16,6 +13,9 @@ import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ResourceVersion;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link ClusterObserver} implementation. */
 public abstract class ClusterObserverContract {

@@ -2,14 +2,8 @@ package io.acko.application.port.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.kubernetes.ClusterReader.Event;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
 import io.acko.application.port.ContractEnvironment;
+import io.acko.application.port.kubernetes.ClusterReader.Event;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
@@ -17,6 +11,12 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link ClusterReader} implementation. */
 public abstract class ClusterReaderContract {

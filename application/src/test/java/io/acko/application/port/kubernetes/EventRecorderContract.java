@@ -2,12 +2,12 @@ package io.acko.application.port.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ContractEnvironment.RecordedEvent;
-import io.acko.domain.plan.ClusterEvent.Severity;
-import org.junit.jupiter.api.Test;
 import io.acko.application.port.ContractEnvironment;
+import io.acko.application.port.ContractEnvironment.RecordedEvent;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.ClusterEvent.Severity;
+import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link EventRecorder} implementation. */
 public abstract class EventRecorderContract {
@@ -27,7 +27,8 @@ public abstract class EventRecorderContract {
 
     assertThat(world().events(cluster.key()))
         .containsExactly(
-            new RecordedEvent(Severity.WARNING, "PermanentError", "automatic retries have stopped"));
+            new RecordedEvent(
+                Severity.WARNING, "PermanentError", "automatic retries have stopped"));
   }
 
   @Test
@@ -71,7 +72,8 @@ public abstract class EventRecorderContract {
   void truncatesLongMessage() {
     ClusterResource cluster = world().createCluster();
 
-    board().record(cluster, new ClusterEvent(Severity.NORMAL, "Long", "ä€".repeat(2_000), "long-1"));
+    board()
+        .record(cluster, new ClusterEvent(Severity.NORMAL, "Long", "ä€".repeat(2_000), "long-1"));
 
     assertThat(world().events(cluster.key()))
         .singleElement()

@@ -2,18 +2,18 @@ package io.acko.application.port.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.kubernetes.LiveVersionReader.Read;
-import java.util.Map;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
 import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.Fixtures;
+import io.acko.application.port.kubernetes.LiveVersionReader.Read;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedResourceVersions;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link LiveVersionReader} implementation. */
 public abstract class LiveVersionReaderContract {

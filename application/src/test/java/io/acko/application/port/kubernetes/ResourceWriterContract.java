@@ -2,13 +2,6 @@ package io.acko.application.port.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.Fixtures;
 import io.acko.domain.failure.Failure;
@@ -27,6 +20,13 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link ResourceWriter} implementation. */
 public abstract class ResourceWriterContract {
@@ -322,7 +322,8 @@ public abstract class ResourceWriterContract {
     String pod = owner.names().pod(0, 0);
     WritePrecondition seen = pod(owner, pod);
 
-    done(writer().write(owner, new Step.RestartPod(pod, seen, "restart", Step.RemovalMethod.EVICT)));
+    done(
+        writer().write(owner, new Step.RestartPod(pod, seen, "restart", Step.RemovalMethod.EVICT)));
 
     assertThat(world().isPodPresent(owner.key(), pod)).isFalse();
   }
@@ -378,7 +379,9 @@ public abstract class ResourceWriterContract {
     WritePrecondition seen = pod(owner, pod);
     world().forbidEvictions(owner.key());
 
-    done(writer().write(owner, new Step.RestartPod(pod, seen, "restart", Step.RemovalMethod.DELETE)));
+    done(
+        writer()
+            .write(owner, new Step.RestartPod(pod, seen, "restart", Step.RemovalMethod.DELETE)));
 
     assertThat(world().isPodPresent(owner.key(), pod)).isFalse();
   }
@@ -405,7 +408,8 @@ public abstract class ResourceWriterContract {
   }
 
   private StepOutcome deleted(ClusterResource owner, String pod, WritePrecondition seen) {
-    return writer().write(owner, new Step.RestartPod(pod, seen, "restart", Step.RemovalMethod.DELETE));
+    return writer()
+        .write(owner, new Step.RestartPod(pod, seen, "restart", Step.RemovalMethod.DELETE));
   }
 
   @Test
@@ -416,7 +420,8 @@ public abstract class ResourceWriterContract {
     world().forbidEvictions(owner.key());
 
     assertThat(
-            writer().write(owner, new Step.RestartPod(pod, seen, "restart", Step.RemovalMethod.EVICT)))
+            writer()
+                .write(owner, new Step.RestartPod(pod, seen, "restart", Step.RemovalMethod.EVICT)))
         .isInstanceOf(StepOutcome.Deferred.class);
 
     assertThat(world().isPodPresent(owner.key(), pod)).isTrue();

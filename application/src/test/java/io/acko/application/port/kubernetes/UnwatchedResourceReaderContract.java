@@ -2,10 +2,6 @@ package io.acko.application.port.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.util.Map;
-import java.util.TreeSet;
-import org.junit.jupiter.api.Test;
 import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.Fixtures;
 import io.acko.domain.observation.ClusterResource;
@@ -14,6 +10,10 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.spec.ObjectRef;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link UnwatchedResourceReader} implementation. */
 public abstract class UnwatchedResourceReaderContract {

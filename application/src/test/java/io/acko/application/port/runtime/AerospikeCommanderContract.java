@@ -163,7 +163,8 @@ public abstract class AerospikeCommanderContract {
     }
     for (AerospikeEndpoint node : List.of(asked.get(0), asked.get(2))) {
       assertThat(changed.get(node.pod())).isEqualTo(new Done());
-      assertThat(read.get(node.pod()).flatMap(told -> told.text("migrate-threads")).is("2")).isTrue();
+      assertThat(read.get(node.pod()).flatMap(told -> told.text("migrate-threads")).is("2"))
+          .isTrue();
     }
   }
 

@@ -172,7 +172,8 @@ final class AccessControlRules {
                     .filter(role -> !defined.contains(role) && !PREDEFINED_ROLES.contains(role))
                     .map(
                         role ->
-                            user.at("roles").invalidWith(role, String.join(", ", PREDEFINED_ROLES))));
+                            user.at("roles")
+                                .invalidWith(role, String.join(", ", PREDEFINED_ROLES))));
   }
 
   private static Stream<SpecField> privileges(ValidationInput input, Predicate<String> test) {

@@ -27,7 +27,8 @@ final class AerospikeConfigRules {
     RuleMessage text =
         new RuleMessage(
             rule.id(), rule.severity(), CONFIG + "." + rule.path(), rule.message(), rule.fix());
-    return ValidationRule.selecting(text, ValidationInput::configFindings).forClustersAndTemplates();
+    return ValidationRule.selecting(text, ValidationInput::configFindings)
+        .forClustersAndTemplates();
   }
 
   private static Stream<RuleMatch> notAMap(ValidationInput input) {

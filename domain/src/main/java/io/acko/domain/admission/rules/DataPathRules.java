@@ -51,7 +51,9 @@ final class DataPathRules {
                       .flatMap(
                           layout ->
                               layout.dataPaths("file").stream()
-                                  .filter(file -> layout.storage().volumeContaining(file.name()).isEmpty()))
+                                  .filter(
+                                      file ->
+                                          layout.storage().volumeContaining(file.name()).isEmpty()))
                       .map(file -> spot(file))
                       .distinct()),
           ValidationRule.warning(

@@ -78,7 +78,8 @@ final class ImageRules {
   private static Function<ValidationInput, Stream<RuleMatch>> images(
       Predicate<ImageReference> violates) {
     return ifText(
-            text -> KubernetesNameFormat.IMAGE.matches(text) && violates.test(ImageReference.of(text)))
+            text ->
+                KubernetesNameFormat.IMAGE.matches(text) && violates.test(ImageReference.of(text)))
         .in(ValidationInput::specAndOverrides, "image");
   }
 

@@ -122,7 +122,12 @@ final class PvcRules {
           .flatMap(one -> was.storageOf(one).pvcVolumes().stream())
           .filter(volume -> !volume.hasInitOrWipeMethod())
           .map(Volume::name)
-          .filter(name -> is.storageOf(rack).pvcVolume(name).filter(Volume::hasInitOrWipeMethod).isPresent())
+          .filter(
+              name ->
+                  is.storageOf(rack)
+                      .pvcVolume(name)
+                      .filter(Volume::hasInitOrWipeMethod)
+                      .isPresent())
           .forEach(late::add);
     }
     return late.isEmpty()

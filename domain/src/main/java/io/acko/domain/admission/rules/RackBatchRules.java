@@ -54,7 +54,8 @@ final class RackBatchRules {
               ifSet()
                   .when(
                       spec ->
-                          PodCountChecks.coversAllPods(spec.rackConfig().maxIgnorablePods(), spec))));
+                          PodCountChecks.coversAllPods(
+                              spec.rackConfig().maxIgnorablePods(), spec))));
 
   private RackBatchRules() {}
 

@@ -1,17 +1,17 @@
 package io.acko.domain.admission.rules;
 
-import java.math.BigInteger;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import io.acko.domain.aerospike.validation.ConfigStanza;
 import io.acko.domain.aerospike.validation.ConfigValue;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.spec.Storage;
 import io.acko.domain.spec.Volume;
 import io.acko.domain.spec.VolumeSource;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The storage that a rack's Aerospike configuration uses, together with the volumes of its pods.
@@ -101,6 +101,8 @@ record RackStorageLayout(ValidationInput input, int rack, ConfigStanza root, Sto
 
   /** Returns the total size of an engine's files in bytes. */
   BigInteger fileBytes(ConfigStanza engine) {
-    return engine.number("filesize", 0).multiply(BigInteger.valueOf(dataPaths(engine, "file").size()));
+    return engine
+        .number("filesize", 0)
+        .multiply(BigInteger.valueOf(dataPaths(engine, "file").size()));
   }
 }

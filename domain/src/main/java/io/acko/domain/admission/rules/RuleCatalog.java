@@ -1,9 +1,9 @@
 package io.acko.domain.admission.rules;
 
+import io.acko.domain.failure.ValidationFinding;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import io.acko.domain.failure.ValidationFinding;
 
 /** The list of all validation rules. */
 public final class RuleCatalog {

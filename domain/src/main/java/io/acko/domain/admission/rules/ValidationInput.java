@@ -1,8 +1,5 @@
 package io.acko.domain.admission.rules;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.ValidationFinding;
@@ -10,6 +7,9 @@ import io.acko.domain.json.FieldPath;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The input of the validation rules: one state of a resource, and the state that it replaces.
@@ -37,7 +37,15 @@ public record ValidationInput(
   /** Returns this input as an update of another state. */
   public ValidationInput asUpdateOf(ValidationInput other) {
     return new ValidationInput(
-        kind, object, effective, cluster, names, template, configuration, configFindings, Optional.of(other));
+        kind,
+        object,
+        effective,
+        cluster,
+        names,
+        template,
+        configuration,
+        configFindings,
+        Optional.of(other));
   }
 
   /** Returns the spec as the user wrote it. */

@@ -1,15 +1,15 @@
 package io.acko.domain.admission.rules;
 
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Stream;
 import io.acko.domain.failure.RuleMessage;
 import io.acko.domain.failure.Severity;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.FieldPath;
 import io.acko.domain.json.JsonNull;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A validation rule.
@@ -18,7 +18,9 @@ import io.acko.domain.json.JsonNull;
  * @param check accepts any document; reports nothing for a malformed one that another rule rejects
  */
 public record ValidationRule(
-    RuleMessage text, Set<ResourceKind> kinds, Function<ValidationInput, Stream<ValidationFinding>> check) {
+    RuleMessage text,
+    Set<ResourceKind> kinds,
+    Function<ValidationInput, Stream<ValidationFinding>> check) {
 
   public ValidationRule {
     kinds = Set.copyOf(kinds);
@@ -41,7 +43,8 @@ public record ValidationRule(
       String message,
       String fix,
       Function<ValidationInput, Stream<RuleMatch>> check) {
-    return ofClusters(new RuleMessage(id, Severity.ERROR_UNLESS_RUNNING, path, message, fix), check);
+    return ofClusters(
+        new RuleMessage(id, Severity.ERROR_UNLESS_RUNNING, path, message, fix), check);
   }
 
   /** Creates a rule for clusters with severity {@link Severity#WARNING}. */

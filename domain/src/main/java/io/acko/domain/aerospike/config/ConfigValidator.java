@@ -1,9 +1,5 @@
 package io.acko.domain.aerospike.config;
 
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.IntStream;
 import io.acko.domain.aerospike.validation.ConfigValidationResult;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.FieldPath;
@@ -11,6 +7,10 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Validates the Aerospike configuration of every rack against the parameter table for the image's

@@ -213,9 +213,7 @@ public record ServerConfig(Optional<JsonObject> document) {
     return spec.networking().advertised().stream()
         .filter(
             one ->
-                service
-                    .filter(has -> has.get(one.type().addressSetting()).isEmpty())
-                    .isPresent());
+                service.filter(has -> has.get(one.type().addressSetting()).isEmpty()).isPresent());
   }
 
   private static JsonObject withAddresses(JsonObject config, ClusterSpec spec) {

@@ -18,7 +18,9 @@ public record ConfigChangeSet(List<ParameterChange> changes, List<SetConfigComma
 
   /** Returns the highest impact of any change. */
   public ChangeImpact impact() {
-    return changes.stream().map(ParameterChange::impact).reduce(ChangeImpact.NONE, ChangeImpact::max);
+    return changes.stream()
+        .map(ParameterChange::impact)
+        .reduce(ChangeImpact.NONE, ChangeImpact::max);
   }
 
   /** Returns the commands to send to the principal after every server has applied the changes. */

@@ -25,7 +25,8 @@ public final class IdentityInfoCommands {
   public static final InfoCommand<List<String>> NAMESPACES =
       new InfoCommand<>(
           "namespaces",
-          text -> InfoValueParser.nonBlank(text).flatMap(names -> InfoValueParser.list(names, ';')));
+          text ->
+              InfoValueParser.nonBlank(text).flatMap(names -> InfoValueParser.list(names, ';')));
 
   /**
    * Shows only that the port is open. An Aerospike node outside any cluster also responds {@code

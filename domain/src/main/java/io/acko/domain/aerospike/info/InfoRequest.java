@@ -64,6 +64,10 @@ public record InfoRequest(List<InfoCommand<?>> commands) {
   }
 
   private List<String> sent() {
-    return commands.stream().filter(InfoCommand::isSingleCommand).map(InfoCommand::text).distinct().toList();
+    return commands.stream()
+        .filter(InfoCommand::isSingleCommand)
+        .map(InfoCommand::text)
+        .distinct()
+        .toList();
   }
 }

@@ -150,7 +150,9 @@ public final class ParameterTable {
         .filter(
             other ->
                 other.kind() instanceof ConfigSection.Typed(List<String> types)
-                    && types.stream().map(other::innerContext).anyMatch(section.innerContext()::equals))
+                    && types.stream()
+                        .map(other::innerContext)
+                        .anyMatch(section.innerContext()::equals))
         .findFirst();
   }
 

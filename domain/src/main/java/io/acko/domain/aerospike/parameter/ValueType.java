@@ -71,7 +71,8 @@ public sealed interface ValueType
           word ->
               bounds
                   .read(word, ConfNumberParser::size)
-                  .map(number -> bounds.validate(number, word).or(() -> notPowerOfTwo(number, word)))
+                  .map(
+                      number -> bounds.validate(number, word).or(() -> notPowerOfTwo(number, word)))
                   .orElse(Optional.of("must be an unsigned number, not " + word)));
     }
 

@@ -22,8 +22,8 @@ record ConfigLocation(String context, String path, int depth) {
   String description() {
     return describe(context);
   }
-  /** Converts a context of the parameter table to the section that the user writes in the spec. */
 
+  /** Converts a context of the parameter table to the section that the user writes in the spec. */
   static String describe(String context) {
     return context.isEmpty()
         ? "the top level of aerospikeConfig"

@@ -1,10 +1,10 @@
 package io.acko.domain.aerospike.validation;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The input of the cross-field configuration rules, and the list to which they add findings. */
 record ConfigRuleContext(

@@ -94,8 +94,7 @@ final class ConfigSyntaxRules {
   static final RuleMessage UNKNOWN_NAME =
       error("config-unknown-name", "**", "unknown config parameter name '{}' in {}", "{}");
 
-  static final RuleMessage SECTION_TYPE =
-      error("config-section-type", "**.type", "{}", "use {}");
+  static final RuleMessage SECTION_TYPE = error("config-section-type", "**.type", "{}", "use {}");
 
   static final RuleMessage NOT_A_LIST =
       error(

@@ -1,8 +1,5 @@
 package io.acko.domain.aerospike.validation;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.aerospike.conffile.ConfTokens;
 import io.acko.domain.aerospike.parameter.ConfigParameter;
 import io.acko.domain.aerospike.parameter.EnumValueType;
@@ -16,6 +13,9 @@ import io.acko.domain.json.JsonNumber;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonString;
 import io.acko.domain.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** Parses and validates the values of one parameter. */
 final class ConfigValueReader {
@@ -82,8 +82,7 @@ final class ConfigValueReader {
       }
       case JsonObject _, JsonArray _ -> {
         findings.add(
-            ConfigSyntaxRules.NOT_A_SCALAR.finding(
-                path, parameter.name(), parameter.type().fix()));
+            ConfigSyntaxRules.NOT_A_SCALAR.finding(path, parameter.name(), parameter.type().fix()));
         yield List.of();
       }
       case JsonNull _ -> List.of();
@@ -118,7 +117,8 @@ final class ConfigValueReader {
                         path, parameter.name(), shortened(fault), parameter.type().fix(words))));
     int length = ConfTokens.length(location.depth(), parameter.name(), words);
     if (length > ConfTokens.MAX_LINE_BYTES) {
-      findings.add(ConfigSyntaxRules.LINE_TOO_LONG.finding(path, length, ConfTokens.MAX_LINE_BYTES));
+      findings.add(
+          ConfigSyntaxRules.LINE_TOO_LONG.finding(path, length, ConfTokens.MAX_LINE_BYTES));
       return List.of();
     }
     return words.size() > ConfTokens.MAX_VALUES

@@ -1,14 +1,14 @@
 package io.acko.domain.aerospike.validation;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.UnaryOperator;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonNull;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A configuration with ACKO's defaults applied and legacy settings translated.

@@ -1,7 +1,5 @@
 package io.acko.domain.aerospike.validation;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.acko.domain.aerospike.conffile.ConfTokens;
 import io.acko.domain.aerospike.parameter.ConfigSection;
 import io.acko.domain.aerospike.parameter.ParameterTable;
@@ -9,6 +7,8 @@ import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Parses {@code logging}: a list of sinks, each named console, syslog or by a file path. */
 final class LogSinkReader {
@@ -35,7 +35,8 @@ final class LogSinkReader {
     for (int i = 0; i < items.size(); i++) {
       sinks.addAll(sink(inside, path + "[" + i + "]", items.get(i).asMap()));
     }
-    return List.of(new ConfigStanza(logging.innerContext(), logging.name(), List.of(), path, sinks));
+    return List.of(
+        new ConfigStanza(logging.innerContext(), logging.name(), List.of(), path, sinks));
   }
 
   private List<ConfigStanza> sink(ConfigLocation location, String path, JsonObject sink) {
@@ -59,7 +60,8 @@ final class LogSinkReader {
     return table.section(location.context(), kind).stream()
         .map(
             section ->
-                reader.block(location, path, section.innerContext(), kind, label, sink.without("name")))
+                reader.block(
+                    location, path, section.innerContext(), kind, label, sink.without("name")))
         .toList();
   }
 }

@@ -1,7 +1,5 @@
 package io.acko.domain.aerospike.validation;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.acko.domain.aerospike.conffile.ConfTokens;
 import io.acko.domain.aerospike.parameter.ConfigSection;
 import io.acko.domain.aerospike.parameter.ParameterTable;
@@ -9,6 +7,8 @@ import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Parses configuration sections. A plain section is a map, and a typed section is a map with {@code
@@ -74,7 +74,8 @@ final class SectionReader {
   private List<ConfigStanza> plain(
       ConfigLocation location, String path, ConfigSection section, JsonValue value) {
     return value instanceof JsonObject map
-        ? List.of(reader.block(location, path, section.innerContext(), section.name(), List.of(), map))
+        ? List.of(
+            reader.block(location, path, section.innerContext(), section.name(), List.of(), map))
         : notAMap(path, section.name());
   }
 
@@ -100,7 +101,8 @@ final class SectionReader {
       return List.of();
     }
     return List.of(
-        reader.block(location, path, section.innerContext(type), section.name(), List.of(type), map));
+        reader.block(
+            location, path, section.innerContext(type), section.name(), List.of(type), map));
   }
 
   private boolean isEnterprise(ConfigSection section, String type) {

@@ -1,10 +1,10 @@
 package io.acko.domain.aerospike.validation;
 
-import java.util.List;
-import java.util.regex.Pattern;
 import io.acko.domain.aerospike.parameter.LogLevelValueType;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.failure.ValidationFinding;
+import java.util.List;
+import java.util.regex.Pattern;
 
 /** Reports an unknown parameter name with a suggestion for the fix. */
 final class UnknownParameterHints {
@@ -34,7 +34,8 @@ final class UnknownParameterHints {
       fix = "remove it, or move it out of aerospikeConfig if it is a field of the cluster spec";
     }
     findings.add(
-        ConfigSyntaxRules.UNKNOWN_NAME.finding(location.path(key), key, location.description(), fix));
+        ConfigSyntaxRules.UNKNOWN_NAME.finding(
+            location.path(key), key, location.description(), fix));
   }
 
   /** Returns whether a finding reports a misspelled name. */

@@ -94,7 +94,9 @@ public final class HibernationPolicy implements ReconcilePolicy {
   private static HibernationState snapshot(ReconcileContext context) {
     RackTopology topology = RackTopology.of(context.observed());
     TreeMap<String, Integer> replicas = new TreeMap<>();
-    topology.statefulSets().forEach(set -> replicas.put(set.name(), set.replicasIncludingHibernated()));
+    topology
+        .statefulSets()
+        .forEach(set -> replicas.put(set.name(), set.replicasIncludingHibernated()));
     TreeMap<String, Uid> served = new TreeMap<>();
     context.observed().pods().stream()
         .filter(pod -> pod.isServerReady() && topology.pods().contains(pod.name()))

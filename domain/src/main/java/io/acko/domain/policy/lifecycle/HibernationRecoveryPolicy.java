@@ -40,7 +40,8 @@ public final class HibernationRecoveryPolicy implements ReconcilePolicy {
                 "Resuming",
                 "Restoring the hibernation state in the status from the StatefulSet annotations",
                 Optional.of(SOON)),
-            Optional.of(context.operatorState().withHibernation(Optional.of(recovered(context, asleep)))));
+            Optional.of(
+                context.operatorState().withHibernation(Optional.of(recovered(context, asleep)))));
   }
 
   private static HibernationState recovered(

@@ -43,7 +43,8 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
     boolean back =
         RackTopology.of(context.observed()).statefulSets().stream()
             .allMatch(ResumeFromHibernation::isScaledUp);
-    return back && (hibernation.memberPods().isEmpty() || isStable(missing) || mayGoWithout(missing))
+    return back
+            && (hibernation.memberPods().isEmpty() || isStable(missing) || mayGoWithout(missing))
         ? done()
         : waiting(missing);
   }
@@ -59,7 +60,8 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   }
 
   private boolean mayLoseAll() {
-    return DisruptionGuard.allowsTotalDataLoss(context.observed(), context.operatorState(), context.now());
+    return DisruptionGuard.allowsTotalDataLoss(
+        context.observed(), context.operatorState(), context.now());
   }
 
   private boolean isStarting(String name) {
@@ -121,7 +123,10 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
       }
       context.observed().pods().stream()
           .filter(pod -> !pod.terminating())
-          .filter(pod -> !pod.isServerReady() || !pod.uid().equals(hibernation.memberPods().get(pod.name())))
+          .filter(
+              pod ->
+                  !pod.isServerReady()
+                      || !pod.uid().equals(hibernation.memberPods().get(pod.name())))
           .map(ResumeFromHibernation::mark)
           .forEach(steps::add);
     }
@@ -138,7 +143,10 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
             pod.containers().containerRunId().orElse(""),
             seen)
         : new Step.Annotate(
-            new ObjectRef(ObjectKind.POD, pod.name()), ObjectNames.DYNAMIC_CONFIG_RUN_ID, NO_RUN, seen);
+            new ObjectRef(ObjectKind.POD, pod.name()),
+            ObjectNames.DYNAMIC_CONFIG_RUN_ID,
+            NO_RUN,
+            seen);
   }
 
   private int least() {
@@ -149,7 +157,8 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   }
 
   /** Returns the step that sets min-cluster-size on running nodes. */
-  static Step setMinClusterSize(ReconcileContext situation, List<AerospikeEndpoint> servers, int least) {
+  static Step setMinClusterSize(
+      ReconcileContext situation, List<AerospikeEndpoint> servers, int least) {
     SetConfigCommand command =
         new SetConfigCommand("set-config:context=service;" + MinClusterSize.SETTING + "=" + least);
     return new Step.SendInfoCommands(

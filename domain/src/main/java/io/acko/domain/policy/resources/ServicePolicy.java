@@ -29,7 +29,8 @@ public final class ServicePolicy implements ReconcilePolicy {
     Optional<NetworkSettings.SeedLoadBalancer> desired =
         context.spec().networking().seedLoadBalancer();
     if (desired.isPresent()) {
-      return ClientServices.apply(context, ServiceManifests.seed(context.resource(), desired.get()));
+      return ClientServices.apply(
+          context, ServiceManifests.seed(context.resource(), desired.get()));
     }
     String reason = "spec.seedsFinderServices.loadBalancer was removed";
     return context

@@ -84,7 +84,11 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
     JsonObject adopted =
         LegacyHashAlias.annotations(context.resource(), rack, set.map(RackStatefulSet::object));
     return set.filter(one -> size == 0 && one.hibernatedReplicas() > 0)
-        .map(one -> adopted.with(ObjectNames.HIBERNATED_REPLICAS, JsonValue.of(String.valueOf(one.hibernatedReplicas()))))
+        .map(
+            one ->
+                adopted.with(
+                    ObjectNames.HIBERNATED_REPLICAS,
+                    JsonValue.of(String.valueOf(one.hibernatedReplicas()))))
         .orElse(adopted);
   }
 }

@@ -117,7 +117,9 @@ record RollingRestartPlan(
   private int batch(RackStatefulSet set) {
     int asked =
         observed.resource().spec().restartBatch().map(share -> share.of(set.replicas())).orElse(1);
-    return hasCanary(set) ? Math.max(1, Math.min(asked, ReplicaTolerance.maxNodesDown(observed))) : 1;
+    return hasCanary(set)
+        ? Math.max(1, Math.min(asked, ReplicaTolerance.maxNodesDown(observed)))
+        : 1;
   }
 
   /** Checks this rack only, because a change may affect a single rack. */

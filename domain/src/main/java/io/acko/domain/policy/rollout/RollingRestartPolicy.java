@@ -34,7 +34,8 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
       return repair(context, rollout, broken.get());
     }
     // Hibernated pods get the new revision when they resume.
-    List<ObservedPod> next = context.resource().isHibernatedOrResuming() ? List.of() : rollout.next();
+    List<ObservedPod> next =
+        context.resource().isHibernatedOrResuming() ? List.of() : rollout.next();
     return next.isEmpty() ? new PolicyResult.InSync() : restart(context, rollout, next);
   }
 
@@ -64,9 +65,7 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
     // A PDB protects ready pods. If all pods are down, or this is the only one, it would block the
     // repair forever.
     boolean guarded =
-        !pod.server().isKnownToBeDown()
-            && context.hasEverFormed()
-            && rollout.hasOthersThan(pod);
+        !pod.server().isKnownToBeDown() && context.hasEverFormed() && rollout.hasOthersThan(pod);
     return DisruptionPlanner.plan(
         context,
         DisruptionRequest.repair(pod.name(), reason),

@@ -71,7 +71,8 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
   /** Does not block while the cluster is unstable, because pods may need a repair first. */
   private static Optional<PolicyResult> follow(
       ReconcileContext context, ScaleDownProgress scaleDown) {
-    return switch (DisruptionGuard.checkStable(context.observed(), context.operatorState(), context.now())) {
+    return switch (DisruptionGuard.checkStable(
+        context.observed(), context.operatorState(), context.now())) {
       case SafetyResult.Unsafe _ -> Optional.empty();
       case SafetyResult.Safe _ ->
           Optional.of(
@@ -85,7 +86,10 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
   private static Optional<String> missing(ReconcileContext context, ScaleDownProgress scaleDown) {
     return scaleDown.wasReady()
         ? RecordCountCheck.missing(
-            scaleDown.scaleDown().recordCounts(), context.observed(), context.operatorState(), context.now())
+            scaleDown.scaleDown().recordCounts(),
+            context.observed(),
+            context.operatorState(),
+            context.now())
         : Optional.empty();
   }
 

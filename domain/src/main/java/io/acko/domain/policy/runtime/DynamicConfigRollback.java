@@ -27,7 +27,8 @@ record DynamicConfigRollback(ReconcileContext context, DynamicConfigRollout roll
     return restoreThenStore(
         context
             .operatorState()
-            .withDynamicConfig(Optional.of(rollout.withStage(DynamicConfigRollout.Stage.RESTORED))));
+            .withDynamicConfig(
+                Optional.of(rollout.withStage(DynamicConfigRollout.Stage.RESTORED))));
   }
 
   /**
@@ -76,7 +77,9 @@ record DynamicConfigRollback(ReconcileContext context, DynamicConfigRollout roll
     return SetConfigSteps.apply(
         context,
         steps,
-        restoring.attempts() < SetConfigSteps.MAX_ATTEMPTS ? restoring.withNextAttempt() : restoring);
+        restoring.attempts() < SetConfigSteps.MAX_ATTEMPTS
+            ? restoring.withNextAttempt()
+            : restoring);
   }
 
   private PolicyResult store(OperatorState after) {

@@ -81,7 +81,9 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
                         context.names().self(), List.of(node), servers.commands(node.pod())))
             .toList();
     Optional<OperatorState> same =
-        Optional.of(DisruptionStateTracker.withoutUnstartedDisruption(context.operatorState(), context.observed()));
+        Optional.of(
+            DisruptionStateTracker.withoutUnstartedDisruption(
+                context.operatorState(), context.observed()));
     return new PolicyResult.Apply(steps, same, same);
   }
 
@@ -114,7 +116,8 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
    * the highest node ID.
    */
   private static Optional<PolicyResult> resumeMigrations(ReconcileContext context) {
-    if (!StalledMigrations.isStalledWithAllReplicas(context.observed(), context.operatorState(), context.now())) {
+    if (!StalledMigrations.isStalledWithAllReplicas(
+        context.observed(), context.operatorState(), context.now())) {
       return Optional.empty();
     }
     ObservedPod first = context.observed().pods().getFirst();

@@ -94,7 +94,13 @@ final class SetConfigSteps {
                     .settings()
                     .of(target.getKey(), setting.commandPrefix())
                     .unknownReason()
-                    .map(why -> target.getKey() + " did not report " + setting.displayName() + ": " + why)
+                    .map(
+                        why ->
+                            target.getKey()
+                                + " did not report "
+                                + setting.displayName()
+                                + ": "
+                                + why)
                     .stream())
         .limit(1);
   }

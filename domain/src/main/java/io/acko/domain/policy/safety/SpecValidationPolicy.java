@@ -1,10 +1,10 @@
 package io.acko.domain.policy.safety;
 
-import java.util.List;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
+import java.util.List;
 
 /**
  * Fails the reconcile permanently if the spec violates a validation rule. It uses the admission

@@ -30,8 +30,8 @@ import java.util.stream.Collectors;
  * @param podProblems pods whose containers fail to start, each with the cause
  * @param outdated pods that need a restart to match the spec
  * @param revisionPending pods that match the spec but were created by an older operator version
- * @param unobservedStatefulSet a StatefulSet whose controller has not observed its latest generation, so its
- *     revision is not reliable
+ * @param unobservedStatefulSet a StatefulSet whose controller has not observed its latest
+ *     generation, so its revision is not reliable
  * @param surplus the number of pods to remove
  * @param removedRackResources leftover objects of removed racks
  * @param configPending pods that do not have the desired configuration hash

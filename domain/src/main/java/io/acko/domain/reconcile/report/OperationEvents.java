@@ -77,8 +77,12 @@ final class OperationEvents {
         .operation()
         .filter(
             was ->
-                !operation.isInProgress() && was.id().equals(operation.id()) && !was.pendingPods().isEmpty())
-        .map(was -> was.pendingPods().values().stream().map(Uid::text).collect(Collectors.joining(" ")))
+                !operation.isInProgress()
+                    && was.id().equals(operation.id())
+                    && !was.pendingPods().isEmpty())
+        .map(
+            was ->
+                was.pendingPods().values().stream().map(Uid::text).collect(Collectors.joining(" ")))
         .orElseGet(() -> EventFactory.lastStatusWrite(before));
   }
 }

@@ -91,7 +91,8 @@ final class PodStatusCalculator {
         .current()
         .filter(one -> wasReplaced(pod, one))
         .flatMap(
-            one -> RestartHistory.reason(one.type()).map(why -> new LastRestart(why, one.startTime())))
+            one ->
+                RestartHistory.reason(one.type()).map(why -> new LastRestart(why, one.startTime())))
         .or(
             () ->
                 Optional.ofNullable(input.observed().resource().status().pods().get(pod.name()))

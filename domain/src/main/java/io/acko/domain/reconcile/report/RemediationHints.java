@@ -1,11 +1,11 @@
 package io.acko.domain.reconcile.report;
 
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.breaker.OpenState;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.spec.ClusterKey;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 
 /** Builds the message of an open circuit breaker, with a remedy for each failure reason. */
 final class RemediationHints {

@@ -97,7 +97,8 @@ final class RestartHistory {
         .disruption()
         .current()
         .filter(one -> one.pods().containsKey(pod.name()))
-        .flatMap(one -> reason(one.type()).map(reason -> entry(one.startTime(), pod, cause(reason))))
+        .flatMap(
+            one -> reason(one.type()).map(reason -> entry(one.startTime(), pod, cause(reason))))
         .orElseGet(
             () ->
                 entry(

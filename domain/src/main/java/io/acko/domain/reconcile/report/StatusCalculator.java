@@ -1,10 +1,5 @@
 package io.acko.domain.reconcile.report;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.breaker.ClosedState;
 import io.acko.domain.breaker.HalfOpenState;
 import io.acko.domain.breaker.OpenState;
@@ -17,6 +12,11 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.MigrationStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
 
 /** Computes the status of a cluster and decides when it must be written. */
 public final class StatusCalculator {

@@ -69,7 +69,8 @@ public record ConfigDrift(String pod, DynamicSetting setting, Optional<String> a
 
   public String text() {
     return pod
-        + actual.map(value -> " has " + setting.displayName() + " " + value)
+        + actual
+            .map(value -> " has " + setting.displayName() + " " + value)
             .orElse(" has an unknown " + setting.displayName())
         + " instead of "
         + setting.value();

@@ -35,7 +35,8 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
    * The change for one Aerospike node.
    *
    * @param settings in an order that the server accepts
-   * @param avoidsRestart whether these settings are the only difference, so that the pod needs no restart
+   * @param avoidsRestart whether these settings are the only difference, so that the pod needs no
+   *     restart
    * @param unanimous whether a setting must be equal on all nodes for them to form a cluster
    * @param configHash the hash of the desired configuration
    */
@@ -125,7 +126,8 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
             .filter(some -> !some.isEmpty())
             .ifPresent(
                 some ->
-                    targets.put(pod.name(), new Target(pod, some, whole, change.requiresAllNodes(), to)));
+                    targets.put(
+                        pod.name(), new Target(pod, some, whole, change.requiresAllNodes(), to)));
       }
       return targets;
     }

@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
  * @param name the parameter name in the command
  * @param value the desired value, formatted as the server reports it
  */
-public record DynamicSetting(ConfigContext context, String commandPrefix, String name, String value) {
+public record DynamicSetting(
+    ConfigContext context, String commandPrefix, String name, String value) {
   private static final Pattern COMMAND =
       Pattern.compile("(set-config:context=(\\w+);(?:namespace=([^;=]+);)?([^;=]+)=)([^;=]+)");
   private static final String ENGINE = "storage-engine.";

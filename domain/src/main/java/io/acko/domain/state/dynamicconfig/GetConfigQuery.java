@@ -23,7 +23,8 @@ public record GetConfigQuery(List<AerospikeEndpoint> nodes, List<DynamicSetting>
   /** Returns the query; empty unless a dynamic change is planned or in progress. */
   public static Optional<GetConfigQuery> of(ObservedCluster observed) {
     Optional<DynamicConfigPlan> plan = DynamicConfigPlan.of(observed);
-    Optional<DynamicConfigRollout> rollout = observed.resource().status().operatorState().dynamicConfig();
+    Optional<DynamicConfigRollout> rollout =
+        observed.resource().status().operatorState().dynamicConfig();
     List<DynamicSetting> settings = new ArrayList<>();
     plan.ifPresent(
         desired ->

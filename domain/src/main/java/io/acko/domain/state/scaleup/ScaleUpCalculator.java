@@ -45,7 +45,9 @@ public final class ScaleUpCalculator {
    * previous size, because a new node could satisfy min-cluster-size in place of a missing one.
    */
   public static int replicas(ObservedCluster observed, RackStatefulSet set) {
-    return HibernationProgress.hasStarted(observed) ? set.replicas() : set.replicasIncludingHibernated();
+    return HibernationProgress.hasStarted(observed)
+        ? set.replicas()
+        : set.replicasIncludingHibernated();
   }
 
   /**

@@ -96,7 +96,8 @@ public final class StalePvcCheck {
    * to this cluster, or if a new cluster adopts all PVCs of a former one.
    */
   private static boolean isStale(ObservedCluster observed, Rack rack, ObservedObject pvc) {
-    boolean ours = ClusterPvcs.clusterUid(pvc).equals(Optional.of(observed.resource().uid().text()));
+    boolean ours =
+        ClusterPvcs.clusterUid(pvc).equals(Optional.of(observed.resource().uid().text()));
     return RackTopology.of(observed).forRack(rack.id()).isPresent()
         || (!ours && observed.resource().status().appliedSpec().isPresent());
   }

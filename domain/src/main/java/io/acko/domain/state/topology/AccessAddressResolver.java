@@ -70,7 +70,10 @@ public final class AccessAddressResolver {
       case HOST_EXTERNAL ->
           observed.host(pod.name()).flatMap(host -> host.external(one.type())).flatMap(this::known);
       case HOST_CONFIGURED ->
-          observed.host(pod.name()).flatMap(host -> host.configured(one.type())).flatMap(this::known);
+          observed
+              .host(pod.name())
+              .flatMap(host -> host.configured(one.type()))
+              .flatMap(this::known);
       case LOAD_BALANCER -> balancer(pod).flatMap(this::known);
     };
   }

@@ -24,7 +24,8 @@ public final class HibernationProgress {
   }
 
   private static boolean anyStopped(RackTopology topology) {
-    return topology.statefulSets().stream().anyMatch(set -> set.replicas() < set.replicasIncludingHibernated());
+    return topology.statefulSets().stream()
+        .anyMatch(set -> set.replicas() < set.replicasIncludingHibernated());
   }
 
   /** Returns whether all remaining pods are the ones recorded when hibernation started. */

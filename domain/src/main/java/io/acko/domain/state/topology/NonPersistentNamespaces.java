@@ -64,7 +64,8 @@ public final class NonPersistentNamespaces {
   }
 
   private static String location(String place, Storage storage) {
-    return place + storage.volumeContaining(place).map(volume -> volume.name() + volume.aerospike());
+    return place
+        + storage.volumeContaining(place).map(volume -> volume.name() + volume.aerospike());
   }
 
   private static Stream<ConfigStanza> stanzas(ClusterSpec spec, Rack rack, ObjectNames names) {

@@ -149,7 +149,8 @@ public final class PodSpecHash {
   private static JsonValue addressService(NetworkSettings networking) {
     boolean matters =
         networking.advertised().stream()
-            .anyMatch(one -> one.nodePort() || one.origin() == AccessAddressSource.Origin.LOAD_BALANCER);
+            .anyMatch(
+                one -> one.nodePort() || one.origin() == AccessAddressSource.Origin.LOAD_BALANCER);
     return networking
         .podService()
         .filter(_ -> matters)

@@ -27,12 +27,15 @@ public record RackTopology(List<RackStatefulSet> statefulSets) {
   public static RackTopology of(ObservedCluster observed) {
     ClusterSpec spec = observed.resource().spec();
     ObjectNames names = observed.resource().names();
-    Optional<HibernationState> hibernation = observed.resource().status().operatorState().hibernation();
+    Optional<HibernationState> hibernation =
+        observed.resource().status().operatorState().hibernation();
     List<RackStatefulSet> sets = new ArrayList<>();
     for (ObservedObject object : observed.objects().values()) {
       boolean ours = object.owner().equals(Optional.of(observed.resource().uid()));
       if (ours && object.ref().kind() == ObjectKind.STATEFUL_SET) {
-        names.rackOf(object.ref()).ifPresent(id -> sets.add(forRack(object, id, spec, hibernation)));
+        names
+            .rackOf(object.ref())
+            .ifPresent(id -> sets.add(forRack(object, id, spec, hibernation)));
       }
     }
     sets.sort(

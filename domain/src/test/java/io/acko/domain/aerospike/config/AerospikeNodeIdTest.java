@@ -2,15 +2,15 @@ package io.acko.domain.aerospike.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 /** Every pod has a unique node id that survives its recreation. */
 class AerospikeNodeIdTest {

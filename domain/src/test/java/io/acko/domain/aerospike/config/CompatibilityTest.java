@@ -2,11 +2,6 @@ package io.acko.domain.aerospike.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import io.acko.domain.Doc;
 import io.acko.domain.aerospike.conffile.ConfParseResult;
 import io.acko.domain.aerospike.conffile.ConfParser;
@@ -14,6 +9,11 @@ import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** ACKO's sample resources are valid and render to files that the server accepts. */
 class CompatibilityTest {

@@ -2,10 +2,6 @@ package io.acko.domain.aerospike.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.List;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.Doc;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
@@ -14,6 +10,10 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Findings are attributed to the cluster's or the rack's configuration. */
 class ConfigValidatorTest {
@@ -31,7 +31,8 @@ class ConfigValidatorTest {
                     .put("racks", JsonArray.of(List.of(racks).stream().map(Doc::of).toList()))
                     .build())
             .build();
-    return ValidationFinding.errors(ConfigValidator.findings(ClusterSpec.read(spec), NAMES)).stream()
+    return ValidationFinding.errors(ConfigValidator.findings(ClusterSpec.read(spec), NAMES))
+        .stream()
         .map(ValidationFinding::path)
         .toList();
   }
@@ -70,7 +71,9 @@ class ConfigValidatorTest {
 
   @Test
   void reportsConflictBetweenClusterAndRack() {
-    assertThat(paths(TestConfig.BASE, "{id: 1, aerospikeConfig: {network: {heartbeat: {port: 3000}}}}"))
+    assertThat(
+            paths(
+                TestConfig.BASE, "{id: 1, aerospikeConfig: {network: {heartbeat: {port: 3000}}}}"))
         .containsExactly("spec.rackConfig.racks[0].aerospikeConfig.network.heartbeat.port");
   }
 

@@ -1,6 +1,5 @@
 package io.acko.domain.aerospike.diff;
 
-import java.util.List;
 import io.acko.domain.Doc;
 import io.acko.domain.aerospike.config.TestConfig;
 import io.acko.domain.aerospike.parameter.ParameterTable;
@@ -8,6 +7,7 @@ import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.aerospike.validation.ConfigValidations;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import java.util.List;
 
 /** Builds and compares variants of the base configuration. */
 final class Changes {
@@ -16,7 +16,8 @@ final class Changes {
   private Changes() {}
 
   static ConfigChangeSet between(JsonObject before, JsonObject after) {
-    return ConfigDiff.between(ConfigValidations.of(before).conf(), ConfigValidations.of(after).conf(), TABLE);
+    return ConfigDiff.between(
+        ConfigValidations.of(before).conf(), ConfigValidations.of(after).conf(), TABLE);
   }
 
   /** Returns the base configuration with a change applied to its namespace. */

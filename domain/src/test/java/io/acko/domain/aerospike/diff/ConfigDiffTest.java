@@ -7,12 +7,6 @@ import static io.acko.domain.aerospike.diff.Changes.file;
 import static io.acko.domain.aerospike.diff.Changes.namespace;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.aerospike.conffile.ConfFile;
@@ -23,6 +17,12 @@ import io.acko.domain.aerospike.config.TestConfig;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The differences between configurations, their impact and their commands. */
 class ConfigDiffTest {
@@ -111,7 +111,8 @@ class ConfigDiffTest {
     assertThat(found.followUpCommands()).containsExactly(new SetConfigCommand("recluster:"));
     assertThat(commands(found))
         .containsExactly("set-config:context=namespace;namespace=test;replication-factor=3");
-    assertThat(between(TestConfig.BASE, namespace("{migrate-order: 2}")).requiresAllNodes()).isFalse();
+    assertThat(between(TestConfig.BASE, namespace("{migrate-order: 2}")).requiresAllNodes())
+        .isFalse();
   }
 
   @Test

@@ -2,10 +2,6 @@ package io.acko.domain.aerospike.diff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.config.TestConfig;
 import io.acko.domain.aerospike.parameter.ConfigParameter;
@@ -14,6 +10,10 @@ import io.acko.domain.aerospike.parameter.RawRow;
 import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.aerospike.validation.ConfigValidations;
 import io.acko.domain.json.JsonValue;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The impact of changing each parameter matches its row in the parameter table. */
 class EveryParameterChangeTest {
@@ -52,7 +52,9 @@ class EveryParameterChangeTest {
   @MethodSource("community")
   @Tag("F022")
   void removedValueResetsToDefault(RawRow row) {
-    if (row.defaultValue().equals("-") || row.defaultValue().startsWith("~") || !row.isDefaultValid()) {
+    if (row.defaultValue().equals("-")
+        || row.defaultValue().startsWith("~")
+        || !row.isDefaultValid()) {
       return;
     }
     String fallback = row.defaultValue();
@@ -62,7 +64,8 @@ class EveryParameterChangeTest {
             .findFirst()
             .orElseThrow();
     ConfFile without =
-        ConfigValidations.of(TestConfig.of(row.context(), "absent", JsonValue.of("x")).config()).conf();
+        ConfigValidations.of(TestConfig.of(row.context(), "absent", JsonValue.of("x")).config())
+            .conf();
     assertThat(between(without, conf(row, fallback)).impact()).isEqualTo(ChangeImpact.NONE);
     ConfigChangeSet change = between(conf(row, other), without);
     assertThat(change.impact()).isEqualTo(expected(row));
@@ -105,7 +108,9 @@ class EveryParameterChangeTest {
   }
 
   private static ConfFile conf(RawRow row, String value) {
-    return ConfigValidations.of(TestConfig.of(row.context(), row.name(), JsonValue.of(value)).config()).conf();
+    return ConfigValidations.of(
+            TestConfig.of(row.context(), row.name(), JsonValue.of(value)).config())
+        .conf();
   }
 
   private static ConfigChangeSet between(ConfFile before, ConfFile after) {

@@ -6,13 +6,13 @@ import static io.acko.domain.aerospike.diff.Changes.file;
 import static io.acko.domain.aerospike.diff.Changes.namespace;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.Doc;
+import io.acko.domain.aerospike.config.TestConfig;
+import io.acko.domain.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import io.acko.domain.Doc;
-import io.acko.domain.aerospike.config.TestConfig;
-import io.acko.domain.json.JsonObject;
 
 /** The order of dependent commands, and the commands for logging. */
 class SetConfigOrderTest {
@@ -93,7 +93,8 @@ class SetConfigOrderTest {
     String logging = "{logging: [{name: /v/a.log}, {name: console, context: %s}]}";
     ConfigChangeSet found =
         between(file(logging.formatted(before)), file(logging.formatted(after)));
-    assertThat(found.impact()).isEqualTo(commands == null ? ChangeImpact.NONE : ChangeImpact.DYNAMIC);
+    assertThat(found.impact())
+        .isEqualTo(commands == null ? ChangeImpact.NONE : ChangeImpact.DYNAMIC);
     assertThat(commands(found))
         .isEqualTo(commands == null ? List.of() : List.of(commands.split(",")));
   }

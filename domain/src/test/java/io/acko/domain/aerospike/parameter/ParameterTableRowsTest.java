@@ -50,7 +50,8 @@ class ParameterTableRowsTest {
   void mutabilityAndEditionMatchRow(RawRow row) {
     ConfigParameter parameter = TABLE.parameter(row.context(), row.name()).orElseThrow();
     assertThat(parameter.mutability().text()).isEqualTo(row.setConfig());
-    assertThat(parameter.isDynamic(false)).isEqualTo(row.setConfig().matches("live|live-unchecked"));
+    assertThat(parameter.isDynamic(false))
+        .isEqualTo(row.setConfig().matches("live|live-unchecked"));
     assertThat(parameter.isEnterpriseOnly()).isEqualTo(row.isEnterprise());
     assertThat(TABLE.lookup(row.context(), row.name()))
         .isEqualTo(new ParameterLookup.Found(parameter));

@@ -2,16 +2,16 @@ package io.acko.domain.aerospike.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import io.acko.domain.Doc;
 import io.acko.domain.aerospike.config.TestConfig;
 import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Community Edition limits and the line syntax of {@code aerospike.conf}. */
 class CommunityLimitsTest {
@@ -70,7 +70,8 @@ class CommunityLimitsTest {
   @Test
   void severalFilesCountTowardsTheLimit() {
     String engine = "storage-engine: {type: device, file: [/d/a, /d/b], filesize: 1281G}";
-    JsonObject config = TestConfig.BASE.overlaidBy(Doc.of("{namespaces: [{name: a, " + engine + "}]}"));
+    JsonObject config =
+        TestConfig.BASE.overlaidBy(Doc.of("{namespaces: [{name: a, " + engine + "}]}"));
     assertThat(ConfigValidations.errors(config))
         .singleElement()
         .satisfies(
@@ -80,12 +81,16 @@ class CommunityLimitsTest {
   @Test
   void skipsSizeChecksWhenSizeIsUnknown() {
     JsonObject config = TestConfig.BASE.overlaidBy(Doc.of("{service: {min-cluster-size: 4}}"));
-    assertThat(ValidationFinding.errors(ConfigValidations.of(config, 0, ServerVersion.NEWEST).findings())).isEmpty();
+    assertThat(
+            ValidationFinding.errors(
+                ConfigValidations.of(config, 0, ServerVersion.NEWEST).findings()))
+        .isEmpty();
   }
 
   @Test
   void rejectsParameterOfNewerServerVersion() {
-    JsonObject config = TestConfig.BASE.overlaidBy(Doc.of("{service: {cgroup-mem-tracking: true}}"));
+    JsonObject config =
+        TestConfig.BASE.overlaidBy(Doc.of("{service: {cgroup-mem-tracking: true}}"));
     ServerVersion older = ServerVersion.ofImage("aerospike:ce-8.1.1.1");
     assertThat(ValidationFinding.errors(ConfigValidations.of(config, 3, older).findings()))
         .singleElement()
@@ -100,7 +105,8 @@ class CommunityLimitsTest {
   @Test
   void rejectsLineAboveServerLimit() {
     String path = "/" + "d".repeat(999);
-    JsonObject fits = TestConfig.BASE.overlaidBy(Doc.of("{service: {work-directory: " + path + "}}"));
+    JsonObject fits =
+        TestConfig.BASE.overlaidBy(Doc.of("{service: {work-directory: " + path + "}}"));
     assertThat(ConfigValidations.errors(fits)).isEmpty();
     JsonObject shadowed =
         Doc.of(

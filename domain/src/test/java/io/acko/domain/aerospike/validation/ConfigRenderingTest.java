@@ -2,14 +2,6 @@ package io.acko.domain.aerospike.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Random;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import io.acko.domain.Doc;
 import io.acko.domain.aerospike.conffile.ConfParseResult;
 import io.acko.domain.aerospike.conffile.ConfParser;
@@ -21,6 +13,14 @@ import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How each form of {@code aerospikeConfig} is rendered. */
 class ConfigRenderingTest {
@@ -175,7 +175,8 @@ class ConfigRenderingTest {
         RawRow row = rows.get(random.nextInt(rows.size()));
         List<String> values = row.accepted();
         JsonValue value = JsonValue.of(values.get(random.nextInt(values.size())));
-        config = TestConfig.joined(config, TestConfig.of(row.context(), row.name(), value).config());
+        config =
+            TestConfig.joined(config, TestConfig.of(row.context(), row.name(), value).config());
       }
       ConfigValidationResult review = ConfigValidations.of(config);
       assertThat(ConfParser.parse(review.conf().text()))

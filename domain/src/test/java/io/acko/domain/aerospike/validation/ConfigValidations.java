@@ -1,11 +1,11 @@
 package io.acko.domain.aerospike.validation;
 
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
 
 /** Validates configurations for a cluster of three pods. */
 public final class ConfigValidations {

@@ -2,16 +2,16 @@ package io.acko.domain.aerospike.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import io.acko.domain.aerospike.conffile.ConfParseResult;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.config.TestConfig;
 import io.acko.domain.aerospike.parameter.RawRow;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonValue;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Validates a configuration for every row of the parameter table. */
 class EveryParameterValidationTest {
@@ -72,7 +72,8 @@ class EveryParameterValidationTest {
               found ->
                   found.path().equals(placed.path())
                       && found.message().contains("'" + row.name() + "' is Enterprise-only"));
-      assertThat(ConfigValidations.of(placed.config()).conf().text()).doesNotContain("\t" + row.name() + " ");
+      assertThat(ConfigValidations.of(placed.config()).conf().text())
+          .doesNotContain("\t" + row.name() + " ");
     }
   }
 

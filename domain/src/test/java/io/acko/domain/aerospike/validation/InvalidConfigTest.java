@@ -2,15 +2,15 @@ package io.acko.domain.aerospike.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import io.acko.domain.Doc;
 import io.acko.domain.aerospike.config.TestConfig;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Invalid values and invalid combinations of values. */
 class InvalidConfigTest {
@@ -41,7 +41,9 @@ class InvalidConfigTest {
     JsonObject namespace =
         Doc.of("{name: test, replication-factor: 2, storage-engine: " + engine + "}");
     assertError(
-        TestConfig.BASE.with("namespaces", JsonArray.of(namespace)), "namespaces[0]." + path, message);
+        TestConfig.BASE.with("namespaces", JsonArray.of(namespace)),
+        "namespaces[0]." + path,
+        message);
   }
 
   @ParameterizedTest

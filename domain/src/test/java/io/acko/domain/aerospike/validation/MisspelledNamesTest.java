@@ -2,16 +2,16 @@ package io.acko.domain.aerospike.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import io.acko.domain.Doc;
 import io.acko.domain.aerospike.config.TestConfig;
 import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nearly valid names, which would stop the server or bypass a rule. */
 class MisspelledNamesTest {
@@ -42,7 +42,8 @@ class MisspelledNamesTest {
         .satisfies(found -> assertThat(found.path().strip()).isEqualTo(path.strip()))
         .satisfies(found -> assertThat(found.message()).contains("unknown config parameter name"))
         .satisfies(found -> assertThat(found.fix()).isEqualTo(fix));
-    assertThat(ConfigValidations.of(config).conf()).isEqualTo(ConfigValidations.of(TestConfig.BASE).conf());
+    assertThat(ConfigValidations.of(config).conf())
+        .isEqualTo(ConfigValidations.of(TestConfig.BASE).conf());
   }
 
   @ParameterizedTest

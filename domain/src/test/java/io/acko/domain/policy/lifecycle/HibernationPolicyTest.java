@@ -2,11 +2,6 @@ package io.acko.domain.policy.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.status.Condition.Status;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonArray;
@@ -20,7 +15,12 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Condition;
+import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class HibernationPolicyTest {
   private static final Duration WHILE = Duration.ofMinutes(2);
@@ -299,7 +299,8 @@ class HibernationPolicyTest {
     JsonObject second = JsonObject.build().put("id", 2).build();
     JsonObject racks =
         JsonObject.build().put("racks", JsonArray.of(List.of(first, second))).build();
-    ClusterSpec spec = ClusterSpec.read(Clusters.persistent(4).document().with("rackConfig", racks));
+    ClusterSpec spec =
+        ClusterSpec.read(Clusters.persistent(4).document().with("rackConfig", racks));
     return asleep ? asleep(spec) : spec;
   }
 

@@ -2,14 +2,14 @@ package io.acko.domain.policy.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.ClusterStatus;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
 
 class HibernationRecoveryPolicyTest {
   private static final Duration WHILE = Duration.ofMinutes(2);
@@ -18,7 +18,8 @@ class HibernationRecoveryPolicyTest {
   @Test
   void resumesAtPreviousSizeAfterStatusLoss() {
     JsonObject desired = JsonObject.build().put("hibernated", true).build();
-    ClusterSpec asleep = ClusterSpec.read(Clusters.persistent(3).document().with("lifecycle", desired));
+    ClusterSpec asleep =
+        ClusterSpec.read(Clusters.persistent(3).document().with("lifecycle", desired));
     TestCluster cluster = TestCluster.stable(Clusters.persistent(3)).withPvcs().withSpec(asleep);
     ScaleDowns.next(cluster, WHILE);
     cluster.replicas("demo-0", 0);

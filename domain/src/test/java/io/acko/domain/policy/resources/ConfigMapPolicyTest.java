@@ -56,7 +56,11 @@ class ConfigMapPolicyTest {
   void seedsIncludeSurplusPods() {
     TestCluster cluster = TestCluster.stable(3).withSpec(TestCluster.spec(2));
     assertThat(
-            cluster.reconcile().observed().object(new ObjectNames(Clusters.KEY).configMap(0)).stream()
+            cluster
+                .reconcile()
+                .observed()
+                .object(new ObjectNames(Clusters.KEY).configMap(0))
+                .stream()
                 .map(map -> map.body().text("data", "aerospike.conf").orElse("")))
         .singleElement()
         .asString()

@@ -112,7 +112,8 @@ class PodServicesTest {
   void ignoresAllocatedNodePort() {
     TestCluster cluster = TestCluster.stable(spec(1, "{podService: {serviceType: NodePort}}"));
     cluster.reconcile();
-    ObservedObject made = cluster.observed().object(ObjectNames.podService("demo-0-0")).orElseThrow();
+    ObservedObject made =
+        cluster.observed().object(ObjectNames.podService("demo-0-0")).orElseThrow();
     JsonObject port =
         made.body()
             .map("spec")
@@ -172,7 +173,8 @@ class PodServicesTest {
   void keepsForeignService() {
     TestCluster cluster = TestCluster.stable(spec(1, ON));
     cluster.reconcile();
-    ObservedObject ours = cluster.observed().object(ObjectNames.podService("demo-0-0")).orElseThrow();
+    ObservedObject ours =
+        cluster.observed().object(ObjectNames.podService("demo-0-0")).orElseThrow();
     cluster.withSpec(spec(1, "{}"));
     cluster.withObject(
         new ObservedObject(
@@ -199,7 +201,8 @@ class PodServicesTest {
   void recreatesHeadlessService() {
     TestCluster cluster = TestCluster.stable(spec(1, ON));
     cluster.reconcile();
-    ObservedObject made = cluster.observed().object(ObjectNames.podService("demo-0-0")).orElseThrow();
+    ObservedObject made =
+        cluster.observed().object(ObjectNames.podService("demo-0-0")).orElseThrow();
     cluster.withObject(
         with(
             made,

@@ -5,12 +5,6 @@ import static io.acko.domain.policy.ScaleDowns.next;
 import static io.acko.domain.policy.ScaleDowns.rescale;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
@@ -24,6 +18,12 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 class PvcPolicyTest {
   private static final ObjectRef LAST = ObjectNames.pvc("data", "demo-0-2");
@@ -120,7 +120,9 @@ class PvcPolicyTest {
                             .text("spec", "resources", "requests", "storage"))
                     .contains("2Gi"));
     for (String same : List.of("1024Mi", "0.5Gi")) {
-      assertThat(steps(world("1Gi", true).withUnappliedSpec(spec(3, same, true)))).as(same).isEmpty();
+      assertThat(steps(world("1Gi", true).withUnappliedSpec(spec(3, same, true))))
+          .as(same)
+          .isEmpty();
     }
   }
 

@@ -187,7 +187,8 @@ class StatefulSetPolicyTest {
   @Test
   void appliesStatefulSetWithVersionPrecondition() {
     TestCluster cluster = TestCluster.stable(3);
-    ObservedCluster view = cluster.withUnappliedSpec(TestCluster.changed(cluster.spec())).observed();
+    ObservedCluster view =
+        cluster.withUnappliedSpec(TestCluster.changed(cluster.spec())).observed();
 
     Step.Apply step = (Step.Apply) ((PolicyResult.Apply) examine(view)).steps().getFirst();
 

@@ -2,13 +2,6 @@ package io.acko.domain.policy.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.failure.Reading;
@@ -24,6 +17,13 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.RestartReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
 
 /** Tests a pod whose local volume was lost with its Kubernetes node. */
 class LostVolumeTest {
@@ -34,7 +34,8 @@ class LostVolumeTest {
 
   @Test
   void deletesPvcThenPodOnceDataIsReplicated() {
-    TestCluster cluster = lost(true).withKubernetesNodes(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
+    TestCluster cluster =
+        lost(true).withKubernetesNodes(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
 
     List<Step> steps = ScaleDowns.next(cluster, WHILE);
 
@@ -48,14 +49,16 @@ class LostVolumeTest {
 
   @Test
   void waitsWhileAnotherNodeIsDown() {
-    TestCluster cluster = lost(true).withKubernetesNodes(Set.of("a", "d"), Map.of(VOLUME, Set.of()));
+    TestCluster cluster =
+        lost(true).withKubernetesNodes(Set.of("a", "d"), Map.of(VOLUME, Set.of()));
     cluster.pod("demo-0-1").down("CrashLoopBackOff");
     assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
   }
 
   @Test
   void waitsDuringMigrations() {
-    TestCluster cluster = lost(true).withKubernetesNodes(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
+    TestCluster cluster =
+        lost(true).withKubernetesNodes(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
     cluster.pod("demo-0-1").responses().set("statistics/migrate_partitions_remaining", "17");
     assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
   }
@@ -63,7 +66,8 @@ class LostVolumeTest {
   /** A cordoned or unreachable node may return with its disk. */
   @Test
   void waitsWhileKubernetesNodeExists() {
-    TestCluster cluster = lost(true).withKubernetesNodes(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of("c")));
+    TestCluster cluster =
+        lost(true).withKubernetesNodes(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of("c")));
     assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
   }
 
@@ -81,7 +85,8 @@ class LostVolumeTest {
 
   @Test
   void keepsPvcUnlessDeletionIsEnabled() {
-    TestCluster cluster = lost(false).withKubernetesNodes(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
+    TestCluster cluster =
+        lost(false).withKubernetesNodes(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
     assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
   }
 

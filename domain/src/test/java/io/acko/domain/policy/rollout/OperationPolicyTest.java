@@ -275,7 +275,8 @@ class OperationPolicyTest {
       names = {"COMPLETED", "ERROR"})
   void doesNotRepeatOperationFinishedByAcko(Stage ended) {
     TestCluster cluster = TestCluster.stable(3);
-    cluster.operatorState(cluster.operatorState().withOperation(Optional.of(peers(ended, "demo-0-2"))));
+    cluster.operatorState(
+        cluster.operatorState().withOperation(Optional.of(peers(ended, "demo-0-2"))));
     cluster.withSpec(restart(cluster.spec(), "one"));
     assertThat(takenWithin(cluster, LONG)).isEmpty();
     assertThat(run(cluster)).isEqualTo(peers(ended, "demo-0-2"));
@@ -306,7 +307,8 @@ class OperationPolicyTest {
   @Test
   void doesNothingWhilePaused() {
     TestCluster cluster = asked(3);
-    cluster.withSpec(ClusterSpec.read(cluster.spec().document().with("paused", JsonValue.of(true))));
+    cluster.withSpec(
+        ClusterSpec.read(cluster.spec().document().with("paused", JsonValue.of(true))));
     assertThat(takenWithin(cluster, LONG)).isEmpty();
     cluster.withSpec(ClusterSpec.read(cluster.spec().document().without("paused")));
     assertThat(takenWithin(cluster, LONG)).hasSize(1);
@@ -354,7 +356,8 @@ class OperationPolicyTest {
     TestCluster cluster = TestCluster.stable(4);
     JsonObject ignoring = TestCluster.oneRack().with("maxIgnorablePods", JsonValue.of(1));
     cluster =
-        TestCluster.stable(ClusterSpec.read(cluster.spec().document().with("rackConfig", ignoring)));
+        TestCluster.stable(
+            ClusterSpec.read(cluster.spec().document().with("rackConfig", ignoring)));
     cluster.withSpec(restart(cluster.spec(), "one"));
     assertThat(takenWithin(cluster, LONG)).containsExactly("demo-1-3");
     cluster.addPod("demo-1-3", 1, "0").server(ServerContainerState.ABSENT);

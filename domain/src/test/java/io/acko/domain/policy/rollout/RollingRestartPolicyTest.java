@@ -393,7 +393,8 @@ class RollingRestartPolicyTest {
   @ValueSource(ints = {1, 2, 5})
   void batchRequiresRequestCanaryAndReplicas(int asked) {
     JsonObject batch = Clusters.specDocument(5).with("rollingUpdateBatchSize", JsonValue.of(asked));
-    TestCluster cluster = TestCluster.stable(TestCluster.withReplicationFactor(ClusterSpec.read(batch), 3));
+    TestCluster cluster =
+        TestCluster.stable(TestCluster.withReplicationFactor(ClusterSpec.read(batch), 3));
     cluster.withSpec(TestCluster.changed(cluster.spec()));
     threeCopies(cluster);
     assertThat(takenWithin(cluster, Duration.ofMinutes(1)))
@@ -419,7 +420,8 @@ class RollingRestartPolicyTest {
   /** The restart completes only when all pods are ready, which needs the repair. */
   @Test
   void repairsHangingPodDuringRolloutIfReplicasAllow() {
-    TestCluster cluster = TestCluster.stable(TestCluster.withReplicationFactor(TestCluster.spec(4), 3));
+    TestCluster cluster =
+        TestCluster.stable(TestCluster.withReplicationFactor(TestCluster.spec(4), 3));
     cluster.withSpec(TestCluster.changed(cluster.spec()));
     threeCopies(cluster);
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-3");

@@ -105,13 +105,15 @@ class ScaleDownPolicyTest {
     TestCluster cluster = scalingDown(3, 2);
     cluster
         .podNames()
-        .forEach(pod -> cluster.pod(pod).responses().set("namespace/test/data_used_bytes", "450000"));
+        .forEach(
+            pod -> cluster.pod(pod).responses().set("namespace/test/data_used_bytes", "450000"));
     assertThat(next(cluster, Duration.ofMinutes(5))).isEmpty();
     assertThat(cluster.status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow().reason())
         .isEqualTo("InsufficientCapacity");
     cluster
         .podNames()
-        .forEach(pod -> cluster.pod(pod).responses().set("namespace/test/data_used_bytes", "400000"));
+        .forEach(
+            pod -> cluster.pod(pod).responses().set("namespace/test/data_used_bytes", "400000"));
     assertThat(rescale(cluster).replicas()).isEqualTo(2);
   }
 

@@ -2,8 +2,6 @@ package io.acko.domain.policy.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.observation.ObservedObject;
@@ -14,6 +12,8 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.scaleup.StalePvcCheck;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 class ScaleUpBlockedPolicyTest {
   private static final ObjectRef LAST = ObjectNames.pvc("data", "demo-0-2");

@@ -125,7 +125,8 @@ class DynamicConfigPolicyTest {
   void recordsPreviousValuesFirst() {
     TestCluster cluster = wanting(world(true));
     assertThat(cluster.reconcile().plan().steps()).isEmpty();
-    assertThat(cluster.operatorState().dynamicConfig().orElseThrow().previousValues().get("demo-0-1"))
+    assertThat(
+            cluster.operatorState().dynamicConfig().orElseThrow().previousValues().get("demo-0-1"))
         .containsEntry(FILES, "15000");
     assertThat(told(cluster)).containsOnly(Optional.of(DynamicConfigStatus.PENDING));
     assertThat(cluster.later(SOON).reconcile().plan().steps())
@@ -176,7 +177,8 @@ class DynamicConfigPolicyTest {
     refusing.add("demo-0-1");
     play(cluster, 14);
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("15000"));
-    assertThat(cluster.operatorState().dynamicConfig().orElseThrow().stage()).isEqualTo(Stage.RESTORED);
+    assertThat(cluster.operatorState().dynamicConfig().orElseThrow().stage())
+        .isEqualTo(Stage.RESTORED);
     assertThat(degraded(cluster))
         .satisfies(
             condition -> {

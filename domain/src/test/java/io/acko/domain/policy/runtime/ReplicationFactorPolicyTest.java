@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class ReplicationFactorPolicyTest {
   private static final String COPIES =
       "set-config:context=namespace;namespace=test;replication-factor=";
-  private static final ClusterSpec THREE_COPIES = TestCluster.withReplicationFactor(Clusters.spec(3), 3);
+  private static final ClusterSpec THREE_COPIES =
+      TestCluster.withReplicationFactor(Clusters.spec(3), 3);
 
   /** Returns three nodes whose replication factor changes from 2 to 3. */
   private static TestCluster changing() {
@@ -184,7 +185,10 @@ class ReplicationFactorPolicyTest {
         .podNames()
         .forEach(
             pod ->
-                cluster.pod(pod).responses().set("namespace/test/effective_replication_factor", "3"));
+                cluster
+                    .pod(pod)
+                    .responses()
+                    .set("namespace/test/effective_replication_factor", "3"));
     assertThat(steps(cluster.later(Duration.ofSeconds(6))))
         .noneMatch(Step.SendInfoCommands.class::isInstance);
   }

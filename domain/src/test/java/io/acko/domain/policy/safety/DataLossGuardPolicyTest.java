@@ -40,7 +40,8 @@ class DataLossGuardPolicyTest {
 
   @Test
   void allowsOtherChangesDuringHibernation() {
-    assertThat(isHeld(running(FILE).withUnappliedSpec(TestCluster.changed(spec("test", FILE, true)))))
+    assertThat(
+            isHeld(running(FILE).withUnappliedSpec(TestCluster.changed(spec("test", FILE, true)))))
         .isFalse();
   }
 

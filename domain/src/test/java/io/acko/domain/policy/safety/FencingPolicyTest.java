@@ -100,7 +100,12 @@ class FencingPolicyTest {
     TestCluster cluster = announcing(CHANGED).withSpec(TestCluster.spec(3));
     cluster.reconcile();
 
-    assertThat(PdbMode.of(cluster.observed(), cluster.operatorState(), cluster.now(), ReconcileDelays.DEFAULT))
+    assertThat(
+            PdbMode.of(
+                cluster.observed(),
+                cluster.operatorState(),
+                cluster.now(),
+                ReconcileDelays.DEFAULT))
         .isEqualTo(PdbMode.BLOCKED);
     assertThat(cluster.status().phase().orElseThrow()).isNotEqualTo(ClusterPhase.COMPLETED);
   }

@@ -31,7 +31,8 @@ class PdbPolicyTest {
   @Tag("B001")
   void stableClusterAllowsConfiguredEvictionsWithoutWrites() {
     assertThat(allowed(TestCluster.stable(3))).contains("1");
-    assertThat(allowed(TestCluster.stable(TestCluster.withReplicationFactor(wanting(3, 2), 3)))).contains("2");
+    assertThat(allowed(TestCluster.stable(TestCluster.withReplicationFactor(wanting(3, 2), 3))))
+        .contains("2");
     TestCluster cluster = TestCluster.stable(3);
     assertThat(budgets(cluster, Duration.ofMinutes(10))).isEmpty();
   }
@@ -44,7 +45,8 @@ class PdbPolicyTest {
     ClusterSpec six =
         ClusterSpec.read(TestCluster.spec(6).document().with("maxUnavailable", share));
 
-    assertThat(allowed(TestCluster.stable(TestCluster.withReplicationFactor(six, copies)))).contains(most);
+    assertThat(allowed(TestCluster.stable(TestCluster.withReplicationFactor(six, copies))))
+        .contains(most);
   }
 
   static List<Arguments> unrest() {
@@ -196,7 +198,10 @@ class PdbPolicyTest {
   @ParameterizedTest
   @CsvSource({"3, 1, 1", "3, 2, 1", "4, 3, 2"})
   void maxUnavailableDefaultsToReplicationFactorMinusOne(int size, int factor, String expected) {
-    assertThat(allowed(TestCluster.stable(TestCluster.withReplicationFactor(TestCluster.spec(size), factor))))
+    assertThat(
+            allowed(
+                TestCluster.stable(
+                    TestCluster.withReplicationFactor(TestCluster.spec(size), factor))))
         .contains(expected);
   }
 
@@ -223,7 +228,9 @@ class PdbPolicyTest {
             new ObservedObject(
                 foreign, ours.uid(), ours.version(), Optional.empty(), false, ours.body()));
 
-    assertThat(cluster.reconcile().plan().steps()).extracting(Step::target).containsExactly(budget());
+    assertThat(cluster.reconcile().plan().steps())
+        .extracting(Step::target)
+        .containsExactly(budget());
     assertThat(cluster.reconcile().plan().steps())
         .singleElement()
         .isInstanceOfSatisfying(

@@ -239,7 +239,8 @@ class ReadinessGatePolicyTest {
   @Test
   void setsGateWhilePaused() {
     TestCluster cluster = gated(3, true);
-    cluster.withSpec(ClusterSpec.read(gatedSpec(3).document().overlaidBy(Doc.of("{paused: true}"))));
+    cluster.withSpec(
+        ClusterSpec.read(gatedSpec(3).document().overlaidBy(Doc.of("{paused: true}"))));
     cluster.pod(FIRST).gated(false);
     assertThat(words(cluster.reconcile())).containsExactly("demo-0-0=true");
     assertThat(cluster.lastResult().requeue()).isNotEqualTo(Requeue.ON_CHANGE);

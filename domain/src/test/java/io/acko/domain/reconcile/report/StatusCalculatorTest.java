@@ -2,14 +2,6 @@ package io.acko.domain.reconcile.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.Nodes;
 import io.acko.domain.TestCluster;
@@ -31,6 +23,14 @@ import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.OperatorState;
 import io.acko.domain.status.PodStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StatusCalculatorTest {
   private final StatusCalculator calculator = new StatusCalculator("test");
@@ -112,7 +112,11 @@ class StatusCalculatorTest {
   private static String once(int openings) {
     CircuitBreakerEvent event =
         new CircuitBreakerEvent.Opened(
-            BreakerOpenCause.PERMANENT_ERROR, FailureReason.INVALID_SPEC, "bad", Clusters.NOON, openings);
+            BreakerOpenCause.PERMANENT_ERROR,
+            FailureReason.INVALID_SPEC,
+            "bad",
+            Clusters.NOON,
+            openings);
     return EventFactory.of(event, Clusters.resource(Clusters.spec(3)), "input").dedupKey();
   }
 

@@ -33,7 +33,8 @@ class ScaleUpCalculatorTest {
 
   @Test
   void terminatingPodCountsTowardLimit() {
-    TestCluster cluster = TestCluster.stable(8).replicas("demo-0", 7).withUnappliedSpec(racks(8, 1));
+    TestCluster cluster =
+        TestCluster.stable(8).replicas("demo-0", 7).withUnappliedSpec(racks(8, 1));
     assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(0);
     cluster.without("demo-0-7");
     assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(1);
@@ -42,10 +43,12 @@ class ScaleUpCalculatorTest {
   @Test
   void addsOnlyMissingReplicas() {
     assertThat(
-            ScaleUpCalculator.replicas(TestCluster.stable(5).withUnappliedSpec(TestCluster.spec(3)).observed()))
+            ScaleUpCalculator.replicas(
+                TestCluster.stable(5).withUnappliedSpec(TestCluster.spec(3)).observed()))
         .containsExactly(5);
     assertThat(
-            ScaleUpCalculator.replicas(TestCluster.stable(3).withUnappliedSpec(TestCluster.spec(5)).observed()))
+            ScaleUpCalculator.replicas(
+                TestCluster.stable(3).withUnappliedSpec(TestCluster.spec(5)).observed()))
         .containsExactly(5);
   }
 
@@ -74,8 +77,10 @@ class ScaleUpCalculatorTest {
     TestCluster cluster = TestCluster.stable(3);
     ObjectRef set = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
 
-    assertThat(ScaleUpCalculator.scalesUpExistingCluster(cluster.observed(), set, setOf(4))).isTrue();
-    assertThat(ScaleUpCalculator.scalesUpExistingCluster(cluster.observed(), set, setOf(3))).isFalse();
+    assertThat(ScaleUpCalculator.scalesUpExistingCluster(cluster.observed(), set, setOf(4)))
+        .isTrue();
+    assertThat(ScaleUpCalculator.scalesUpExistingCluster(cluster.observed(), set, setOf(3)))
+        .isFalse();
   }
 
   private static JsonObject setOf(int replicas) {

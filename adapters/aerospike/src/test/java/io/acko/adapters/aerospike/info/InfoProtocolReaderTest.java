@@ -2,6 +2,12 @@ package io.acko.adapters.aerospike.info;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.testkit.aerospike.InfoResponder;
+import io.acko.adapters.testkit.aerospike.ServerBehaviour;
+import io.acko.application.port.runtime.AerospikeInfoReader;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.AerospikeNodeInfo;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -16,12 +22,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import io.acko.adapters.testkit.aerospike.InfoResponder;
-import io.acko.adapters.testkit.aerospike.ServerBehaviour;
-import io.acko.application.port.runtime.AerospikeInfoReader;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.observation.AerospikeEndpoint;
-import io.acko.domain.observation.AerospikeNodeInfo;
 
 class InfoProtocolReaderTest {
 
@@ -130,7 +130,8 @@ class InfoProtocolReaderTest {
   void errorResponseIsUnknown() throws IOException {
     servers.behave("A1", new ServerBehaviour.Failing("ERROR:9:timeout"));
     AerospikeNodeInfo node = ask().get("pod-A1").known().orElseThrow();
-    assertThat(node.membership().size().unknownReason()).contains("statistics returned ERROR:9:timeout");
+    assertThat(node.membership().size().unknownReason())
+        .contains("statistics returned ERROR:9:timeout");
     assertThat(node.nodeId().unknownReason()).contains("node returned ERROR:9:timeout");
     assertThat(node.namespaces().unknownReason()).contains("namespaces returned ERROR:9:timeout");
   }

@@ -1,14 +1,5 @@
 package io.acko.adapters.aerospike.info;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
-import java.time.Duration;
-import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.adapters.testkit.aerospike.ClusterTiming;
 import io.acko.adapters.testkit.aerospike.ConnectionCounters;
@@ -19,6 +10,15 @@ import io.acko.adapters.testkit.aerospike.ServerLaunchSettings;
 import io.acko.adapters.testkit.aerospike.SharedClusterModel;
 import io.acko.adapters.testkit.aerospike.SimulatedServer;
 import io.acko.domain.observation.AerospikeEndpoint;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 /** Simulated Aerospike nodes that listen on TCP, by node ID. */
 final class WireServers implements ThreeNodeCluster {
@@ -50,7 +50,8 @@ final class WireServers implements ThreeNodeCluster {
   void start(String nodeId) throws IOException {
     InetSocketAddress address = Loopback.next();
     ServerLaunchSettings profile =
-        new ServerLaunchSettings(nodeId, ServerLaunchSettings.MEASURED_BUILD, address, "mesh", CONF);
+        new ServerLaunchSettings(
+            nodeId, ServerLaunchSettings.MEASURED_BUILD, address, "mesh", CONF);
     ConnectionCounters traffic = new ConnectionCounters();
     answers.put(nodeId, new ModelInfoResponder(fabric.join(profile), traffic));
     servers.put(nodeId, SimulatedServer.start(address, answers.get(nodeId), traffic));

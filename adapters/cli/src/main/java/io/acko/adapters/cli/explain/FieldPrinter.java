@@ -1,9 +1,9 @@
 package io.acko.adapters.cli.explain;
 
-import java.util.List;
 import io.acko.adapters.crd.schema.CrdField;
 import io.acko.adapters.crd.schema.SchemaFieldList;
 import io.acko.adapters.ui.text.TextWriter;
+import java.util.List;
 
 /** Prints the description of a CRD field. */
 final class FieldPrinter {

@@ -1,10 +1,10 @@
 package io.acko.adapters.cli.explain;
 
-import java.util.List;
 import io.acko.adapters.ui.text.SpellingSuggestions;
 import io.acko.adapters.ui.text.TextWriter;
 import io.acko.domain.admission.rules.RuleCatalog;
 import io.acko.domain.admission.rules.ValidationRule;
+import java.util.List;
 
 /** Prints the description of a validation rule. */
 final class RulePrinter {
@@ -26,7 +26,9 @@ final class RulePrinter {
   }
 
   static List<String> similar(String id) {
-    return SpellingSuggestions.closest(id, RuleCatalog.ALL.stream().map(ValidationRule::id).toList()).stream()
+    return SpellingSuggestions.closest(
+            id, RuleCatalog.ALL.stream().map(ValidationRule::id).toList())
+        .stream()
         .toList();
   }
 

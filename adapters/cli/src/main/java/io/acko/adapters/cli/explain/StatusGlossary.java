@@ -1,5 +1,8 @@
 package io.acko.adapters.cli.explain;
 
+import io.acko.domain.breaker.BreakerOpenCause;
+import io.acko.domain.disruption.SafetyCheck;
+import io.acko.domain.status.ConditionType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -10,9 +13,6 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import io.acko.domain.breaker.BreakerOpenCause;
-import io.acko.domain.disruption.SafetyCheck;
-import io.acko.domain.status.ConditionType;
 
 /** The descriptions of condition types, phases and reasons, loaded from properties files. */
 final class StatusGlossary {
@@ -33,7 +33,8 @@ final class StatusGlossary {
 
   /** Loads a file. {@code kind} applies to the terms that no enum defines. */
   private void read(String name, String kind) {
-    try (InputStream file = Objects.requireNonNull(StatusGlossary.class.getResourceAsStream(name))) {
+    try (InputStream file =
+        Objects.requireNonNull(StatusGlossary.class.getResourceAsStream(name))) {
       meanings.load(new InputStreamReader(file, StandardCharsets.UTF_8));
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);

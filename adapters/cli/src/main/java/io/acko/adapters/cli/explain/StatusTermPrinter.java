@@ -1,8 +1,8 @@
 package io.acko.adapters.cli.explain;
 
-import java.util.List;
 import io.acko.adapters.ui.text.SpellingSuggestions;
 import io.acko.adapters.ui.text.TextWriter;
+import java.util.List;
 
 /** Prints the description of a condition type, phase or reason. */
 final class StatusTermPrinter {
@@ -26,6 +26,8 @@ final class StatusTermPrinter {
   }
 
   static List<String> similar(String word) {
-    return SpellingSuggestions.closest(word, List.copyOf(new StatusGlossary().kinds().keySet())).stream().toList();
+    return SpellingSuggestions.closest(word, List.copyOf(new StatusGlossary().kinds().keySet()))
+        .stream()
+        .toList();
   }
 }

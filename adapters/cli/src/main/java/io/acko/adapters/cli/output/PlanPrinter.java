@@ -1,10 +1,5 @@
 package io.acko.adapters.cli.output;
 
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.CrdField;
 import io.acko.adapters.crd.schema.SchemaFieldList;
@@ -24,6 +19,11 @@ import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WaitReason;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Prints a change preview: the spec diff, the planned steps, the effect on pods and the risks. */
 public final class PlanPrinter {
@@ -62,7 +62,10 @@ public final class PlanPrinter {
   }
 
   private String seen() {
-    return preview.observed().map(PlanPrinter::seen).orElse("nothing: the cluster would be created");
+    return preview
+        .observed()
+        .map(PlanPrinter::seen)
+        .orElse("nothing: the cluster would be created");
   }
 
   private static String seen(ObservedCluster cluster) {
@@ -203,7 +206,10 @@ public final class PlanPrinter {
 
   private String applied(Manifest manifest) {
     Optional<JsonValue> there =
-        preview.observed().flatMap(cluster -> cluster.object(manifest.ref())).map(ObservedObject::body);
+        preview
+            .observed()
+            .flatMap(cluster -> cluster.object(manifest.ref()))
+            .map(ObservedObject::body);
     if (there.isEmpty()) {
       return "create " + manifest.ref();
     }
@@ -224,8 +230,7 @@ public final class PlanPrinter {
   }
 
   private boolean dangers(TextWriter writer, ChangeRisk.Type harm, String heading) {
-    List<ChangeRisk> found =
-        preview.risks().stream().filter(risk -> risk.type() == harm).toList();
+    List<ChangeRisk> found = preview.risks().stream().filter(risk -> risk.type() == harm).toList();
     if (!found.isEmpty()) {
       writer.blank();
       writer.line(heading);

@@ -60,7 +60,8 @@ final class PodImpactPrinter {
   private void change(TextWriter writer, ConfigChangeSet change) {
     for (ParameterChange one : change.changes()) {
       writer.item(
-          "  ", one.path() + ": " + difference(one) + ", " + label(one.impact()) + ": " + one.reason());
+          "  ",
+          one.path() + ": " + difference(one) + ", " + label(one.impact()) + ": " + one.reason());
     }
     if (change.changes().isEmpty()) {
       writer.line("  no effective change");

@@ -1,15 +1,9 @@
 package io.acko.adapters.cli.output;
 
-import io.acko.application.port.kubernetes.ClusterReader.Event;
-import io.acko.domain.status.Condition.Status;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.List;
-import java.util.stream.Stream;
 import io.acko.adapters.crd.mapping.StatusMapping;
 import io.acko.adapters.ui.text.RelativeTime;
 import io.acko.adapters.ui.text.TextWriter;
+import io.acko.application.port.kubernetes.ClusterReader.Event;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.ClosedState;
 import io.acko.domain.breaker.HalfOpenState;
@@ -19,11 +13,17 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.MigrationStatus;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PodRestart;
 import io.acko.domain.status.PodStatus;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Prints the status of one cluster for a terminal.
@@ -61,7 +61,10 @@ public final class StatusPrinter {
     status
         .condition(ConditionType.RECONCILING)
         .filter(condition -> condition.status() == Status.TRUE)
-        .ifPresent(c -> entry(out, "progress", c.message() + " (since " + age(c.lastTransitionTime()) + ")"));
+        .ifPresent(
+            c ->
+                entry(
+                    out, "progress", c.message() + " (since " + age(c.lastTransitionTime()) + ")"));
     if (!stored.isEmpty()) {
       entry(out, "aerospike", nodes() + status.migration().map(this::migration).orElse(""));
     }

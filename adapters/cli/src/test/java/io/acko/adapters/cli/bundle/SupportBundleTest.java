@@ -3,7 +3,20 @@ package io.acko.adapters.cli.bundle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.simulation.operator.OperatorProcess;
+import io.acko.adapters.simulation.scenario.demo.PlanSimulation;
+import io.acko.application.plan.PreviewResult;
 import io.acko.application.port.kubernetes.ClusterReader.Event;
+import io.acko.application.usecase.PlanCluster;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -21,19 +34,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
-import io.acko.adapters.crd.yaml.InvalidYamlException;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.adapters.simulation.operator.OperatorProcess;
-import io.acko.adapters.simulation.scenario.demo.PlanSimulation;
-import io.acko.application.plan.PreviewResult;
-import io.acko.application.usecase.PlanCluster;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.plan.ClusterEvent;
-import io.acko.domain.reconcile.Reconciler;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ClusterSpec;
 
 class SupportBundleTest {
   private static final ClusterKey KEY = new ClusterKey("data", "memory-3");
@@ -136,8 +136,7 @@ class SupportBundleTest {
         "annotations: {DB_PASS: hunter2, bypass: kept}",
         "annotations: {client-secret: hunter2, secret-key: hunter2, secretName: kept}"
       })
-  void redactsEverySecretFormatAndKeepsSurroundingText(String field)
-      throws InvalidYamlException {
+  void redactsEverySecretFormatAndKeepsSurroundingText(String field) throws InvalidYamlException {
     JsonObject object = YamlCodec.read("given", "spec: {" + field + "}").getFirst().object();
     SupportBundle bundle =
         new SupportBundle("1.2.3", KEY, NOON, object, new Reading.Unknown<>("not asked"), UNSEEN);

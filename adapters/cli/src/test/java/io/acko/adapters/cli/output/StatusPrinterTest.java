@@ -2,7 +2,13 @@ package io.acko.adapters.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.PrettyJson;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.port.kubernetes.ClusterReader.Event;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.ClusterEvent.Severity;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -15,12 +21,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import io.acko.adapters.crd.yaml.InvalidYamlException;
-import io.acko.adapters.crd.yaml.PrettyJson;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.adapters.ui.text.TextWriter;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.json.JsonObject;
 
 /** Compares the output with golden files. Regenerate them with {@code -Dpages.write=true}. */
 class StatusPrinterTest {

@@ -1,16 +1,16 @@
 package io.acko.adapters.crd.schema;
 
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.crd.yaml.InvalidYamlException;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 
 /** The OpenAPI schema of one CRD field. */
 record Schema(JsonObject node) {

@@ -115,7 +115,8 @@ class ClusterMappingTest {
       GenericKubernetesResource resource = new GenericKubernetesResource();
       JsonObject spec = new RandomStatusGenerator(seed).mapOf(names, 2);
       resource.setAdditionalProperty("spec", JsonConverter.toJava(spec));
-      resource.setAdditionalProperty("status", JsonConverter.toJava(new RandomStatusGenerator(seed).value(3)));
+      resource.setAdditionalProperty(
+          "status", JsonConverter.toJava(new RandomStatusGenerator(seed).value(3)));
       assertThat(ClusterMapping.read(resource).spec().document())
           .as("seed %d", seed)
           .isEqualTo(spec);

@@ -2,12 +2,6 @@ package io.acko.adapters.crd.mapping;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
 import io.acko.adapters.crd.SchemaFields;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.OpenState;
@@ -20,6 +14,12 @@ import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.OperationState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 
 class StatusMappingTest {
   private static final SortedMap<String, SortedMap<String, String>> SCHEMA =

@@ -40,7 +40,10 @@ class SchemaFieldListTest {
 
   @Test
   void findsTheEnclosingFreeFormField() {
-    assertThat(CLUSTER.enclosingFreeFormField("spec.aerospikeConfig.service.proto-fd-max").map(CrdField::path))
+    assertThat(
+            CLUSTER
+                .enclosingFreeFormField("spec.aerospikeConfig.service.proto-fd-max")
+                .map(CrdField::path))
         .contains("spec.aerospikeConfig");
     assertThat(CLUSTER.enclosingFreeFormField("spec.size")).isEmpty();
   }

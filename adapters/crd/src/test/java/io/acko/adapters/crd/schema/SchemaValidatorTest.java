@@ -2,15 +2,15 @@ package io.acko.adapters.crd.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.domain.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.crd.yaml.InvalidYamlException;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.domain.json.JsonObject;
 
 class SchemaValidatorTest {
 
@@ -83,8 +83,7 @@ class SchemaValidatorTest {
           spec: {unheardOf: 1}                    | remove it
           spec: {spec: {size: 1}}                 | move it to spec
           """)
-  void suggestsTheLocationOfAMisplacedField(String yaml, String fix)
-      throws InvalidYamlException {
+  void suggestsTheLocationOfAMisplacedField(String yaml, String fix) throws InvalidYamlException {
     assertThat(violations(yaml)).filteredOn(one -> !one.path().equals("spec")).hasSize(1);
     assertThat(violations(yaml).getFirst().fix()).isEqualTo(fix);
   }

@@ -222,7 +222,9 @@ class SpecFieldsTest {
     String values =
         switch (field.type()) {
           case "string" ->
-              field.allowedValues().isEmpty() ? "[a, 1s, \"22:00\"]" : field.allowedValues().toString();
+              field.allowedValues().isEmpty()
+                  ? "[a, 1s, \"22:00\"]"
+                  : field.allowedValues().toString();
           case "integer" -> "[3, 4]";
           case "boolean" -> "[true, false]";
           case "int-or-string" -> "[3, \"50%\"]";

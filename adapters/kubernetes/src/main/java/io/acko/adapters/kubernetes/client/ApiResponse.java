@@ -17,7 +17,8 @@ public sealed interface ApiResponse {
   }
 
   /** An error response from the API server or a proxy. */
-  record Rejected(int code, Optional<Duration> retryAfterHeader, JsonObject status) implements ApiResponse {
+  record Rejected(int code, Optional<Duration> retryAfterHeader, JsonObject status)
+      implements ApiResponse {
 
     public String reason() {
       return status.text("reason").orElse("");

@@ -1,8 +1,8 @@
 package io.acko.adapters.kubernetes.client;
 
 import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
-import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
 import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
+import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;

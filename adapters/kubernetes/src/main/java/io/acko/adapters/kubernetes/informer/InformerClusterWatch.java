@@ -57,7 +57,8 @@ public final class InformerClusterWatch implements ClusterWatch {
         .forEach(
             caches -> handlers.put(caches, new EnqueueOwnerHandler(caches, conversions, listener)));
     handlers.forEach(NamespaceInformers::start);
-    healthChecker.start(() -> handlers.forEach(NamespaceInformers::discoverOptionalKinds), this::sweep);
+    healthChecker.start(
+        () -> handlers.forEach(NamespaceInformers::discoverOptionalKinds), this::sweep);
   }
 
   /**

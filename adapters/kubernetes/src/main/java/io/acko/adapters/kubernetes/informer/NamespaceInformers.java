@@ -209,7 +209,8 @@ final class NamespaceInformers {
         .filter(entry -> served.isServed(entry.getKey()))
         .flatMap(
             entry ->
-                entry.getValue().staleObject().stream().map(name -> entry.getKey().kind() + " " + name))
+                entry.getValue().staleObject().stream()
+                    .map(name -> entry.getKey().kind() + " " + name))
         .findFirst();
   }
 

@@ -2,9 +2,9 @@ package io.acko.adapters.kubernetes.leader;
 
 import io.acko.adapters.kubernetes.client.KubernetesSettings.LeaseSettings;
 import io.acko.adapters.kubernetes.leader.LeaseStore.Absent;
-import io.acko.adapters.kubernetes.leader.LeaseStore.Result;
-import io.acko.adapters.kubernetes.leader.LeaseStore.Present;
 import io.acko.adapters.kubernetes.leader.LeaseStore.Conflict;
+import io.acko.adapters.kubernetes.leader.LeaseStore.Present;
+import io.acko.adapters.kubernetes.leader.LeaseStore.Result;
 import io.acko.adapters.kubernetes.leader.LeaseStore.Unknown;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;

@@ -1,12 +1,5 @@
 package io.acko.adapters.kubernetes.read;
 
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.application.port.kubernetes.ClusterReader;
@@ -16,6 +9,13 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads a cluster and its Events with one request each. */
 public final class KubernetesClusterReader implements ClusterReader {

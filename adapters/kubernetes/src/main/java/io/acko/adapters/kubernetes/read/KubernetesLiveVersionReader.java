@@ -2,8 +2,8 @@ package io.acko.adapters.kubernetes.read;
 
 import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
-import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
 import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
+import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.application.port.kubernetes.LiveVersionReader;
@@ -49,8 +49,7 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
             listed(
                 named(key, ObjectKind.POD),
                 pods -> withStatefulSets(key, seen, sets -> stored(key, cluster, sets, pods)));
-        case Rejected gone when gone.code() == NOT_FOUND ->
-            new Read(ObservedResourceVersions.NONE);
+        case Rejected gone when gone.code() == NOT_FOUND -> new Read(ObservedResourceVersions.NONE);
         case Rejected rejected -> failed(mapper.outcome(rejected));
         case NoResponse unanswered -> failed(mapper.outcome(unanswered));
       };

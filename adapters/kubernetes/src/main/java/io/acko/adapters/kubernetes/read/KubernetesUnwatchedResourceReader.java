@@ -1,16 +1,9 @@
 package io.acko.adapters.kubernetes.read;
 
-import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
-import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
-import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.concurrent.Semaphore;
 import io.acko.adapters.kubernetes.client.ApiPath;
+import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
+import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
+import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
 import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
@@ -25,6 +18,13 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Semaphore;
 
 /** Reads resources that have no informer directly from the API server. */
 public final class KubernetesUnwatchedResourceReader implements UnwatchedResourceReader {

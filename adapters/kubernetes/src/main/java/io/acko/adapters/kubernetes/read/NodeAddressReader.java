@@ -1,8 +1,5 @@
 package io.acko.adapters.kubernetes.read;
 
-import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.domain.failure.ReadResult;
@@ -10,6 +7,9 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.KubernetesNodeAddresses;
 import io.acko.domain.observation.ObservedPod;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Reads the Kubernetes nodes of pods that wait for an access address. Nodes are not listed or

@@ -2,17 +2,6 @@ package io.acko.adapters.kubernetes.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.ConfigBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.time.Duration;
-import java.time.Instant;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Test;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.RestClient;
@@ -24,10 +13,21 @@ import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.ClusterReader;
 import io.acko.application.port.kubernetes.ClusterReaderContract;
 import io.acko.application.port.kubernetes.EventRecorder;
-import io.acko.domain.failure.Reading;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.spec.ClusterKey;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 
 @WithControlPlane
 class KubernetesClusterReaderTest extends ClusterReaderContract {
@@ -82,7 +82,8 @@ class KubernetesClusterReaderTest extends ClusterReaderContract {
 
       assertThat(records.stored(new ClusterKey(world.namespace(), "any")))
           .isInstanceOfSatisfying(
-              Reading.Unknown.class, unknown -> assertThat(unknown.reason()).contains("unreachable"));
+              ReadResult.Unknown.class,
+              unknown -> assertThat(unknown.reason()).contains("unreachable"));
     }
   }
 }

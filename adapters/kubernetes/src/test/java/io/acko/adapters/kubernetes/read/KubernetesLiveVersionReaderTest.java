@@ -2,7 +2,25 @@ package io.acko.adapters.kubernetes.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.kubernetes.ApiContractEnvironment;
+import io.acko.adapters.kubernetes.StatefulSets;
+import io.acko.adapters.kubernetes.client.ApiPath;
+import io.acko.adapters.kubernetes.client.ApiResponse;
+import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
+import io.acko.adapters.kubernetes.client.RestClient;
+import io.acko.adapters.kubernetes.client.UncachedReader;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.application.port.ContractEnvironment;
+import io.acko.application.port.kubernetes.LiveVersionReader;
 import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
+import io.acko.application.port.kubernetes.LiveVersionReaderContract;
+import io.acko.domain.failure.FailureKind;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedResourceVersions;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectNames;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -17,24 +35,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import io.acko.adapters.kubernetes.ApiContractEnvironment;
-import io.acko.adapters.kubernetes.StatefulSets;
-import io.acko.adapters.kubernetes.client.ApiPath;
-import io.acko.adapters.kubernetes.client.ApiResponse;
-import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
-import io.acko.adapters.kubernetes.client.RestClient;
-import io.acko.adapters.kubernetes.client.UncachedReader;
-import io.acko.adapters.testkit.controlplane.ControlPlane;
-import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ContractEnvironment;
-import io.acko.application.port.kubernetes.LiveVersionReader;
-import io.acko.application.port.kubernetes.LiveVersionReaderContract;
-import io.acko.domain.failure.FailureKind;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.ObservedResourceVersions;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ObjectNames;
 
 @WithControlPlane
 class KubernetesLiveVersionReaderTest extends LiveVersionReaderContract {

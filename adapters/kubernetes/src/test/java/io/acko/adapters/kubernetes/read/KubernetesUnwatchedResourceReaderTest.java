@@ -2,10 +2,6 @@ package io.acko.adapters.kubernetes.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.util.TreeSet;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Test;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.UncachedReader;
@@ -17,6 +13,10 @@ import io.acko.application.port.kubernetes.UnwatchedResourceReaderContract;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.UnwatchedResourceQuery;
+import java.util.List;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 
 @WithControlPlane
 class KubernetesUnwatchedResourceReaderTest extends UnwatchedResourceReaderContract {

@@ -2,10 +2,6 @@ package io.acko.adapters.kubernetes.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Test;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
@@ -15,6 +11,10 @@ import io.acko.application.port.kubernetes.EventRecorder;
 import io.acko.application.port.kubernetes.EventRecorderContract;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.ClusterEvent;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 
 @WithControlPlane
 class KubernetesEventRecorderTest extends EventRecorderContract {

@@ -1,6 +1,5 @@
 package io.acko.adapters.kubernetes.write;
 
-import org.junit.jupiter.api.AutoClose;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
@@ -8,6 +7,7 @@ import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.StatusWriter;
 import io.acko.application.port.kubernetes.StatusWriterContract;
+import org.junit.jupiter.api.AutoClose;
 
 @WithControlPlane
 class KubernetesStatusWriterTest extends StatusWriterContract {

@@ -28,7 +28,8 @@ public final class LoggingListener implements ReconcileListener {
             .addKeyValue("reconcileID", UUID.randomUUID())
             .addKeyValue("mode", summary.mode())
             .addKeyValue("outcome", summary.outcome().text())
-            .addKeyValue("breaker", BreakerTransitions.name(BreakerTransitions.breakerAfter(report).state()))
+            .addKeyValue(
+                "breaker", BreakerTransitions.name(BreakerTransitions.breakerAfter(report).state()))
             .addKeyValue("durationMs", report.took().toMillis());
     if (!summary.steps().isEmpty()) {
       line = line.addKeyValue("steps", summary.steps());

@@ -1,20 +1,20 @@
 package io.acko.adapters.observability.metrics;
 
-import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
-import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.util.Locale;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import io.acko.adapters.observability.summary.BreakerTransitions;
 import io.acko.adapters.observability.summary.ReconcileSummary;
 import io.acko.application.port.runtime.ReconcileListener;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.domain.breaker.OpenState;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterPhase;
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Updates the Prometheus metrics after each reconcile. */
 public final class MetricsListener implements ReconcileListener {

@@ -29,7 +29,8 @@ public final class ProcessGauges {
         queue,
         now -> now.longest().toMillis() / MILLIS,
         Metric.CONTROLLER);
-    meters.gaugeWithCallback(Metric.LEADER, callback -> callback.call(leadership.isLeader() ? 1 : 0));
+    meters.gaugeWithCallback(
+        Metric.LEADER, callback -> callback.call(leadership.isLeader() ? 1 : 0));
     meters.gaugeWithCallback(
         Metric.RUNTIME_LEADER,
         callback -> callback.call(leadership.isLeader() ? 1 : 0, Metric.CONTROLLER));
@@ -52,6 +53,7 @@ public final class ProcessGauges {
       WorkQueueStats queue,
       ToDoubleFunction<QueueSnapshot> value,
       String... labels) {
-    meters.gaugeWithCallback(metric, callback -> callback.call(value.applyAsDouble(queue.snapshot()), labels));
+    meters.gaugeWithCallback(
+        metric, callback -> callback.call(value.applyAsDouble(queue.snapshot()), labels));
   }
 }

@@ -16,5 +16,6 @@ public interface WorkQueueStats {
    * @param overdue the longest wait of a due reconcile; zero if there is none
    * @param longest the elapsed time of the longest running reconcile; zero if there is none
    */
-  record QueueSnapshot(int clusters, int waiting, int running, Duration overdue, Duration longest) {}
+  record QueueSnapshot(
+      int clusters, int waiting, int running, Duration overdue, Duration longest) {}
 }

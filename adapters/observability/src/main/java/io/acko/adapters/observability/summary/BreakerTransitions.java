@@ -1,8 +1,6 @@
 package io.acko.adapters.observability.summary;
 
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
-import java.util.ArrayList;
-import java.util.List;
 import io.acko.domain.breaker.BreakerCloseCause;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerEvent;
@@ -14,6 +12,8 @@ import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.status.ClusterStatus;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The circuit breaker's state transitions during one reconcile. */
 public final class BreakerTransitions {
@@ -39,12 +39,15 @@ public final class BreakerTransitions {
             || report.statusOutcome().filter(StepOutcome.Conflict.class::isInstance).isPresent();
     List<Transition> legs = new ArrayList<>();
     if (!notStored) {
-      report.decision().ifPresent(decision -> collect(decision, breakerAfter(report).state(), legs));
+      report
+          .decision()
+          .ifPresent(decision -> collect(decision, breakerAfter(report).state(), legs));
     }
     return legs;
   }
 
-  private static void collect(ReconcileDecision decision, CircuitBreakerState end, List<Transition> legs) {
+  private static void collect(
+      ReconcileDecision decision, CircuitBreakerState end, List<Transition> legs) {
     CircuitBreakerState begin = decision.observed().resource().status().breaker().state();
     CircuitBreakerState permitted = decision.breaker().state();
     if (!name(begin).equals(name(permitted))) {

@@ -21,9 +21,6 @@ import java.util.stream.Stream;
 public record ReconcileSummary(
     String mode, ReconcileOutcome outcome, Optional<Failure> failure, List<String> steps) {
 
-  /** The prefix of a report's remark after an unexpected exception. */
-  private static final String INTERNAL_ERROR = "mistake in the operator";
-
   public ReconcileSummary {
     steps = List.copyOf(steps);
   }
@@ -50,7 +47,7 @@ public record ReconcileSummary(
   }
 
   private static Optional<Failure> failureOf(ReconcileReport report) {
-    if (report.remark().startsWith(INTERNAL_ERROR)) {
+    if (report.isInternalError()) {
       return Optional.of(new Failure.Unexpected(report.remark()));
     }
     return report

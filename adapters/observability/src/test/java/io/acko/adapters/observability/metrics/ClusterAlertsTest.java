@@ -63,7 +63,8 @@ class ClusterAlertsTest {
 
     static Targets stable() {
       return new Targets(
-          new ScrapeRecording(), IntStream.range(0, 3).mapToObj(ClusterAlertsTest::exporter).toList());
+          new ScrapeRecording(),
+          IntStream.range(0, 3).mapToObj(ClusterAlertsTest::exporter).toList());
     }
 
     ScrapeRecording first() {

@@ -215,7 +215,8 @@ class OperatorAlertsTest {
   @Tag("F142")
   @Tag("F149")
   void normalOperationFiresNoAlert(String what) throws IOException, InterruptedException {
-    assertThat(engine.evaluate(RULES, HARMLESS.get(what).apply(new ScrapeRecording()).lasting(LONG)))
+    assertThat(
+            engine.evaluate(RULES, HARMLESS.get(what).apply(new ScrapeRecording()).lasting(LONG)))
         .as(what)
         .isEmpty();
   }

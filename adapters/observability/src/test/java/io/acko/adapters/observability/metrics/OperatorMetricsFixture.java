@@ -28,7 +28,10 @@ final class OperatorMetricsFixture {
 
   OperatorMetricsFixture() {
     ProcessGauges.register(
-        registry, () -> new QueueSnapshot(1, 0, 0, Duration.ZERO, Duration.ZERO), () -> true, "1.0.0");
+        registry,
+        () -> new QueueSnapshot(1, 0, 0, Duration.ZERO, Duration.ZERO),
+        () -> true,
+        "1.0.0");
     WatchGauges.register(registry, () -> new TreeMap<>(Map.of("Pod", Duration.ofSeconds(20))));
     RequestCounters.register(
         registry,

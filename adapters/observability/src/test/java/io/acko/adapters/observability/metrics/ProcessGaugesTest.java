@@ -18,7 +18,8 @@ class ProcessGaugesTest {
   @Test
   void exportsQueueLeaderVersionAndJvmMetrics() throws IOException {
     AtomicBoolean leads = new AtomicBoolean();
-    QueueSnapshot state = new QueueSnapshot(9, 4, 2, Duration.ofMillis(1500), Duration.ofSeconds(61));
+    QueueSnapshot state =
+        new QueueSnapshot(9, 4, 2, Duration.ofMillis(1500), Duration.ofSeconds(61));
     ProcessGauges.register(registry, () -> state, leads::get, "1.2.3");
     assertThat(scrape())
         .contains("acko_queue_clusters 9.0")

@@ -119,7 +119,8 @@ class TracingListenerTest {
   })
   void exporterOrEndpointEnablesTracing(String variable, String value, boolean enabled) {
     assertThat(TracingConfig.isEnabled(Map.of(variable, value))).isEqualTo(enabled);
-    assertThat(TracingConfig.isEnabled(Map.of(variable, value, "OTEL_SDK_DISABLED", "true"))).isFalse();
+    assertThat(TracingConfig.isEnabled(Map.of(variable, value, "OTEL_SDK_DISABLED", "true")))
+        .isFalse();
   }
 
   private static long millis(long count) {

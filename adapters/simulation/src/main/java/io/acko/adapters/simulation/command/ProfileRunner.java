@@ -1,12 +1,5 @@
 package io.acko.adapters.simulation.command;
 
-import java.io.PrintWriter;
-import java.time.Duration;
-import java.time.LocalDate;
-import java.time.ZoneId;
-import java.util.Optional;
-import java.util.function.Supplier;
-import java.util.function.ToIntFunction;
 import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.scenario.CounterfactualRun;
 import io.acko.adapters.simulation.scenario.Scenario;
@@ -19,6 +12,13 @@ import io.acko.adapters.simulation.scenario.shrink.ShrinkResult;
 import io.acko.adapters.simulation.scenario.shrink.Shrinker;
 import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 import io.acko.adapters.simulation.scenario.timeline.SeedReplay;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 
 /** Runs {@code acko simulate --profile}: replays one seed, runs a range, or shrinks a failure. */
 final class ProfileRunner {
@@ -57,7 +57,8 @@ final class ProfileRunner {
     SeedReplay replay = new SeedReplay(scenario);
     int code = presenter.applyAsInt(replay.recording(title));
     out.println();
-    out.println(replay.outcome().firedChoices().size() + " random choices, in chronological order:");
+    out.println(
+        replay.outcome().firedChoices().size() + " random choices, in chronological order:");
     ShrinkReport.lines(replay.outcome()).forEach(out::println);
     CounterfactualRun.of(replay.outcome(), scenario)
         .map(CounterfactualRun::text)

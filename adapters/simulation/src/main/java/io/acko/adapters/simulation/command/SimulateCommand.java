@@ -1,5 +1,16 @@
 package io.acko.adapters.simulation.command;
 
+import io.acko.adapters.simulation.operator.OperatorWiring;
+import io.acko.adapters.simulation.report.SimulationReport;
+import io.acko.adapters.simulation.report.SimulationSummary;
+import io.acko.adapters.simulation.report.TerminalTimeline;
+import io.acko.adapters.simulation.scenario.Scenario;
+import io.acko.adapters.simulation.scenario.demo.DemoScenario;
+import io.acko.adapters.simulation.scenario.script.Script;
+import io.acko.adapters.simulation.scenario.script.ScriptRunner;
+import io.acko.adapters.simulation.scenario.timeline.RunRecording;
+import io.acko.adapters.ui.file.OutputFile;
+import io.acko.adapters.ui.file.UsageException;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,17 +28,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import io.acko.adapters.simulation.operator.OperatorWiring;
-import io.acko.adapters.simulation.report.SimulationReport;
-import io.acko.adapters.simulation.report.SimulationSummary;
-import io.acko.adapters.simulation.report.TerminalTimeline;
-import io.acko.adapters.simulation.scenario.Scenario;
-import io.acko.adapters.simulation.scenario.demo.DemoScenario;
-import io.acko.adapters.simulation.scenario.script.Script;
-import io.acko.adapters.simulation.scenario.script.ScriptRunner;
-import io.acko.adapters.simulation.scenario.timeline.RunRecording;
-import io.acko.adapters.ui.file.OutputFile;
-import io.acko.adapters.ui.file.UsageException;
 
 /** Runs the operator against the simulator and prints a timeline. */
 @Command(

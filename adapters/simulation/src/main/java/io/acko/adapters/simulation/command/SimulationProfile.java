@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.command;
 
-import java.util.Locale;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.seedrun.ProfileMix;
+import java.util.Locale;
 
 /** The values of {@code acko simulate --profile}. */
 public enum SimulationProfile {

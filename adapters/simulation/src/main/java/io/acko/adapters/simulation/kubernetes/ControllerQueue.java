@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.kubernetes;
 
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import java.time.Duration;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.SimulationEngine;
 
 /** A controller's work queue, with deduplication and a random delay. */
 final class ControllerQueue<T extends Comparable<T>> {
@@ -14,7 +14,8 @@ final class ControllerQueue<T extends Comparable<T>> {
   private final Consumer<T> handler;
   private final TreeSet<T> waiting = new TreeSet<>();
 
-  ControllerQueue(SimulationEngine world, String controller, Duration longestWait, Consumer<T> handler) {
+  ControllerQueue(
+      SimulationEngine world, String controller, Duration longestWait, Consumer<T> handler) {
     this.world = world;
     this.random = world.seed().stream(controller);
     this.longestWait = longestWait;

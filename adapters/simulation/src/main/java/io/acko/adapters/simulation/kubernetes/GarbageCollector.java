@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.kubernetes;
 
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.domain.spec.Uid;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import io.acko.adapters.simulation.engine.SimulationEngine;
-import io.acko.domain.spec.Uid;
 
 /** Deletes objects whose owner is gone, matching by UID. */
 final class GarbageCollector implements StoreChange.Listener {

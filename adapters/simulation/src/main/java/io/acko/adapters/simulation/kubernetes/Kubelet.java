@@ -1,15 +1,15 @@
 package io.acko.adapters.simulation.kubernetes;
 
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.SimulationEngine;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.spec.ObjectNames;
 
 /** Simulates the kubelet: starts, probes and terminates the containers of pods. */
 final class Kubelet implements StoreChange.Listener {

@@ -1,7 +1,11 @@
 package io.acko.adapters.simulation.kubernetes;
 
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.WriteResponse.Accepted;
 import io.acko.adapters.simulation.kubernetes.WriteResponse.Rejected;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.Uid;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -11,10 +15,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.SimulationEngine;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.spec.Uid;
 
 /** The simulated API server and etcd, with one resourceVersion counter for all objects. */
 public final class ObjectStore {

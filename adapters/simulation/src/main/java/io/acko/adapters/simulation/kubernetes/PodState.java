@@ -115,7 +115,17 @@ public record PodState(
     Optional<Instant> since =
         all ? Optional.empty() : Optional.of(notReadySince.filter(_ -> !ready).orElse(now));
     return new PodState(
-        node, address, running, succeeds, gateOpen, all, since, waitingReason, lastTermination, nodeUnreachable, volumesInitialized,
+        node,
+        address,
+        running,
+        succeeds,
+        gateOpen,
+        all,
+        since,
+        waitingReason,
+        lastTermination,
+        nodeUnreachable,
+        volumesInitialized,
         configFiles);
   }
 

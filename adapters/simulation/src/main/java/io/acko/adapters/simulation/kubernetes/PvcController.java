@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /** Binds and resizes PVCs after a delay, and protects PVCs in use from deletion. */
 final class PvcController implements StoreChange.Listener {

@@ -1,5 +1,7 @@
 package io.acko.adapters.simulation.kubernetes;
 
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.domain.json.JsonObject;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -7,8 +9,6 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import io.acko.adapters.simulation.engine.SimulationEngine;
-import io.acko.domain.json.JsonObject;
 
 /** Binds pods to the least loaded eligible Kubernetes node once their PVCs are bound. */
 final class Scheduler implements StoreChange.Listener {

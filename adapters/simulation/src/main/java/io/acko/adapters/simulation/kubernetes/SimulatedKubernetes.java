@@ -1,11 +1,11 @@
 package io.acko.adapters.simulation.kubernetes;
 
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
-import io.acko.adapters.simulation.engine.SimulationEngine;
 
 /** A simulated Kubernetes cluster: API server, watches, controllers, scheduler and kubelet. */
 public final class SimulatedKubernetes {

@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.kubernetes;
 
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import io.acko.adapters.simulation.engine.SimulationEngine;
 
 /** Syncs a StatefulSet shortly after it, one of its pods or a PVC changes. */
 final class StatefulSetController implements StoreChange.Listener {

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.kubernetes;
 
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -7,7 +8,6 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.TreeMap;
-import io.acko.adapters.simulation.engine.SimulationEngine;
 
 /**
  * The recent changes that etcd retains until compaction, used to resume watches and to serve stale

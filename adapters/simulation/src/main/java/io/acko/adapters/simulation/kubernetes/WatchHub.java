@@ -1,5 +1,7 @@
 package io.acko.adapters.simulation.kubernetes;
 
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -7,8 +9,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.SimulationEngine;
 
 /**
  * Delivers changes to watchers with random delays.

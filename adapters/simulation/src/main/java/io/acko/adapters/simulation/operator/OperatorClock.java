@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.operator;
 
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.application.port.runtime.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import io.acko.adapters.simulation.engine.SimulationEngine;
-import io.acko.application.port.runtime.TimeSource;
 
 /** The operator's clock, which can be skewed or stopped. */
 public final class OperatorClock implements TimeSource {

@@ -1,16 +1,10 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.application.port.runtime.ReconcileExecutor;
 import io.acko.application.port.runtime.ReconcileListener;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.queue.ReconcileLoop;
 import io.acko.application.reconcile.PortRequest;
 import io.acko.application.reconcile.PortResponse;
@@ -19,6 +13,12 @@ import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.reconcile.Reconciler;
 import io.acko.domain.spec.ClusterKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * One operator process. Runs the real reconcile loop with each port request as a separate event, so
@@ -132,7 +132,8 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
       return;
     }
     operator.injectedBug().extraRequests(call).forEach(other -> perform(key, other));
-    Runnable deliver = () -> deliver(key, pass, call, operator.injectedBug().onResponse(call, response));
+    Runnable deliver =
+        () -> deliver(key, pass, call, operator.injectedBug().onResponse(call, response));
     Duration wait = queued(call);
     if (wait.isZero()) {
       later(deliver);
@@ -218,7 +219,10 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
 
   private static boolean isWrite(PortRequest call) {
     return switch (call) {
-      case PortRequest.Write _, PortRequest.SendCommands _, PortRequest.UpdateStatus _, PortRequest.RecordEvent _ ->
+      case PortRequest.Write _,
+          PortRequest.SendCommands _,
+          PortRequest.UpdateStatus _,
+          PortRequest.RecordEvent _ ->
           true;
       case PortRequest.Observe _, PortRequest.ReadNodes _, PortRequest.ReadConfig _ -> false;
       case PortRequest.DryRunApply _, PortRequest.VerifyVersions _, PortRequest.Finish _ -> false;
@@ -238,7 +242,8 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
               + status.failedReconcileCount();
 
       case PortRequest.DryRunApply(var _, var steps) -> steps.size() + " objects";
-      case PortRequest.Observe _, PortRequest.ReadNodes _, PortRequest.ReadConfig _ -> key.toString();
+      case PortRequest.Observe _, PortRequest.ReadNodes _, PortRequest.ReadConfig _ ->
+          key.toString();
       case PortRequest.VerifyVersions _, PortRequest.Finish _ -> key.toString();
     };
   }

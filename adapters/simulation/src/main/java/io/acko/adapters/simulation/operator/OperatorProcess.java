@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.operator;
 
-import java.util.function.Consumer;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Informers;
@@ -25,6 +24,7 @@ import io.acko.application.port.runtime.TimeSource;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
+import java.util.function.Consumer;
 
 /** The simulated ports of one operator process. Its caches start empty. */
 public final class OperatorProcess implements KubernetesPorts {

@@ -59,7 +59,11 @@ final class StoreResourceWriter implements ResourceWriter {
           ifNotFound(WriteResponseMapper.of(annotate(key, annotate)), superseded(key));
       case Step.SetReadinessGate setGate ->
           ifNotFound(WriteResponseMapper.of(setGate(key, setGate)), superseded(key));
-      case Step.RestartPod(var _, WritePrecondition precondition, var _, Step.RemovalMethod method) ->
+      case Step.RestartPod(
+              var _,
+              WritePrecondition precondition,
+              var _,
+              Step.RemovalMethod method) ->
           ifNotFound(disrupt(key, precondition, method), superseded(key));
     };
   }
@@ -167,7 +171,8 @@ final class StoreResourceWriter implements ResourceWriter {
         metadata.with("annotations", metadata.map("annotations").with(name, JsonValue.of(value))));
   }
 
-  private StepOutcome disrupt(ObjectKey key, WritePrecondition precondition, Step.RemovalMethod method) {
+  private StepOutcome disrupt(
+      ObjectKey key, WritePrecondition precondition, Step.RemovalMethod method) {
     return switch (method) {
       case EVICT -> deferIfProtected(evict(key, precondition));
       case DELETE -> WriteResponseMapper.of(delete(key, precondition));

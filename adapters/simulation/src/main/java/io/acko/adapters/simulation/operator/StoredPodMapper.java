@@ -84,7 +84,9 @@ final class StoredPodMapper {
     if (state.running()) {
       return state.containersReady() ? ServerContainerState.READY : ServerContainerState.RUNNING;
     }
-    return state.waitingReason().isEmpty() ? ServerContainerState.ABSENT : ServerContainerState.ENDED;
+    return state.waitingReason().isEmpty()
+        ? ServerContainerState.ABSENT
+        : ServerContainerState.ENDED;
   }
 
   private static JsonObject server(StoredObject pod) {

@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.ForceRetryAnnotation;
@@ -25,7 +25,10 @@ public final class BreakerExitOracle implements Oracle {
   private final ReconcileObservations views;
 
   public BreakerExitOracle(
-      SimulationEngine world, ObjectStore store, ReconcileObservations views, OracleViolations violations) {
+      SimulationEngine world,
+      ObjectStore store,
+      ReconcileObservations views,
+      OracleViolations violations) {
     this.world = world;
     this.store = store;
     this.views = views;
@@ -55,7 +58,8 @@ public final class BreakerExitOracle implements Oracle {
         .result()
         .flatMap(settlement -> settlement.status())
         .map(ClusterStatus::breaker)
-        .filter(after -> after.state() instanceof OpenState && after.openCount() <= before.openCount())
+        .filter(
+            after -> after.state() instanceof OpenState && after.openCount() <= before.openCount())
         .ifPresent(
             _ -> violations.report(this, "the breaker stayed open despite an exit condition"));
   }

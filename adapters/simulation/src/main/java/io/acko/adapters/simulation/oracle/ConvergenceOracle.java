@@ -1,11 +1,11 @@
 package io.acko.adapters.simulation.oracle;
 
-import java.time.Duration;
-import java.util.Optional;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import java.time.Duration;
+import java.util.Optional;
 
 /** Checks that the cluster reaches and keeps the desired state once faults and edits stop. */
 public final class ConvergenceOracle implements Oracle {

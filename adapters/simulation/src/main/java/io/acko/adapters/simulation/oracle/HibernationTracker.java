@@ -23,7 +23,8 @@ final class HibernationTracker {
     if (change.isOf(Kinds.CLUSTER)) {
       requested = LifecycleSettings.in(change.after().spec()).isHibernated();
       isAllowed =
-          (isAllowed || requested) && change.after().clusterStatus().operatorState().hibernation().isPresent();
+          (isAllowed || requested)
+              && change.after().clusterStatus().operatorState().hibernation().isPresent();
     } else if (isAllowed
         && !requested
         && change.isOf(Kinds.STATEFUL_SET)

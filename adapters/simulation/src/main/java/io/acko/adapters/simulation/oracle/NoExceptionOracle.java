@@ -13,9 +13,8 @@ public final class NoExceptionOracle implements Oracle {
 
   @Override
   public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
-    String remark = end.finish().report().remark();
-    if (remark.startsWith("mistake")) {
-      violations.report(this, key + ": " + remark);
+    if (end.finish().report().isInternalError()) {
+      violations.report(this, key + ": " + end.finish().report().remark());
     }
   }
 }

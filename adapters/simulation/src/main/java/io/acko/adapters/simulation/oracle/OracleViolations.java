@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.oracle;
 
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import java.util.ArrayList;
 import java.util.List;
-import io.acko.adapters.simulation.engine.SimulationEngine;
 
 /**
  * Collects the violations of one run. Keeps a few per oracle, so that one cannot hide the others.

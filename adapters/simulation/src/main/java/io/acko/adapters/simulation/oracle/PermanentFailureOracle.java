@@ -1,7 +1,5 @@
 package io.acko.adapters.simulation.oracle;
 
-import java.util.Map;
-import java.util.TreeMap;
 import io.acko.adapters.simulation.operator.OperatorClock;
 import io.acko.application.reconcile.PortRequest;
 import io.acko.application.reconcile.PortResponse;
@@ -15,6 +13,8 @@ import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Checks that an invalid spec opens the breaker on the first attempt, and that an open breaker
@@ -133,7 +133,10 @@ public final class PermanentFailureOracle implements Oracle {
           PortRequest.ReadNodes _ ->
           true;
       case PortRequest.ReadConfig _, PortRequest.VerifyVersions _ -> true;
-      case PortRequest.Observe _, PortRequest.RecordEvent _, PortRequest.UpdateStatus _, PortRequest.Finish _ ->
+      case PortRequest.Observe _,
+          PortRequest.RecordEvent _,
+          PortRequest.UpdateStatus _,
+          PortRequest.Finish _ ->
           false;
     };
   }

@@ -1,12 +1,5 @@
 package io.acko.adapters.simulation.oracle;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import io.acko.adapters.simulation.operator.OperatorListener;
 import io.acko.application.reconcile.PortRequest;
 import io.acko.application.reconcile.PortResponse;
@@ -16,6 +9,13 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Stores the state that each running reconcile observed. Register it before the oracles that use
@@ -80,7 +80,8 @@ public final class ReconcileObservations implements OperatorListener {
 
   private boolean isOfAFormerBuild(ClusterResource resource) {
     return formerBuilds.stream()
-        .map(build -> ReconcileInputHash.of(resource.uid().text(), resource.generation(), "", build))
+        .map(
+            build -> ReconcileInputHash.of(resource.uid().text(), resource.generation(), "", build))
         .anyMatch(resource.status().breaker().input()::equals);
   }
 }

@@ -157,7 +157,10 @@ public final class StatusAccuracyOracle implements Oracle {
 
   private static boolean areOneCluster(Collection<Reading<AerospikeNodeInfo>> servers, int size) {
     return servers.stream().allMatch(one -> one.flatMap(node -> node.membership().size()).is(size))
-        && servers.stream().map(one -> one.flatMap(node -> node.membership().key())).distinct().count()
+        && servers.stream()
+                .map(one -> one.flatMap(node -> node.membership().key()))
+                .distinct()
+                .count()
             == 1;
   }
 }

@@ -1,17 +1,11 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
-import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.operator.OperatorClock;
+import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.reconcile.PortRequest;
 import io.acko.application.reconcile.PortResponse;
 import io.acko.application.reconcile.ReconcileRunResult;
@@ -28,6 +22,12 @@ import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.CircuitBreakerOverrides;
 import io.acko.domain.spec.ClusterKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Checks that transient failures back off exponentially (by default from 1 s to 5 min, with 10%
@@ -69,7 +69,8 @@ public final class TransientFailureOracle implements Oracle {
 
   @Override
   public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
-    boolean stepFailed = isStep(call) && response instanceof PortResponse.Executed(StepOutcome.Failed _);
+    boolean stepFailed =
+        isStep(call) && response instanceof PortResponse.Executed(StepOutcome.Failed _);
     if (stepFailed || response instanceof PortResponse.VersionsRead(Failed _)) {
       failing.add(key);
     }
@@ -78,7 +79,10 @@ public final class TransientFailureOracle implements Oracle {
   private static boolean isStep(PortRequest call) {
     return switch (call) {
       case PortRequest.Write _, PortRequest.SendCommands _ -> true;
-      case PortRequest.Observe _, PortRequest.ReadNodes _, PortRequest.UpdateStatus _, PortRequest.RecordEvent _ ->
+      case PortRequest.Observe _,
+          PortRequest.ReadNodes _,
+          PortRequest.UpdateStatus _,
+          PortRequest.RecordEvent _ ->
           false;
       case PortRequest.ReadConfig _,
           PortRequest.DryRunApply _,

@@ -3,7 +3,9 @@ package io.acko.adapters.simulation.report;
 import com.samskivert.mustache.Escapers;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.Template;
+import io.acko.adapters.simulation.scenario.timeline.EventLog;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
+import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -15,8 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import io.acko.adapters.simulation.scenario.timeline.EventLog;
-import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 
 /** Renders a simulation run as one self-contained HTML file that is also well-formed XML. */
 public final class SimulationReport {

@@ -1,14 +1,14 @@
 package io.acko.adapters.simulation.report;
 
+import io.acko.adapters.simulation.scenario.timeline.ClusterSample;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
+import io.acko.adapters.simulation.scenario.timeline.PodInterval;
+import io.acko.adapters.simulation.scenario.timeline.PodTimeline;
+import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
-import io.acko.adapters.simulation.scenario.timeline.ClusterSample;
-import io.acko.adapters.simulation.scenario.timeline.PodInterval;
-import io.acko.adapters.simulation.scenario.timeline.PodTimeline;
-import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 
 /**
  * The key figures and the result of a simulation run.

@@ -1,11 +1,11 @@
 package io.acko.adapters.simulation.report;
 
+import io.acko.adapters.simulation.scenario.timeline.EventLog;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import io.acko.adapters.simulation.scenario.timeline.EventLog;
 
 /** A time interval during which a value did not change. */
 record Span(Duration from, Duration to, String value) {

@@ -1,14 +1,14 @@
 package io.acko.adapters.simulation.report;
 
+import io.acko.adapters.simulation.scenario.timeline.ClusterSample;
+import io.acko.adapters.simulation.scenario.timeline.EventLog;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
+import io.acko.adapters.simulation.scenario.timeline.RunRecording;
+import io.acko.adapters.ui.text.TextWriter;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import io.acko.adapters.simulation.scenario.timeline.ClusterSample;
-import io.acko.adapters.simulation.scenario.timeline.EventLog;
-import io.acko.adapters.simulation.scenario.timeline.RunRecording;
-import io.acko.adapters.ui.text.TextWriter;
 
 /** Prints one line for each timeline entry: its time, the state of the cluster and its text. */
 public final class TerminalTimeline {

@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.report;
 
+import io.acko.adapters.simulation.scenario.timeline.EventLog;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import io.acko.adapters.simulation.scenario.timeline.EventLog;
 
 /**
  * Maps times to x coordinates from 0 to {@value #WIDTH}. The scale is linear, except that long idle

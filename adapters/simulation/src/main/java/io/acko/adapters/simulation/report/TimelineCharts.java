@@ -1,6 +1,12 @@
 package io.acko.adapters.simulation.report;
 
+import io.acko.adapters.simulation.scenario.timeline.ClusterSample;
+import io.acko.adapters.simulation.scenario.timeline.ClusterTimeline;
+import io.acko.adapters.simulation.scenario.timeline.EventLog;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
+import io.acko.adapters.simulation.scenario.timeline.PodInterval;
+import io.acko.adapters.simulation.scenario.timeline.PodTimeline;
+import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,12 +15,6 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
-import io.acko.adapters.simulation.scenario.timeline.ClusterSample;
-import io.acko.adapters.simulation.scenario.timeline.ClusterTimeline;
-import io.acko.adapters.simulation.scenario.timeline.EventLog;
-import io.acko.adapters.simulation.scenario.timeline.PodInterval;
-import io.acko.adapters.simulation.scenario.timeline.PodTimeline;
-import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 
 /**
  * Computes the geometry of the report's charts. All charts share one time axis and use SVG

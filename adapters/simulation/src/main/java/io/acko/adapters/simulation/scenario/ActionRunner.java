@@ -1,17 +1,17 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.engine.decision.FaultScheduler.PlannedAction;
-import java.time.Duration;
-import java.util.List;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.engine.decision.FaultScheduler;
+import io.acko.adapters.simulation.engine.decision.FaultScheduler.PlannedAction;
 import io.acko.adapters.simulation.engine.decision.ScheduledAction;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.domain.spec.ObjectKind;
+import java.time.Duration;
+import java.util.List;
 
 /** Schedules and executes random {@link ScenarioAction}s. */
 final class ActionRunner {

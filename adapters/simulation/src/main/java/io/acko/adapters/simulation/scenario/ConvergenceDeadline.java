@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.scenario;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
 import io.acko.domain.breaker.CircuitBreakerState;
 import io.acko.domain.breaker.ClosedState;
 import io.acko.domain.breaker.HalfOpenState;
 import io.acko.domain.breaker.OpenState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The maximum time to reach the desired state after faults stop: the breaker's remaining delay,

@@ -1,16 +1,16 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.scenario.EnvironmentFaults.FaultType;
-import java.time.Duration;
-import java.util.EnumSet;
-import java.util.Optional;
-import java.util.Set;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.engine.decision.FaultScheduler;
 import io.acko.adapters.simulation.kubernetes.PodBehavior;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.scenario.EnvironmentFaults.FaultType;
 import io.acko.domain.status.ClusterPhase;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Random spec changes and single-node failures under continuous writes, with at least two replicas.
@@ -79,7 +79,8 @@ final class DurabilityWorkload {
     environmentFaults.end();
     env.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
     env.operator().start();
-    world.runUntil(() -> podFaults.haveTakenEffect() && environmentFaults.haveTakenEffect(), LENGTH);
+    world.runUntil(
+        () -> podFaults.haveTakenEffect() && environmentFaults.haveTakenEffect(), LENGTH);
   }
 
   private void chooseSpec() {
@@ -87,7 +88,8 @@ final class DurabilityWorkload {
         .spec()
         .size(scheduler.number("cluster", "size", 2 + random.nextInt(MAX_PODS - 1), 2))
         .racks(
-            scheduler.number("cluster", "racks", random.happens(0.5) ? 0 : 1 + random.nextInt(3), 0))
+            scheduler.number(
+                "cluster", "racks", random.happens(0.5) ? 0 : 1 + random.nextInt(3), 0))
         .pvcs(scheduler.flag("cluster", "pvcs", random.happens(0.4)))
         .dynamicConfig(scheduler.flag("cluster", "dynamic config", random.happens(0.5)))
         .podManagement(

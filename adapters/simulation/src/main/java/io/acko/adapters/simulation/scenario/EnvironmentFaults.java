@@ -1,9 +1,5 @@
 package io.acko.adapters.simulation.scenario;
 
-import java.time.Duration;
-import java.util.Collection;
-import java.util.List;
-import java.util.Locale;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.SimulationEngine;
@@ -15,6 +11,10 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WatchHub;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.domain.spec.ObjectKind;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
 
 /**
  * Injects random faults into watches, the operator's process, clock and network, and Kubernetes

@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.scenario;
 
-import java.util.List;
 import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
@@ -28,6 +27,7 @@ import io.acko.adapters.simulation.oracle.RuntimeConfigOracle;
 import io.acko.adapters.simulation.oracle.StatusAccuracyOracle;
 import io.acko.adapters.simulation.oracle.TransientFailureOracle;
 import io.acko.adapters.simulation.oracle.WriteBudgetOracle;
+import java.util.List;
 
 /** Creates the oracles of a run and registers them as listeners. */
 final class OracleSet {
@@ -84,7 +84,8 @@ final class OracleSet {
   }
 
   void requireRuntimeConfig(SimulationEnvironment env) {
-    new RuntimeConfigOracle(env.kubernetes().store(), env.aerospike(), violations).requireDesiredConfig();
+    new RuntimeConfigOracle(env.kubernetes().store(), env.aerospike(), violations)
+        .requireDesiredConfig();
   }
 
   /** Adds the oracles for a client workload. */

@@ -1,13 +1,8 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.engine.decision.FaultScheduler.PlannedAction;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.engine.decision.FaultScheduler.PlannedAction;
 import io.acko.adapters.simulation.engine.decision.ScheduledAction;
 import io.acko.adapters.simulation.kubernetes.EvictionApi;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -18,6 +13,11 @@ import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ObjectKind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Injects random pod and Kubernetes node failures, one at a time and only into a stable cluster

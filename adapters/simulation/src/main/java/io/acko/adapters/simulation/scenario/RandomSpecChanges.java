@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.engine.decision.FaultScheduler.PlannedAction;
-import java.time.Duration;
-import java.util.List;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.engine.decision.FaultScheduler.PlannedAction;
 import io.acko.adapters.simulation.engine.decision.ScheduledAction;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import java.time.Duration;
+import java.util.List;
 
 /** Random spec changes to a cluster that holds data. */
 final class RandomSpecChanges {
@@ -85,7 +85,8 @@ final class RandomSpecChanges {
       case CHANGE_LABELS -> specBuilder.label("team", "t" + turns);
       case CHANGE_CONFIG -> specBuilder.protoFdMax(15_000 + turns);
       // Never 1, which has no durability guarantee.
-      case CHANGE_REPLICATION_FACTOR -> specBuilder.replicationFactor(specBuilder.replicationFactor() == 2 ? 3 : 2);
+      case CHANGE_REPLICATION_FACTOR ->
+          specBuilder.replicationFactor(specBuilder.replicationFactor() == 2 ? 3 : 2);
       case CHANGE_IMAGE -> {
         image = "aerospike:ce-8.1.2." + turns;
         specBuilder.image(image);
@@ -105,7 +106,8 @@ final class RandomSpecChanges {
       case CANCEL_RESTART -> specBuilder.withoutOperation();
       case TOGGLE_SECOND_NAMESPACE ->
           specBuilder.namespaces(specBuilder.namespaces().equals(TWO) ? ONE : TWO);
-      case ROLL_IN_BATCHES -> specBuilder.replicationFactor(3).batches(true).label("team", "t" + turns);
+      case ROLL_IN_BATCHES ->
+          specBuilder.replicationFactor(3).batches(true).label("team", "t" + turns);
     }
     env.user().applySpec();
   }

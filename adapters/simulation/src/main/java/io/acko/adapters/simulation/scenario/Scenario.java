@@ -112,7 +112,15 @@ public record Scenario(
   /** Returns this scenario with scripted choices. */
   public Scenario withChoices(ChoiceScript list) {
     return new Scenario(
-        seed, profile, Optional.of(list), crashes, lostResponse, injectedBug, servers, setupHook, wiring);
+        seed,
+        profile,
+        Optional.of(list),
+        crashes,
+        lostResponse,
+        injectedBug,
+        servers,
+        setupHook,
+        wiring);
   }
 
   public Scenario withCrash(CrashPlan plan) {

@@ -1,7 +1,5 @@
 package io.acko.adapters.simulation.scenario;
 
-import java.util.List;
-import java.util.Optional;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -14,6 +12,8 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
+import java.util.List;
+import java.util.Optional;
 
 /** A user who edits the cluster and its objects, as with kubectl. */
 public final class SimulatedUser {
@@ -24,7 +24,8 @@ public final class SimulatedUser {
   private final ClusterKey key;
   private final SpecBuilder specBuilder;
 
-  public SimulatedUser(SimulationEngine world, ObjectStore store, ClusterKey key, SpecBuilder specBuilder) {
+  public SimulatedUser(
+      SimulationEngine world, ObjectStore store, ClusterKey key, SpecBuilder specBuilder) {
     this.world = world;
     this.store = store;
     this.key = key;

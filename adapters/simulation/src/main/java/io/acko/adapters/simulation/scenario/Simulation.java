@@ -1,9 +1,5 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.scenario.Scenario.Profile;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
@@ -11,7 +7,11 @@ import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.operator.OperatorListener;
 import io.acko.adapters.simulation.oracle.DurabilityOracle;
+import io.acko.adapters.simulation.scenario.Scenario.Profile;
 import io.acko.domain.spec.ClusterKey;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Runs one scenario in four phases: workload with faults, convergence, idle period and deletion.

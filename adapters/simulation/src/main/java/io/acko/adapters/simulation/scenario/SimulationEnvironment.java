@@ -1,7 +1,5 @@
 package io.acko.adapters.simulation.scenario;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
@@ -10,6 +8,8 @@ import io.acko.adapters.simulation.engine.decision.FaultScheduler;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.domain.spec.ClusterKey;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Simulated Kubernetes and Aerospike with one operator and one user. */
 public final class SimulationEnvironment {

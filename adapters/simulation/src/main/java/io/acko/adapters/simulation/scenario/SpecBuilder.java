@@ -222,7 +222,10 @@ public final class SpecBuilder {
         JsonObject.build()
             .put(
                 "service",
-                JsonObject.build().put("cluster-name", "demo").put("proto-fd-max", protoFdMax).build())
+                JsonObject.build()
+                    .put("cluster-name", "demo")
+                    .put("proto-fd-max", protoFdMax)
+                    .build())
             .put("network", network())
             .put("namespaces", JsonArray.of(namespaces.stream().map(this::namespace).toList()))
             .build();

@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
-import java.time.Duration;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.operator.CrashPlan;
+import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
+import java.time.Duration;
 
 /**
  * Applies random valid and invalid spec edits, as if the webhook were down, then restores the

@@ -1,9 +1,5 @@
 package io.acko.adapters.simulation.scenario;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.ChangeEffect;
 import io.acko.adapters.simulation.engine.RandomStream;
@@ -20,6 +16,10 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.spec.LifecycleSettings;
 import io.acko.domain.state.scaleup.StalePvcCheck;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Makes random edits to a cluster and its template. */
 final class SpecFuzzer implements PodBehavior {

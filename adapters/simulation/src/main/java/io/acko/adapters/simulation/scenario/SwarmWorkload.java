@@ -1,7 +1,5 @@
 package io.acko.adapters.simulation.scenario;
 
-import java.time.Duration;
-import java.util.List;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.engine.decision.FaultPoint;
@@ -10,6 +8,8 @@ import io.acko.adapters.simulation.kubernetes.PodBehavior;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
+import java.time.Duration;
+import java.util.List;
 
 /** Random user actions with a random subset of all fault types (swarm testing). */
 final class SwarmWorkload {

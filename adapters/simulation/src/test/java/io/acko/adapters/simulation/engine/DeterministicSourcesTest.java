@@ -13,29 +13,16 @@ import org.junit.jupiter.api.Test;
 /** Forbids sources of nondeterminism in the simulation code. */
 class DeterministicSourcesTest {
   private static final Path SOURCES = Path.of("src/main/java/io/acko/adapters/simulation");
-  private static final List<String> PACKAGES =
-      List.of(
-          "world",
-          "decision",
-          "kubernetes",
-          "api",
-          "fabric",
-          "server",
-          "server/conf",
-          "server/data",
-          "server/info",
-          "operator",
-          "oracle",
-          "scenario",
-          "chart",
-          "script",
-          "shrink",
-          "fuzzer");
+
+  /** Code that runs around the simulations, and a cache that is never iterated. */
+  private static final List<String> EXEMPT =
+      List.of("command", "report", "scenario/seedrun", "kubernetes/StoredObject.java");
+
   private static final Pattern FORBIDDEN =
       Pattern.compile(
           "\\b(Linked)?HashMap\\b|\\bHashSet\\b|IdentityHashMap|identityHashCode|randomUUID"
               + "|currentTimeMillis|nanoTime|Instant\\.now|new Random\\b|ThreadLocalRandom"
-              + "|\\bThread\\b|Executor|java\\.util\\.concurrent|\\.parallel\\(");
+              + "|\\bThread\\b|\\bExecutor(s|Service)?\\b|java\\.util\\.concurrent|\\.parallel\\(");
 
   @Test
   void usesNoWallClockThreadsHashOrderOrSharedRandom() throws IOException {
@@ -50,20 +37,15 @@ class DeterministicSourcesTest {
   }
 
   private static List<String> offences() throws IOException {
-    try (Stream<Path> files = PACKAGES.stream().flatMap(DeterministicSourcesTest::filesOf)) {
-      List<Path> all = files.toList();
-      assertThat(all).hasSizeGreaterThan(PACKAGES.size());
+    try (Stream<Path> files = Files.walk(SOURCES)) {
+      List<Path> all =
+          files
+              .filter(file -> file.toString().endsWith(".java"))
+              .filter(file -> EXEMPT.stream().noneMatch(SOURCES.relativize(file)::startsWith))
+              .sorted()
+              .toList();
+      assertThat(all).hasSizeGreaterThan(100);
       return all.stream().flatMap(DeterministicSourcesTest::offences).toList();
-    }
-  }
-
-  private static Stream<Path> filesOf(String name) {
-    try {
-      return Files.list(SOURCES.resolve(name))
-          .filter(file -> file.toString().endsWith(".java"))
-          .sorted();
-    } catch (IOException unreadable) {
-      throw new IllegalStateException(unreadable);
     }
   }
 

@@ -3,20 +3,20 @@ package io.acko.adapters.simulation.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.WriteResponse.Accepted;
 import io.acko.adapters.simulation.kubernetes.WriteResponse.Rejected;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.Uid;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.SimulationEngine;
-import io.acko.domain.json.JsonArray;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.spec.Uid;
 
 /** Checks that the store has the semantics of the API server. */
 class SimulatedStoreTest {

@@ -1,11 +1,5 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.domain.plan.ClusterEvent.Severity;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.SimulationEngine;
@@ -25,6 +19,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.plan.ClusterEvent.Severity;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.spec.ClusterKey;
@@ -33,6 +28,11 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /** The simulated store as a fixture for the port contract tests. */
 public final class StoreContractWorld implements ContractEnvironment {

@@ -2,13 +2,13 @@ package io.acko.adapters.simulation.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.kubernetes.FaultInjectingApi.Verb;
-import org.junit.jupiter.api.Test;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.FaultInjectingApi.Verb;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import org.junit.jupiter.api.Test;
 
 class FencingOracleTest {
   @Test

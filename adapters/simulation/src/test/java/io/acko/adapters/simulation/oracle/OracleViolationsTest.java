@@ -2,13 +2,14 @@ package io.acko.adapters.simulation.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.SimulationEngine;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 class OracleViolationsTest {
-  private final OracleViolations violations = new OracleViolations(new SimulationEngine(new Seed(1), 10));
+  private final OracleViolations violations =
+      new OracleViolations(new SimulationEngine(new Seed(1), 10));
 
   @Test
   void noisyOracleDoesNotHideOthers() {

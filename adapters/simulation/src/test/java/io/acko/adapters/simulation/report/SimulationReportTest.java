@@ -2,6 +2,12 @@ package io.acko.adapters.simulation.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.scenario.Scenario;
+import io.acko.adapters.simulation.scenario.demo.DemoScenario;
+import io.acko.adapters.simulation.scenario.timeline.ClusterTimeline;
+import io.acko.adapters.simulation.scenario.timeline.EventLog;
+import io.acko.adapters.simulation.scenario.timeline.RunRecording;
+import io.acko.adapters.simulation.scenario.timeline.SeedReplay;
 import java.io.StringReader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,12 +20,6 @@ import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
-import io.acko.adapters.simulation.scenario.Scenario;
-import io.acko.adapters.simulation.scenario.demo.DemoScenario;
-import io.acko.adapters.simulation.scenario.timeline.ClusterTimeline;
-import io.acko.adapters.simulation.scenario.timeline.EventLog;
-import io.acko.adapters.simulation.scenario.timeline.RunRecording;
-import io.acko.adapters.simulation.scenario.timeline.SeedReplay;
 
 class SimulationReportTest {
   private static final RunRecording RECORDING =

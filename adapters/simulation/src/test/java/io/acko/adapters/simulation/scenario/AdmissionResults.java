@@ -1,10 +1,5 @@
 package io.acko.adapters.simulation.scenario;
 
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.SchemaDefaults;
 import io.acko.adapters.simulation.scenario.driver.FieldVariation;
@@ -16,6 +11,11 @@ import io.acko.domain.admission.rules.ResourceKind;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The admission results for a change.
@@ -29,13 +29,16 @@ record AdmissionResults(AdmissionResult admission, AdmissionResult before) {
     JsonObject first =
         complete(
             variation.leaf().kind(),
-            cluster ? variation.initialSpec().cluster() : variation.initialSpec().template().orElseThrow());
+            cluster
+                ? variation.initialSpec().cluster()
+                : variation.initialSpec().template().orElseThrow());
     return of(variation, first, complete(variation.leaf().kind(), variation.applyTo(first)));
   }
 
   /** Validates the revert of a change. */
   static AdmissionResults ofRevert(FieldVariation variation) {
-    JsonObject first = complete(CustomResourceDefinitions.CLUSTERS, variation.initialSpec().cluster());
+    JsonObject first =
+        complete(CustomResourceDefinitions.CLUSTERS, variation.initialSpec().cluster());
     return of(variation, variation.applyTo(first), first);
   }
 

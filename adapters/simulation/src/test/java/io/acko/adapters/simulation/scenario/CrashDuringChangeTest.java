@@ -8,8 +8,8 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
 import io.acko.adapters.simulation.operator.InjectedBug;
-import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
+import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
 import io.acko.application.reconcile.PortRequest;
 import io.acko.application.reconcile.PortResponse;
 import io.acko.domain.plan.Step;
@@ -92,7 +92,10 @@ class CrashDuringChangeTest {
   private static Stream<Scenario> torn(Profile change, long order, int parts) {
     return IntStream.range(1, parts)
         .<SetupHook>mapToObj(
-            sent -> env -> env.operator().injectedBug(new LostResponse(order, sent, env.operator()::crash)))
+            sent ->
+                env ->
+                    env.operator()
+                        .injectedBug(new LostResponse(order, sent, env.operator()::crash)))
         .map(Scenario.change(SEED, change)::with);
   }
 
@@ -126,7 +129,8 @@ class CrashDuringChangeTest {
     public Optional<PortResponse> fakeResponse(PortRequest call) {
       return call instanceof PortRequest.SendCommands && --ahead == 0
           ? Optional.of(
-              new PortResponse.Executed(new StepOutcome.Deferred("no answer", Duration.ofSeconds(1))))
+              new PortResponse.Executed(
+                  new StepOutcome.Deferred("no answer", Duration.ofSeconds(1))))
           : Optional.empty();
     }
 

@@ -36,7 +36,9 @@ class CrashPlanTest {
   @Test
   void aFaultThatNeverFiresDoesNotPass() {
     assertThatThrownBy(
-            () -> BaselineRun.of(Scenario.basic()).requireSameOutcome(threeWays(Long.MAX_VALUE).toList()))
+            () ->
+                BaselineRun.of(Scenario.basic())
+                    .requireSameOutcome(threeWays(Long.MAX_VALUE).toList()))
         .hasStackTraceContaining("the fault fired");
   }
 

@@ -31,7 +31,12 @@ final class DocumentedEffects {
 
   private static Set<ObservedEffect> ofEffect(ChangeEffect effect) {
     return switch (effect) {
-      case LIVE -> EnumSet.of(ObservedEffect.DYNAMIC_CONFIG, ObservedEffect.OBJECTS, ObservedEffect.LATER, ObservedEffect.STATUS);
+      case LIVE ->
+          EnumSet.of(
+              ObservedEffect.DYNAMIC_CONFIG,
+              ObservedEffect.OBJECTS,
+              ObservedEffect.LATER,
+              ObservedEffect.STATUS);
       case RESTART, TEMPLATE -> EnumSet.of(ObservedEffect.ROLL);
       case SIZE, HIBERNATION -> EnumSet.of(ObservedEffect.SCALE);
       case RACKS -> EnumSet.of(ObservedEffect.RACKS);

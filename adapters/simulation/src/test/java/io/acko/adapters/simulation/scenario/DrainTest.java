@@ -105,7 +105,8 @@ class DrainTest {
     env.user().spec().image("aerospike:ce-8.1.2.0");
     env.user().applySpec();
     env.faultScheduler()
-        .replay(ChoiceScript.NONE.action("pod faults", 1, "PT0S", "POD_EVICTED", "pod", "demo-0-0"));
+        .replay(
+            ChoiceScript.NONE.action("pod faults", 1, "PT0S", "POD_EVICTED", "pod", "demo-0-0"));
     await("a pod is disrupted", () -> !new TrueClusterHealth(env).isHealthy());
     new PodFaults(env).plan(1, TIMEOUT);
     env.engine().run(Duration.ofSeconds(2));

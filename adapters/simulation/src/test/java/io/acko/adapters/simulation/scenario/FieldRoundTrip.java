@@ -1,11 +1,5 @@
 package io.acko.adapters.simulation.scenario;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -17,6 +11,12 @@ import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** Changes one field of a stable cluster and reverts it, with all oracles enabled. */
 final class FieldRoundTrip {
@@ -37,7 +37,11 @@ final class FieldRoundTrip {
   private final ResourceFixtures fixtures;
   private final List<String> problems = new ArrayList<>();
 
-  record Result(FieldVariation variation, ObservedEffect effect, AdmissionResults admission, List<String> problems) {
+  record Result(
+      FieldVariation variation,
+      ObservedEffect effect,
+      AdmissionResults admission,
+      List<String> problems) {
     Result {
       problems = List.copyOf(problems);
     }
@@ -174,7 +178,8 @@ final class FieldRoundTrip {
     return env.user().cluster().map(cluster -> cluster.clusterStatus()).orElse(ClusterStatus.NONE);
   }
 
-  private ObservedEffect seen(ChangeEffectRecorder there, boolean complete, AdmissionResults admission) {
+  private ObservedEffect seen(
+      ChangeEffectRecorder there, boolean complete, AdmissionResults admission) {
     if (status().breaker().state() instanceof OpenState open) {
       return refused(open, admission);
     }
@@ -185,7 +190,9 @@ final class FieldRoundTrip {
       return ObservedEffect.BLOCKED;
     }
     ObservedEffect seen = there.effect();
-    return seen == ObservedEffect.NOTHING && mayShowLater() && LifecycleScenario.differs(variation) ? ObservedEffect.LATER : seen;
+    return seen == ObservedEffect.NOTHING && mayShowLater() && LifecycleScenario.differs(variation)
+        ? ObservedEffect.LATER
+        : seen;
   }
 
   /**

@@ -2,13 +2,13 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.Optional;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.oracle.DurabilityOracle;
 import io.acko.domain.status.ClusterPhase;
+import java.time.Duration;
+import java.util.Optional;
 
 /** A cluster with PVCs that hibernates and resumes under client writes. */
 final class HibernationFixture {

@@ -76,8 +76,7 @@ class IgnorablePodTest {
 
   private void strand() {
     ObjectKey claim =
-        new ObjectKey(
-            Kinds.PVC, SimulationEnvironment.CLUSTER.namespace(), "data-vol-" + PENDING);
+        new ObjectKey(Kinds.PVC, SimulationEnvironment.CLUSTER.namespace(), "data-vol-" + PENDING);
     ObjectStatus unbound = new ObjectStatus.Fields(JsonObject.EMPTY);
     env.kubernetes().store().updateStatus(StoreWriter.USER, claim, WriteCondition.ANY, unbound);
     env.user().delete(Kinds.POD, PENDING);

@@ -2,13 +2,6 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.PodBehavior;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
@@ -19,6 +12,13 @@ import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.OpenState;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Stores invalid specs past the webhook and reverts them. The cluster must recover. */
 class InvalidEditTest {
@@ -90,7 +90,8 @@ class InvalidEditTest {
 
     assertThat(status().breaker().state())
         .isInstanceOfSatisfying(
-            OpenState.class, open -> assertThat(open.cause()).isEqualTo(BreakerOpenCause.PERMANENT_ERROR));
+            OpenState.class,
+            open -> assertThat(open.cause()).isEqualTo(BreakerOpenCause.PERMANENT_ERROR));
     assertThat(since.effect()).isEqualTo(ObservedEffect.STATUS);
   }
 

@@ -14,15 +14,21 @@ enum KnownBug {
   UNKNOWN_TREATED_AS_READY(WritePathBugs::unknownTreatedAsReady, "NoDisruptionOnUnknownOracle"),
   JITTER_WITHOUT_BOUND(WritePathBugs::jitterWithoutBound, "TransientFailureOracle"),
   BREAKER_RESET_BY_RESTART(
-      SafetyBugs::breakerForgottenByNewProcesses, "PermanentFailureOracle", "TransientFailureOracle"),
+      SafetyBugs::breakerForgottenByNewProcesses,
+      "PermanentFailureOracle",
+      "TransientFailureOracle"),
   STATUS_BEFORE_EFFECT(WritePathBugs::statusBeforeEffect, "StatusAccuracyOracle"),
   COUNTERS_READ_WITHOUT_SIZE(
-      WritePathBugs::countersWithoutSize, "AvailabilityOracle", "LastReplicaOracle", "DurabilityOracle"),
+      WritePathBugs::countersWithoutSize,
+      "AvailabilityOracle",
+      "LastReplicaOracle",
+      "DurabilityOracle"),
   PVC_DELETED_FIRST(WritePathBugs::pvcDeletedFirst, "WriteBudgetOracle"),
   TWO_DISRUPTIONS_IN_ONE_PLAN(SafetyBugs::twoAtOnce, "OneDisruptionOracle", "AvailabilityOracle"),
   FENCE_IGNORED(WritePathBugs::fenceIgnored, "FencingOracle"),
   NOT_CLOSED_BY_CHANGED_INPUT(WritePathBugs::blindToChangedInput, "BreakerExitOracle"),
-  EVENT_IN_EVERY_RECONCILE(WritePathBugs::eventInEveryReconcile, "EventDedupOracle", "IdempotenceOracle");
+  EVENT_IN_EVERY_RECONCILE(
+      WritePathBugs::eventInEveryReconcile, "EventDedupOracle", "IdempotenceOracle");
 
   private final Supplier<SetupHook> planting;
   private final Set<String> oracles;

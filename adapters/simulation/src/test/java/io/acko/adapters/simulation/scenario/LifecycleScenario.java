@@ -46,7 +46,8 @@ final class LifecycleScenario {
   /** Whether the variation changes the trace. */
   static boolean differs(FieldVariation variation) {
     InitialSpec initialSpec = variation.initialSpec();
-    return new LifecycleScenario(changed(variation)).live() != USUAL.computeIfAbsent(initialSpec, LifecycleScenario::usual);
+    return new LifecycleScenario(changed(variation)).live()
+        != USUAL.computeIfAbsent(initialSpec, LifecycleScenario::usual);
   }
 
   private static long usual(InitialSpec initialSpec) {

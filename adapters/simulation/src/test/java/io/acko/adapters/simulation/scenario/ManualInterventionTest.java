@@ -27,7 +27,8 @@ class ManualInterventionTest {
     List<String> broken =
         LongStream.range(FIRST, FIRST + SEEDS)
             .parallel()
-            .mapToObj(seed -> Simulation.run(Scenario.durability(seed).with(ManualInterventions::meddle)))
+            .mapToObj(
+                seed -> Simulation.run(Scenario.durability(seed).with(ManualInterventions::meddle)))
             .flatMap(outcome -> outcome.violations().stream().map(f -> outcome.seed() + " " + f))
             .toList();
 
@@ -39,7 +40,8 @@ class ManualInterventionTest {
   void replaysOneSeed() {
     SimulationResult outcome =
         Simulation.run(
-            Scenario.durability(Long.getLong("meddling")).with(ManualInterventions::meddle), WHOLE_TRACE);
+            Scenario.durability(Long.getLong("meddling")).with(ManualInterventions::meddle),
+            WHOLE_TRACE);
 
     System.out.println(outcome.text());
     assertThat(outcome.passed()).isTrue();

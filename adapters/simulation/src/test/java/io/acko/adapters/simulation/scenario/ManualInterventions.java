@@ -51,7 +51,8 @@ final class ManualInterventions {
     ManualInterventions meddler = new ManualInterventions(env);
     int actions = 1 + meddler.random.nextInt(MOST_DEEDS);
     for (int i = 0; i < actions; i++) {
-      Intervention action = Intervention.values()[meddler.random.nextInt(Intervention.values().length)];
+      Intervention action =
+          Intervention.values()[meddler.random.nextInt(Intervention.values().length)];
       Duration when = meddler.random.between(FIRST, LAST);
       env.engine().after(when, () -> meddler.come(action, MOST_TRIES));
     }
@@ -109,7 +110,9 @@ final class ManualInterventions {
       case DELETE_CONFIG -> env.user().delete("ConfigMap", "demo-0-config");
       case UNLABEL_STATEFULSET -> editMetadata(any(sets()).key(), "labels");
       case CHANGE_REPLICATION_AND_SIZE -> {
-        sheet().replicationFactor(sheet().replicationFactor() == 2 ? 3 : 2).size(2 + random.nextInt(4));
+        sheet()
+            .replicationFactor(sheet().replicationFactor() == 2 ? 3 : 2)
+            .size(2 + random.nextInt(4));
         env.user().applySpec();
       }
       case ALL_AT_ONCE -> {

@@ -154,7 +154,8 @@ class OperationTest {
         .flatMap(
             write ->
                 Stream.of(
-                    CrashPlan.once(write, CrashPoint.BEFORE), CrashPlan.once(write, CrashPoint.AFTER)))
+                    CrashPlan.once(write, CrashPoint.BEFORE),
+                    CrashPlan.once(write, CrashPoint.AFTER)))
         .toList()
         .parallelStream()
         .forEach(OperationTest::assertCompletes);

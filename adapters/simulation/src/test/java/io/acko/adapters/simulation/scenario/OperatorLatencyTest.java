@@ -105,7 +105,8 @@ class OperatorLatencyTest {
     }
 
     private void sample() {
-      stableSince = health.isHealthy() ? stableSince.or(() -> Optional.of(now())) : Optional.empty();
+      stableSince =
+          health.isHealthy() ? stableSince.or(() -> Optional.of(now())) : Optional.empty();
       env.engine().after(SAMPLE, this::sample);
     }
 

@@ -45,12 +45,16 @@ class OracleSensitivityTest {
 
   @Test
   void detectsBreakerThatNeverOpens() {
-    assertThat(found(InjectedBugs.alteringStatus(InjectedBugs::neverOpen))).contains("PermanentFailureOracle");
+    assertThat(found(InjectedBugs.alteringStatus(InjectedBugs::neverOpen)))
+        .contains("PermanentFailureOracle");
   }
 
   @Test
   void detectsFailureCountedTwice() {
-    assertThat(found(InjectedBugs.alteringStatus(InjectedBugs::countingDouble), failing(ApiFault.serverError())))
+    assertThat(
+            found(
+                InjectedBugs.alteringStatus(InjectedBugs::countingDouble),
+                failing(ApiFault.serverError())))
         .contains("TransientFailureOracle");
   }
 
@@ -108,7 +112,8 @@ class OracleSensitivityTest {
 
   @Test
   void detectsFalseCompletedPhase() {
-    assertThat(found(InjectedBugs.alteringStatus(InjectedBugs::alwaysCompleted))).contains("StatusAccuracyOracle");
+    assertThat(found(InjectedBugs.alteringStatus(InjectedBugs::alwaysCompleted)))
+        .contains("StatusAccuracyOracle");
   }
 
   @Test
@@ -121,7 +126,10 @@ class OracleSensitivityTest {
   void detectsDecreasingObservedGeneration() {
     InjectedBug back =
         InjectedBugs.alteringStatus(
-            status -> status.observedGeneration() == 3 ? Statuses.withObservedGeneration(status, 1) : status);
+            status ->
+                status.observedGeneration() == 3
+                    ? Statuses.withObservedGeneration(status, 1)
+                    : status);
     assertThat(found(back)).contains("StatusAccuracyOracle");
   }
 
@@ -137,7 +145,8 @@ class OracleSensitivityTest {
   void detectsDisruptionWithUnknownNode() {
     SetupHook mute = env -> env.aerospike().mute(pod -> pod.key().name().equals("demo-0-1"));
 
-    assertThat(found(InjectedBugs.ignoringUnknownNodes(), mute)).contains("NoDisruptionOnUnknownOracle");
+    assertThat(found(InjectedBugs.ignoringUnknownNodes(), mute))
+        .contains("NoDisruptionOnUnknownOracle");
     assertThat(found(InjectedBug.NONE, mute)).doesNotContain("NoDisruptionOnUnknownOracle");
   }
 

@@ -79,7 +79,8 @@ class ReadinessDelayTest {
     if (!pod.pod().running()) {
       return;
     }
-    ProbedPod seen = pods.computeIfAbsent(pod.key().name(), _ -> new ProbedPod(now.plus(firstProbe)));
+    ProbedPod seen =
+        pods.computeIfAbsent(pod.key().name(), _ -> new ProbedPod(now.plus(firstProbe)));
     if (seen.usable.isEmpty() && takesAWrite(env, pod)) {
       seen.usable = Optional.of(now);
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.operator.OperatorProcess;
-import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
+import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
 import io.acko.application.observer.TemplateResolvingObserver;
 import io.acko.application.reconcile.ReconcileMemory;
 import io.acko.application.usecase.ReconcileCluster;
@@ -81,7 +81,8 @@ class RepeatedReconcileTest {
     int writesOfFirst = writes.size();
     var _ = reconcile(process).run(SimulationEnvironment.CLUSTER, memory);
     process.close();
-    return new WriteCounts(writesOfFirst, List.copyOf(writes.subList(writesOfFirst, writes.size())));
+    return new WriteCounts(
+        writesOfFirst, List.copyOf(writes.subList(writesOfFirst, writes.size())));
   }
 
   /** Returns the recorded intents and the disruptions in progress. */

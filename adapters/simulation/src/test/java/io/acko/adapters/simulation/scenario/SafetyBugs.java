@@ -1,16 +1,11 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
-import java.time.Duration;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.operator.InjectedBug;
 import io.acko.adapters.simulation.operator.OperatorListener;
+import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
 import io.acko.application.reconcile.PortRequest;
 import io.acko.application.reconcile.PortResponse;
 import io.acko.domain.Statuses;
@@ -28,6 +23,11 @@ import io.acko.domain.plan.Step;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.OperatorState;
 import io.acko.domain.status.PendingDisruption;
+import java.time.Duration;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Injected bugs in the operator's safety logic. */
 final class SafetyBugs {
@@ -252,7 +252,8 @@ final class SafetyBugs {
             InjectedBugs.alteringStatus(
                 status ->
                     status.breaker().state() instanceof ClosedState closed && closed.failures() > 0
-                        ? with(status, sooner(env, status.breaker(), closed), status.operatorState())
+                        ? with(
+                            status, sooner(env, status.breaker(), closed), status.operatorState())
                         : status));
   }
 
@@ -276,6 +277,7 @@ final class SafetyBugs {
 
   private static ClusterStatus with(
       ClusterStatus status, CircuitBreaker breaker, OperatorState operatorState) {
-    return Statuses.withOperatorState(Statuses.showing(status, status.phase(), breaker), operatorState);
+    return Statuses.withOperatorState(
+        Statuses.showing(status, status.phase(), breaker), operatorState);
   }
 }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.oracle.OracleViolation;
-import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
+import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongFunction;

@@ -40,7 +40,8 @@ class SpecFuzzerTest {
 
     assertThat(
             outcomes.stream()
-                .flatMap(outcome -> outcome.violations().stream().map(f -> outcome.seed() + " " + f)))
+                .flatMap(
+                    outcome -> outcome.violations().stream().map(f -> outcome.seed() + " " + f)))
         .isEmpty();
     assertThat(met(outcomes).keySet()).containsAll(REQUIRED_COVERAGE);
   }
@@ -54,7 +55,8 @@ class SpecFuzzerTest {
   @Test
   @EnabledIfSystemProperty(named = "drive", matches = ".+")
   void replaysOneSeed() {
-    SimulationResult outcome = Simulation.run(Scenario.specFuzz(Long.getLong("drive")), WHOLE_TRACE);
+    SimulationResult outcome =
+        Simulation.run(Scenario.specFuzz(Long.getLong("drive")), WHOLE_TRACE);
 
     System.out.println(outcome.text());
     assertThat(outcome.passed()).isTrue();

@@ -2,14 +2,6 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import io.acko.adapters.crd.yaml.InvalidYamlException;
 import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.adapters.simulation.engine.Seed;
@@ -19,12 +11,20 @@ import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.operator.CrashPlan;
+import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
 import io.acko.adapters.simulation.oracle.DurabilityOracle;
 import io.acko.adapters.simulation.scenario.driver.InitialSpec;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.state.storage.VolumeInitState;
 import io.acko.domain.status.ClusterPhase;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** Volumes are initialized exactly once, despite operator crashes and pod deletions. */
 class VolumeInitScenarioTest {
@@ -167,7 +167,8 @@ class VolumeInitScenarioTest {
         IntStream.rangeClosed(1, (int) undisturbed.writes)
             .parallel()
             .boxed()
-            .flatMap(write -> Stream.of(CrashPoint.BEFORE, CrashPoint.AFTER).map(at -> dying(write, at)))
+            .flatMap(
+                write -> Stream.of(CrashPoint.BEFORE, CrashPoint.AFTER).map(at -> dying(write, at)))
             .flatMap(List::stream)
             .toList();
 

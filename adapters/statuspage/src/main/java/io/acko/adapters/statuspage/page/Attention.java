@@ -1,22 +1,22 @@
 package io.acko.adapters.statuspage.page;
 
-import static io.acko.domain.status.ConditionType.DYNAMIC_CONFIG_DEGRADED;
 import static io.acko.domain.status.ConditionType.DATA_AT_RISK;
 import static io.acko.domain.status.ConditionType.DISRUPTION_BLOCKED;
 import static io.acko.domain.status.ConditionType.DISRUPTION_OVERDUE;
+import static io.acko.domain.status.ConditionType.DYNAMIC_CONFIG_DEGRADED;
 import static io.acko.domain.status.ConditionType.STALLED;
 
-import io.acko.domain.status.Condition.Status;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import io.acko.domain.breaker.ClosedState;
 import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** How much attention a cluster needs from the user, most urgent first. */
 enum Attention {
@@ -74,7 +74,10 @@ enum Attention {
   }
 
   private static boolean isTrue(ClusterStatus status, ConditionType type) {
-    return status.condition(type).filter(condition -> condition.status() == Status.TRUE).isPresent();
+    return status
+        .condition(type)
+        .filter(condition -> condition.status() == Status.TRUE)
+        .isPresent();
   }
 
   String text() {

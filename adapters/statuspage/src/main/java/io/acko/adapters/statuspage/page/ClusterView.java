@@ -1,16 +1,5 @@
 package io.acko.adapters.statuspage.page;
 
-import io.acko.domain.status.Condition.Status;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import io.acko.adapters.ui.text.Redaction;
 import io.acko.adapters.ui.text.RelativeTime;
 import io.acko.domain.breaker.ClosedState;
@@ -22,11 +11,22 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
+import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.LastRestart;
 import io.acko.domain.status.MigrationStatus;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PodStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The values that {@code overview.mustache} shows for one cluster. The template calls the
@@ -147,7 +147,10 @@ final class ClusterView {
     for (Map.Entry<ConditionType, String> entry : HIGHLIGHTED) {
       ifTrue(entry.getKey())
           .filter(condition -> !isRedundant(condition))
-          .map(c -> new Highlight(entry.getValue(), Redaction.of(c.message()), age(c.lastTransitionTime())))
+          .map(
+              c ->
+                  new Highlight(
+                      entry.getValue(), Redaction.of(c.message()), age(c.lastTransitionTime())))
           .ifPresent(highlights::add);
     }
     return highlights;
@@ -156,7 +159,8 @@ final class ClusterView {
   /** Whether another highlight says the same, or the condition is normal during a restart. */
   private boolean isRedundant(Condition condition) {
     ConditionType type = condition.type();
-    return (type == ConditionType.RECONCILING && ifTrue(ConditionType.DISRUPTION_BLOCKED).isPresent())
+    return (type == ConditionType.RECONCILING
+            && ifTrue(ConditionType.DISRUPTION_BLOCKED).isPresent())
         || (type == ConditionType.DISRUPTION_BLOCKED
             && ifTrue(ConditionType.DISRUPTION_OVERDUE).isPresent())
         || (type == ConditionType.DATA_AT_RISK && condition.reason().equals("NodesLost"));
@@ -222,7 +226,8 @@ final class ClusterView {
         .operation()
         .filter(OperationState::isInProgress)
         .ifPresent(
-            run -> parts.add(run.id() + ": " + count(run.pendingPods().size(), "pod") + " remaining"));
+            run ->
+                parts.add(run.id() + ": " + count(run.pendingPods().size(), "pod") + " remaining"));
     parts.add(
         status.pods().entrySet().stream()
             .flatMap(

@@ -1,5 +1,12 @@
 package io.acko.adapters.statuspage.page;
 
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.PrettyJson;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.testkit.cluster.RequiredPrograms;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -14,13 +21,6 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import io.acko.adapters.crd.yaml.InvalidYamlException;
-import io.acko.adapters.crd.yaml.PrettyJson;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.adapters.testkit.cluster.RequiredPrograms;
-import io.acko.domain.json.JsonArray;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 
 /**
  * Drives Chromium through WebDriver. If it is missing, tests are skipped unless the build requires

@@ -3,6 +3,12 @@ package io.acko.adapters.statuspage.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.simulation.report.SimulationReport;
+import io.acko.adapters.simulation.scenario.Scenario;
+import io.acko.adapters.simulation.scenario.demo.DemoScenario;
+import io.acko.adapters.simulation.scenario.timeline.SeedReplay;
+import io.acko.adapters.statuspage.http.PageSource;
+import io.acko.adapters.statuspage.http.StatusPageServer;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -17,12 +23,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import io.acko.adapters.simulation.report.SimulationReport;
-import io.acko.adapters.simulation.scenario.Scenario;
-import io.acko.adapters.simulation.scenario.demo.DemoScenario;
-import io.acko.adapters.simulation.scenario.timeline.SeedReplay;
-import io.acko.adapters.statuspage.http.PageSource;
-import io.acko.adapters.statuspage.http.StatusPageServer;
 
 /** Checks the HTML pages in a real browser. {@code -Dpictures=DIRECTORY} saves screenshots. */
 @Tag("integration")

@@ -23,7 +23,10 @@ final class ServerConnection implements Runnable, Closeable {
   private final ConnectionCounters traffic;
 
   ServerConnection(
-      Socket socket, InfoResponder answers, Supplier<ServerBehaviour> behaviour, ConnectionCounters traffic) {
+      Socket socket,
+      InfoResponder answers,
+      Supplier<ServerBehaviour> behaviour,
+      ConnectionCounters traffic) {
     this.socket = socket;
     this.answers = answers;
     this.behaviour = behaviour;

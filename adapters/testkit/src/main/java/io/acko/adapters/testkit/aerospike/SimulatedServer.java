@@ -22,7 +22,8 @@ public final class SimulatedServer implements AutoCloseable {
   private @Nullable Thread acceptor;
   private boolean closed;
 
-  private SimulatedServer(InetSocketAddress address, InfoResponder answers, ConnectionCounters traffic) {
+  private SimulatedServer(
+      InetSocketAddress address, InfoResponder answers, ConnectionCounters traffic) {
     this.address = address;
     this.answers = answers;
     this.traffic = traffic;
@@ -40,7 +41,8 @@ public final class SimulatedServer implements AutoCloseable {
 
   /** Starts listening, and counts connections and requests in {@code traffic}. */
   public static SimulatedServer start(
-      InetSocketAddress address, InfoResponder answers, ConnectionCounters traffic) throws IOException {
+      InetSocketAddress address, InfoResponder answers, ConnectionCounters traffic)
+      throws IOException {
     SimulatedServer server = new SimulatedServer(address, answers, traffic);
     server.listen();
     return server;

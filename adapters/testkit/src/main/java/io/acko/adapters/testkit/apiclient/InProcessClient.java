@@ -67,7 +67,8 @@ final class InProcessClient
       }
       return switch (trouble.get()) {
         case TransportFaults.Fault.Answer(Response response) ->
-            CompletableFuture.completedFuture(new InProcessHttpResponse(request, response, consumer));
+            CompletableFuture.completedFuture(
+                new InProcessHttpResponse(request, response, consumer));
         case TransportFaults.Fault.Loss(String message) ->
             CompletableFuture.failedFuture(new IOException(message));
       };
@@ -75,7 +76,9 @@ final class InProcessClient
     return way.desk()
         .answer(asked)
         .<CompletableFuture<HttpResponse<AsyncBody>>>map(
-            response -> CompletableFuture.completedFuture(new InProcessHttpResponse(request, response, consumer)))
+            response ->
+                CompletableFuture.completedFuture(
+                    new InProcessHttpResponse(request, response, consumer)))
         .orElseGet(
             () -> CompletableFuture.failedFuture(new InterruptedIOException("request timed out")));
   }
@@ -93,7 +96,8 @@ final class InProcessClient
         case TransportFaults.Fault.Answer(Response response) ->
             CompletableFuture.completedFuture(
                 new WebSocketResponse(
-                    new WebSocketUpgradeResponse(request, response.code(), InProcessHttpResponse.headers(response)),
+                    new WebSocketUpgradeResponse(
+                        request, response.code(), InProcessHttpResponse.headers(response)),
                     new IOException("WebSocket upgrade failed: " + response.code())));
         case TransportFaults.Fault.Loss(String message) ->
             CompletableFuture.failedFuture(new IOException(message));

@@ -16,14 +16,16 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** An HTTP response whose body is delivered synchronously. */
-final class InProcessHttpResponse extends StandardHttpHeaders implements HttpResponse<AsyncBody>, AsyncBody {
+final class InProcessHttpResponse extends StandardHttpHeaders
+    implements HttpResponse<AsyncBody>, AsyncBody {
   private final HttpRequest request;
   private final Response response;
   private final AsyncBody.Consumer<List<ByteBuffer>> consumer;
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private boolean read;
 
-  InProcessHttpResponse(HttpRequest request, Response response, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
+  InProcessHttpResponse(
+      HttpRequest request, Response response, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
     super(headers(response));
     this.request = request;
     this.response = response;

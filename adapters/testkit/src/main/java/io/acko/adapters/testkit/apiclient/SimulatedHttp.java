@@ -1,5 +1,8 @@
 package io.acko.adapters.testkit.apiclient;
 
+import io.acko.adapters.testkit.apiserver.ApiRequestHandler;
+import io.acko.adapters.testkit.apiserver.Request;
+import io.acko.adapters.testkit.apiserver.WatchStreams;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -10,9 +13,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import io.acko.adapters.testkit.apiserver.ApiRequestHandler;
-import io.acko.adapters.testkit.apiserver.Request;
-import io.acko.adapters.testkit.apiserver.WatchStreams;
 
 /** Connects a fabric8 client to the simulated API server. */
 public final class SimulatedHttp implements HttpClient.Factory {

@@ -1,17 +1,17 @@
 package io.acko.adapters.testkit.apiserver;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.List;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
 
 /** Delivers watch events in order and with a delay. A watch from a compacted version gets a 410. */
 public final class WatchStreams implements StoreChange.Listener {
@@ -133,7 +133,8 @@ public final class WatchStreams implements StoreChange.Listener {
 
     /** An object that no longer matches the selector is reported as deleted. */
     void changed(StoreChange change) {
-      if (!change.isOf(target.resource().kind()) || !ApiRequestHandler.isIn(target, change.after())) {
+      if (!change.isOf(target.resource().kind())
+          || !ApiRequestHandler.isIn(target, change.after())) {
         return;
       }
       JsonObject after = printed.of(change.after());

@@ -88,7 +88,8 @@ public final class Benchmark {
       // If a second reconcile has already run, only the time to the first status is reliable.
       ResourceUsage first = operator.cost();
       ground.removeAll(PATIENCE);
-      return new BenchmarkResults.Start(first.reconciles() == 1 ? start.minus(first.reconcileTime()) : start, start);
+      return new BenchmarkResults.Start(
+          first.reconciles() == 1 ? start.minus(first.reconcileTime()) : start, start);
     }
   }
 
@@ -133,7 +134,8 @@ public final class Benchmark {
     return job;
   }
 
-  private FleetMeasurement fleet(BenchmarkEnvironment ground, MeasuredOperator operator, int clusters) {
+  private FleetMeasurement fleet(
+      BenchmarkEnvironment ground, MeasuredOperator operator, int clusters) {
     String name =
         "create " + clusters + (clusters == 1 ? " cluster" : " clusters") + " of one node";
     List<String> specs =
@@ -142,7 +144,8 @@ public final class Benchmark {
             .toList();
     OperationMeasurement creation = job(ground, operator, name, specs);
     OperationMeasurement idle = idle(operator);
-    FleetMeasurement fleet = new FleetMeasurement(clusters, creation, idle, operator.residentBytes());
+    FleetMeasurement fleet =
+        new FleetMeasurement(clusters, creation, idle, operator.residentBytes());
     clear(ground, operator);
     return fleet;
   }

@@ -1,5 +1,11 @@
 package io.acko.adapters.testkit.bench;
 
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.testkit.aerospike.ClusterTiming;
+import io.acko.adapters.testkit.cluster.Clusters;
+import io.acko.adapters.testkit.cluster.CrdStatus;
+import io.acko.adapters.testkit.cluster.SimulatedDataPlane;
+import io.acko.adapters.testkit.kubelet.KubeletSettings;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
@@ -14,12 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.testkit.aerospike.ClusterTiming;
-import io.acko.adapters.testkit.cluster.Clusters;
-import io.acko.adapters.testkit.cluster.CrdStatus;
-import io.acko.adapters.testkit.cluster.SimulatedDataPlane;
-import io.acko.adapters.testkit.kubelet.KubeletSettings;
 
 /** A temporary namespace with simulated Kubernetes and Aerospike nodes on a real API server. */
 public final class BenchmarkEnvironment implements AutoCloseable {
@@ -35,7 +35,8 @@ public final class BenchmarkEnvironment implements AutoCloseable {
   /** Watched, because repeatedly listing hundreds of clusters would distort the CPU measurement. */
   private final SharedIndexInformer<GenericKubernetesResource> clusters;
 
-  private BenchmarkEnvironment(KubernetesClient client, SimulatedDataPlane machines, String namespace) {
+  private BenchmarkEnvironment(
+      KubernetesClient client, SimulatedDataPlane machines, String namespace) {
     this.client = client;
     this.machines = machines;
     this.namespace = namespace;

@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.List;
 
 /** The results of a benchmark. */
-public record BenchmarkResults(Start start, List<OperationMeasurement> jobs, List<FleetMeasurement> fleets) {
+public record BenchmarkResults(
+    Start start, List<OperationMeasurement> jobs, List<FleetMeasurement> fleets) {
   public BenchmarkResults {
     jobs = List.copyOf(jobs);
     fleets = List.copyOf(fleets);

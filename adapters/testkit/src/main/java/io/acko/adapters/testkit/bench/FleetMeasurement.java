@@ -7,7 +7,11 @@ import java.util.OptionalLong;
  *
  * @param residentBytes resident memory at the end of the idle period
  */
-public record FleetMeasurement(int clusters, OperationMeasurement creation, OperationMeasurement idle, OptionalLong residentBytes) {
+public record FleetMeasurement(
+    int clusters,
+    OperationMeasurement creation,
+    OperationMeasurement idle,
+    OptionalLong residentBytes) {
 
   /** Returns the idle CPU usage as a fraction of one core. */
   double idleShare() {

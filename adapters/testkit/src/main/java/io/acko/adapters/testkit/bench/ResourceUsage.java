@@ -13,7 +13,8 @@ import java.util.Set;
  * @param reconcileTime total duration of the reconciles
  * @param cpuTime CPU time of all threads
  */
-public record ResourceUsage(long writes, long reads, long reconciles, Duration reconcileTime, Duration cpuTime) {
+public record ResourceUsage(
+    long writes, long reads, long reconciles, Duration reconcileTime, Duration cpuTime) {
   private static final String REQUESTS = "acko_api_requests_total";
   private static final String PASSES = "acko_reconcile_duration_seconds";
   private static final Set<String> READS = Set.of("get", "list");

@@ -1,14 +1,14 @@
 package io.acko.adapters.testkit.cluster;
 
-import io.fabric8.kubernetes.client.ConfigBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import java.time.InstantSource;
 import io.acko.adapters.testkit.aerospike.ClusterTiming;
 import io.acko.adapters.testkit.aerospike.SharedClusterModel;
 import io.acko.adapters.testkit.kubelet.FieldOwner;
 import io.acko.adapters.testkit.kubelet.KubeletSettings;
 import io.acko.adapters.testkit.kubelet.SimulatedKubelet;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.time.InstantSource;
 
 /**
  * Adds simulated Kubernetes nodes, volumes and Aerospike servers to a real control plane.
@@ -42,7 +42,8 @@ public final class SimulatedDataPlane implements AutoCloseable {
                     .withUserAgent(FieldOwner.NAME)
                     .build())
             .build();
-    SharedClusterModel fabric = new SharedClusterModel(timing, InstantSource.system(), System.nanoTime());
+    SharedClusterModel fabric =
+        new SharedClusterModel(timing, InstantSource.system(), System.nanoTime());
     SimulatedDataPlane simulation = new SimulatedDataPlane(own, settings, fabric);
     simulation.kubelet.start();
     return simulation;

@@ -33,7 +33,8 @@ final class K3sControlPlane implements ControlPlane {
   static K3sControlPlane start() {
     int port = FreePort.next();
     @SuppressWarnings("resource") // Closed by close(), or by the Testcontainers reaper.
-    K3sContainer container = new K3sContainer(DockerImageName.parse(ControlPlaneSettings.k3sImage()));
+    K3sContainer container =
+        new K3sContainer(DockerImageName.parse(ControlPlaneSettings.k3sImage()));
     List<String> command = new ArrayList<>(List.of(container.getCommandParts()));
     command.add("--kube-apiserver-arg=audit-policy-file=" + POLICY);
     command.add("--kube-apiserver-arg=audit-log-path=" + LOG);

@@ -11,7 +11,8 @@ final class SharedControlPlane implements AutoCloseable {
   synchronized ControlPlane require() {
     return switch (outcome()) {
       case ControlPlaneSelector.Outcome.Running(ControlPlane controlPlane) -> controlPlane;
-      case ControlPlaneSelector.Outcome.Absent(String reason) -> throw MissingPrerequisite.controlPlane(reason);
+      case ControlPlaneSelector.Outcome.Absent(String reason) ->
+          throw MissingPrerequisite.controlPlane(reason);
     };
   }
 

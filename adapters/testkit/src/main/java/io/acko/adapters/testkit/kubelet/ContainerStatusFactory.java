@@ -68,7 +68,8 @@ final class ContainerStatusFactory {
     return status(container, restarts).withReady(ready).withStarted(true).withState(state);
   }
 
-  private ContainerStatusBuilder crashed(Container container, int restarts, ContainerPhase.End end) {
+  private ContainerStatusBuilder crashed(
+      Container container, int restarts, ContainerPhase.End end) {
     return status(container, restarts)
         .withState(
             waiting(

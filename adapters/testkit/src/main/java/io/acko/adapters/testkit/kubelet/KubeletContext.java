@@ -1,7 +1,7 @@
 package io.acko.adapters.testkit.kubelet;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.acko.adapters.testkit.aerospike.SharedClusterModel;
+import io.fabric8.kubernetes.client.KubernetesClient;
 
 /** The state shared by all simulated pods. */
 record KubeletContext(

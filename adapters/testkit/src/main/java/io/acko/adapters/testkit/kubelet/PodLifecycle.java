@@ -1,12 +1,5 @@
 package io.acko.adapters.testkit.kubelet;
 
-import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.Pod;
-import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.conf.PodConf;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
@@ -15,11 +8,19 @@ import io.acko.adapters.testkit.aerospike.ServerLaunchSettings;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.spec.ObjectNames;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The lifecycle of one pod's containers. It does not write to the API server. */
 final class PodLifecycle {
 
-  private static final ContainerPhase.Creating INITIALIZING = new ContainerPhase.Creating("PodInitializing", "");
+  private static final ContainerPhase.Creating INITIALIZING =
+      new ContainerPhase.Creating("PodInitializing", "");
 
   private final KubeletContext world;
   private final MountedConf conf;
@@ -52,7 +53,8 @@ final class PodLifecycle {
     }
     boolean due =
         switch (stage) {
-          case ContainerPhase.Creating _ -> !now.isBefore(born.plus(world.settings().timing().start()));
+          case ContainerPhase.Creating _ ->
+              !now.isBefore(born.plus(world.settings().timing().start()));
           case ContainerPhase.Crashed(_, var retryAt) -> !now.isBefore(retryAt);
           case ContainerPhase.Running _, ContainerPhase.Ended _ -> false;
         };
@@ -71,7 +73,8 @@ final class PodLifecycle {
     ContainerPhase.End end = new ContainerPhase.End(started, now, exitCode, reason, message);
     killServer();
     lastEnd = Optional.of(end);
-    stage = new ContainerPhase.Crashed(end, now.plus(world.settings().timing().backoffAfter(restarts)));
+    stage =
+        new ContainerPhase.Crashed(end, now.plus(world.settings().timing().backoffAfter(restarts)));
   }
 
   /** Terminates the containers permanently. */
@@ -120,7 +123,8 @@ final class PodLifecycle {
   private void launch(Pod pod, Instant now) throws IOException {
     Optional<String> image = missingImage(pod);
     if (image.isPresent()) {
-      stage = new ContainerPhase.Creating("ImagePullBackOff", "Back-off pulling image " + image.get());
+      stage =
+          new ContainerPhase.Creating("ImagePullBackOff", "Back-off pulling image " + image.get());
       return;
     }
     if (!VolumeInitInstructions.letStart(pod)) {

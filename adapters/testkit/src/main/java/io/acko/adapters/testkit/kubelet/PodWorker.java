@@ -1,5 +1,7 @@
 package io.acko.adapters.testkit.kubelet;
 
+import io.acko.adapters.testkit.aerospike.AerospikeNodeHandle;
+import io.acko.adapters.testkit.aerospike.SimulatedServer;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
@@ -14,8 +16,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.acko.adapters.testkit.aerospike.AerospikeNodeHandle;
-import io.acko.adapters.testkit.aerospike.SimulatedServer;
 
 /**
  * Runs one pod on its own thread, from binding to deletion. It is level-triggered, so it tolerates

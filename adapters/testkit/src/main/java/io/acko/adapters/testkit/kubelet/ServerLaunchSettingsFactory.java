@@ -1,5 +1,9 @@
 package io.acko.adapters.testkit.kubelet;
 
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
+import io.acko.adapters.simulation.aerospike.conf.ServerConf;
+import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
+import io.acko.adapters.testkit.aerospike.ServerLaunchSettings;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.net.InetSocketAddress;
@@ -8,10 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
-import io.acko.adapters.simulation.aerospike.conf.ServerConf;
-import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
-import io.acko.adapters.testkit.aerospike.ServerLaunchSettings;
 
 /** Derives a server's startup parameters from its pod and configuration. */
 final class ServerLaunchSettingsFactory {
@@ -35,7 +35,8 @@ final class ServerLaunchSettingsFactory {
       HostEnvironment host) {
     InetSocketAddress endpoint =
         new InetSocketAddress(
-            address, (int) conf.network("service").number("port", ServerLaunchSettings.CONVENTIONAL_PORT));
+            address,
+            (int) conf.network("service").number("port", ServerLaunchSettings.CONVENTIONAL_PORT));
     return new ServerLaunchSettings(
         nodeId(endpoint), build(container.getImage()), endpoint, mesh(pod), conf, mounts, host);
   }

@@ -1,6 +1,5 @@
 package io.acko.adapters.testkit.kubelet;
 
-import java.io.IOException;
 import io.acko.adapters.testkit.aerospike.AerospikeNodeHandle;
 import io.acko.adapters.testkit.aerospike.ConnectionCounters;
 import io.acko.adapters.testkit.aerospike.ModelInfoResponder;
@@ -8,17 +7,20 @@ import io.acko.adapters.testkit.aerospike.ServerBehaviour;
 import io.acko.adapters.testkit.aerospike.ServerLaunchSettings;
 import io.acko.adapters.testkit.aerospike.SharedClusterModel;
 import io.acko.adapters.testkit.aerospike.SimulatedServer;
+import java.io.IOException;
 
 /** A pod's running Aerospike server: the TCP listener and the simulated node. */
 record ServerProcess(SimulatedServer server, AerospikeNodeHandle membership) {
 
   /** Opens the port and then joins the cluster. */
-  static ServerProcess start(ServerLaunchSettings profile, SharedClusterModel fabric) throws IOException {
+  static ServerProcess start(ServerLaunchSettings profile, SharedClusterModel fabric)
+      throws IOException {
     AerospikeNodeHandle membership = fabric.join(profile);
     ConnectionCounters traffic = new ConnectionCounters();
     try {
       return new ServerProcess(
-          SimulatedServer.start(profile.address(), new ModelInfoResponder(membership, traffic), traffic),
+          SimulatedServer.start(
+              profile.address(), new ModelInfoResponder(membership, traffic), traffic),
           membership);
     } catch (IOException e) {
       membership.close();

@@ -1,5 +1,8 @@
 package io.acko.adapters.testkit.kubelet;
 
+import io.acko.adapters.testkit.aerospike.AerospikeNodeHandle;
+import io.acko.adapters.testkit.aerospike.SharedClusterModel;
+import io.acko.adapters.testkit.aerospike.SimulatedServer;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -14,9 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.acko.adapters.testkit.aerospike.AerospikeNodeHandle;
-import io.acko.adapters.testkit.aerospike.SharedClusterModel;
-import io.acko.adapters.testkit.aerospike.SimulatedServer;
 
 /** Simulates the kubelets of all nodes, and runs the pods that the scheduler binds to them. */
 public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandler<Pod> {

@@ -74,7 +74,11 @@ final class Servers implements AutoCloseable {
         new InetSocketAddress("127." + BLOCK + "." + number / 250 + "." + (number % 250 + 1), 3000);
     ServerLaunchSettings profile =
         new ServerLaunchSettings(
-            nodeId, ServerLaunchSettings.MEASURED_BUILD, address, "mesh", ServerConf.unchecked(conf));
+            nodeId,
+            ServerLaunchSettings.MEASURED_BUILD,
+            address,
+            "mesh",
+            ServerConf.unchecked(conf));
     AerospikeNodeHandle membership = fabric.join(profile);
     ConnectionCounters traffic = new ConnectionCounters();
     SimulatedServer server =

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 class SharedClusterModelTest {
 
   private Instant now = Instant.parse("2026-01-01T00:00:00Z");
-  private final SharedClusterModel fabric = new SharedClusterModel(ClusterTiming.measured(), () -> now, 7);
+  private final SharedClusterModel fabric =
+      new SharedClusterModel(ClusterTiming.measured(), () -> now, 7);
 
   private AerospikeNodeHandle join(String id) {
     return join(id, "one", "lab");

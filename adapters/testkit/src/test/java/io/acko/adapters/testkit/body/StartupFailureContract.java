@@ -2,13 +2,13 @@ package io.acko.adapters.testkit.body;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
+import io.acko.adapters.simulation.aerospike.conf.HostWithMissingResource;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
-import io.acko.adapters.simulation.aerospike.conf.HostWithMissingResource;
 
 /**
  * How a simulated kubelet must report a server that fails to start. As PID 1, server 8.1.2 exits
@@ -80,7 +80,10 @@ public abstract class StartupFailureContract {
   @Test
   void hostProblemAffectsOnlyPodsOnThatNode() {
     Function<String, HostEnvironment> machines =
-        name -> name.equals(node(0)) ? new HostWithMissingResource("/opt/aerospike") : HostEnvironment.GOOD;
+        name ->
+            name.equals(node(0))
+                ? new HostWithMissingResource("/opt/aerospike")
+                : HostEnvironment.GOOD;
 
     assertThat(run(machines, node(0), Optional.of(GOOD))).isPresent();
     assertThat(run(machines, node(1), Optional.of(GOOD))).isEmpty();

@@ -1,18 +1,8 @@
 package io.acko.adapters.testkit.body;
 
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.TreeMap;
-import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.server.TestMesh;
 import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
 import io.acko.adapters.simulation.engine.VirtualClock;
@@ -25,6 +15,16 @@ import io.acko.adapters.testkit.aerospike.ServerBehaviour;
 import io.acko.adapters.testkit.aerospike.ServerLaunchSettings;
 import io.acko.adapters.testkit.aerospike.SharedClusterModel;
 import io.acko.adapters.testkit.aerospike.SimulatedServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /** Runs servers over TCP with a manual clock. */
 final class TcpClusterDriver implements ClusterDriver {

@@ -1,13 +1,10 @@
 package io.acko.adapters.testkit.body;
 
-import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
-import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
-import java.time.Duration;
-import java.util.Optional;
-import java.util.TreeMap;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
+import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
+import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.SimulationEngine;
@@ -23,6 +20,9 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ObjectKind;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /** Runs servers in simulated pods in virtual time, acting as their kubelet. */
 final class VirtualClusterDriver implements ClusterDriver {
@@ -100,7 +100,14 @@ final class VirtualClusterDriver implements ClusterDriver {
   private void show(String id, boolean running) {
     PodState state =
         new PodState(
-            "host", ClusterDriver.address(id), running, running, true, running, Optional.empty(), "");
+            "host",
+            ClusterDriver.address(id),
+            running,
+            running,
+            true,
+            running,
+            Optional.empty(),
+            "");
     var _ = store.updateStatus(StoreWriter.KUBELET, pod(id), WriteCondition.ANY, state);
   }
 

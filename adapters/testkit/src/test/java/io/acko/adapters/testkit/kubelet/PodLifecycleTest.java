@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
+import io.acko.adapters.testkit.aerospike.ClusterTiming;
+import io.acko.adapters.testkit.aerospike.SharedClusterModel;
+import io.acko.adapters.testkit.body.StartupFailureContract;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -24,10 +28,6 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
-import io.acko.adapters.testkit.aerospike.ClusterTiming;
-import io.acko.adapters.testkit.aerospike.SharedClusterModel;
-import io.acko.adapters.testkit.body.StartupFailureContract;
 
 /** Runs the contract against the TCP kubelet, with a stub API server that serves one ConfigMap. */
 class PodLifecycleTest extends StartupFailureContract {
@@ -105,7 +105,8 @@ class PodLifecycleTest extends StartupFailureContract {
       life.advance(pod, now);
       PodSnapshot progress = life.progress(now, false);
       life.stop(now);
-      return new ContainerStatusFactory(pod, progress).main(pod.getSpec().getContainers().getFirst());
+      return new ContainerStatusFactory(pod, progress)
+          .main(pod.getSpec().getContainers().getFirst());
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

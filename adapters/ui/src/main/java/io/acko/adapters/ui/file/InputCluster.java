@@ -26,7 +26,8 @@ public record InputCluster(ClusterKey key, ParsedResource resource, OfflineValid
             .map(given -> new InputCluster(key(given, namespace), given, judging))
             .toList();
     if (clusters.isEmpty()) {
-      throw new UsageException("no AerospikeCluster in " + from + "; " + InputFiles.describe(files));
+      throw new UsageException(
+          "no AerospikeCluster in " + from + "; " + InputFiles.describe(files));
     }
     return clusters;
   }

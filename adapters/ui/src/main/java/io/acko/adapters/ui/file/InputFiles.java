@@ -1,5 +1,9 @@
 package io.acko.adapters.ui.file;
 
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.domain.admission.rules.ResourceKind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
@@ -12,10 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.acko.adapters.crd.yaml.InvalidYamlException;
-import io.acko.adapters.crd.yaml.ParsedResource;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.domain.admission.rules.ResourceKind;
 
 /**
  * The resources in the files that a user names. The name {@code -} means standard input.
@@ -101,7 +101,11 @@ public record InputFiles(List<ParsedResource> objects, List<String> errors) {
     }
     return given.apiVersion().startsWith(GROUP) && OfflineValidator.kind(given).isEmpty()
         ? Optional.of(
-            given.location("kind") + ": '" + given.kind() + "' is not a kind in acko.io; use " + KINDS)
+            given.location("kind")
+                + ": '"
+                + given.kind()
+                + "' is not a kind in acko.io; use "
+                + KINDS)
         : Optional.empty();
   }
 

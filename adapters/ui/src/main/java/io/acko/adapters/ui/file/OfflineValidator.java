@@ -1,19 +1,11 @@
 package io.acko.adapters.ui.file;
 
-import io.acko.adapters.ui.file.ValidationResult.Problem;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.SchemaDefaults;
 import io.acko.adapters.crd.schema.SchemaValidator;
 import io.acko.adapters.crd.schema.SchemaViolation;
 import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.ui.file.ValidationResult.Problem;
 import io.acko.application.usecase.AdmitResource;
 import io.acko.domain.admission.AdmissionOperation;
 import io.acko.domain.admission.AdmissionRequest;
@@ -22,6 +14,14 @@ import io.acko.domain.admission.rules.ResourceKind;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Validates resources as the API server and the webhook would: defaults, CRD schema and admission
@@ -65,8 +65,11 @@ public final class OfflineValidator {
     List<Problem> remarks = new ArrayList<>(basics(given));
     AdmissionRequest request = request(given, kind, before);
     switch (admission.validate(request)) {
-      case AdmissionResult.Allowed(List<ValidationFinding> warnings) -> add(warnings, false, remarks);
-      case AdmissionResult.Denied(List<ValidationFinding> findings, List<ValidationFinding> warnings) -> {
+      case AdmissionResult.Allowed(List<ValidationFinding> warnings) ->
+          add(warnings, false, remarks);
+      case AdmissionResult.Denied(
+              List<ValidationFinding> findings,
+              List<ValidationFinding> warnings) -> {
         add(findings, true, remarks);
         add(warnings, false, remarks);
       }
@@ -112,8 +115,7 @@ public final class OfflineValidator {
         (name, template) ->
             values.put(
                 name,
-                SchemaDefaults.apply(CustomResourceDefinitions.TEMPLATES, template)
-                    .map("spec")));
+                SchemaDefaults.apply(CustomResourceDefinitions.TEMPLATES, template).map("spec")));
     return values;
   }
 
@@ -139,7 +141,8 @@ public final class OfflineValidator {
     boolean named =
         !given.name().isEmpty() || given.object().text("metadata", "generateName").isPresent();
     if (!named) {
-      remarks.add(new Problem(true, SCHEMA, "metadata.name", "", "is missing", "set metadata.name"));
+      remarks.add(
+          new Problem(true, SCHEMA, "metadata.name", "", "is missing", "set metadata.name"));
     }
     String namespace = given.namespace();
     if (!namespace.isEmpty() && !NamespaceNames.isValid(namespace)) {

@@ -15,7 +15,9 @@ import java.util.TreeMap;
  * @param error an error message, if loading or rotation failed
  */
 public record CertificateLoadResult(
-    Optional<CertifiedKey> certifiedKey, SortedMap<String, Validity> validities, Optional<String> error) {
+    Optional<CertifiedKey> certifiedKey,
+    SortedMap<String, Validity> validities,
+    Optional<String> error) {
   static final String SERVING = "serving";
   static final String AUTHORITY = "authority";
 

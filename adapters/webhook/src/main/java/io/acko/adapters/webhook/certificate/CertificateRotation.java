@@ -54,7 +54,9 @@ public final class CertificateRotation {
       return Step.REISSUE;
     }
     if (isValid(keys.next(), now)) {
-      return nextTrusted.filter(since -> !now.isBefore(since.plus(times.propagationDelay()))).isPresent()
+      return nextTrusted
+              .filter(since -> !now.isBefore(since.plus(times.propagationDelay())))
+              .isPresent()
           ? Step.PROMOTE
           : maintenanceStep(keys, now);
     }
@@ -87,8 +89,7 @@ public final class CertificateRotation {
               keys.serving(), keys.ca(), Optional.of(issuer.issueCa(now)), keys.former());
       case PROMOTE -> promote(keys, now);
       case REISSUE ->
-          new CertificateSet(
-              serving(keys.ca(), now), keys.ca(), keys.next(), keys.former());
+          new CertificateSet(serving(keys.ca(), now), keys.ca(), keys.next(), keys.former());
       case RETIRE -> new CertificateSet(keys.serving(), keys.ca(), keys.next(), List.of());
     };
   }
@@ -113,7 +114,9 @@ public final class CertificateRotation {
   }
 
   private static boolean isValid(Optional<CertifiedKey> identity, Instant now) {
-    return identity.filter(one -> !CertificateTimes.isOutsideValidity(one.certificate(), now)).isPresent();
+    return identity
+        .filter(one -> !CertificateTimes.isOutsideValidity(one.certificate(), now))
+        .isPresent();
   }
 
   private static boolean isDue(Optional<CertifiedKey> identity, Instant now) {

@@ -52,7 +52,8 @@ public final class MountedCertificates implements CertificateSource {
     found.ifPresent(
         identity ->
             terms.put(
-                CertificateLoadResult.SERVING, CertificateLoadResult.validity(identity.certificate())));
+                CertificateLoadResult.SERVING,
+                CertificateLoadResult.validity(identity.certificate())));
     given.stream()
         .map(CertificateLoadResult::validity)
         .min(Comparator.comparing(Validity::end))

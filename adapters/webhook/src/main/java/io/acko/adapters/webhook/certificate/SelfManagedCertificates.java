@@ -99,7 +99,8 @@ public final class SelfManagedCertificates implements CertificateSource {
         LOG.info("Webhook certificate rotation step completed: {}", step);
         yield result(next, found, now, served).withError(trust.inject(found, next.trusted()));
       }
-      case StepOutcome.Conflict(String why) -> result(keys, found, now, served).withError(saveError(why));
+      case StepOutcome.Conflict(String why) ->
+          result(keys, found, now, served).withError(saveError(why));
       case StepOutcome.Deferred(String why, var _) ->
           result(keys, found, now, served).withError(saveError(why));
       case StepOutcome.Failed(var failure) ->
@@ -149,7 +150,9 @@ public final class SelfManagedCertificates implements CertificateSource {
   }
 
   private static boolean isValid(Optional<CertifiedKey> served, Instant now) {
-    return served.filter(one -> !CertificateTimes.isOutsideValidity(one.certificate(), now)).isPresent();
+    return served
+        .filter(one -> !CertificateTimes.isOutsideValidity(one.certificate(), now))
+        .isPresent();
   }
 
   private static CertificateSet parse(Optional<Keys> stored) {

@@ -1,5 +1,11 @@
 package io.acko.adapters.webhook.server;
 
+import io.acko.adapters.crd.mapping.JsonConverter;
+import io.acko.adapters.crd.mapping.JsonPatches;
+import io.acko.domain.admission.AdmissionResult;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.api.model.StatusCause;
 import io.fabric8.kubernetes.api.model.StatusCauseBuilder;
@@ -10,12 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
-import io.acko.adapters.crd.mapping.JsonConverter;
-import io.acko.adapters.crd.mapping.JsonPatches;
-import io.acko.domain.admission.AdmissionResult;
-import io.acko.domain.failure.ValidationFinding;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonPrinter;
 
 /** Builds the responses to admission requests. */
 public final class AdmissionResponses {

@@ -1,9 +1,9 @@
 package io.acko.adapters.webhook.server;
 
+import io.acko.domain.failure.ValidationFinding;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import io.acko.domain.failure.ValidationFinding;
 
 /**
  * Formats findings as admission warnings. Kubernetes recommends at most 120 characters per warning

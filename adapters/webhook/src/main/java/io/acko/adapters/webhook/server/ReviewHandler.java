@@ -88,7 +88,9 @@ final class ReviewHandler implements HttpHandler {
             () ->
                 HttpReply.error(
                     400,
-                    "the body must be a JSON object of at most " + ReviewJson.MAX_DEPTH + " levels"));
+                    "the body must be a JSON object of at most "
+                        + ReviewJson.MAX_DEPTH
+                        + " levels"));
   }
 
   private HttpReply answered(ReviewRequest.Parsed reading) {

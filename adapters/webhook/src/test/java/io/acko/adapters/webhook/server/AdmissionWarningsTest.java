@@ -2,6 +2,8 @@ package io.acko.adapters.webhook.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.failure.Severity;
+import io.acko.domain.failure.ValidationFinding;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -9,8 +11,6 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import io.acko.domain.failure.Severity;
-import io.acko.domain.failure.ValidationFinding;
 
 class AdmissionWarningsTest {
   private static ValidationFinding warning(String path, String message) {

@@ -145,7 +145,9 @@ class RequestTest {
             .build();
     assertThat(WebhookFixture.send(CLIENT, request).statusCode()).isEqualTo(415);
     HttpRequest untyped =
-        RIG.request(WebhookFixture.CLUSTERS).POST(HttpRequest.BodyPublishers.ofByteArray(GOOD)).build();
+        RIG.request(WebhookFixture.CLUSTERS)
+            .POST(HttpRequest.BodyPublishers.ofByteArray(GOOD))
+            .build();
     assertThat(WebhookFixture.send(CLIENT, untyped).statusCode()).isEqualTo(415);
   }
 
@@ -160,7 +162,14 @@ class RequestTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/", "/validate", WebhookFixture.CLUSTERS + "/more", WebhookFixture.CLUSTERS + "s", "/%00"})
+  @ValueSource(
+      strings = {
+        "/",
+        "/validate",
+        WebhookFixture.CLUSTERS + "/more",
+        WebhookFixture.CLUSTERS + "s",
+        "/%00"
+      })
   void rejectsUnknownPath(String path) {
     assertThat(RIG.post(CLIENT, path, GOOD).statusCode()).isEqualTo(404);
   }
@@ -217,7 +226,9 @@ class RequestTest {
 
   private static String beginning(String what) {
     String head =
-        "POST " + WebhookFixture.CLUSTERS + " HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n";
+        "POST "
+            + WebhookFixture.CLUSTERS
+            + " HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n";
     return switch (what) {
       case "headers" -> head + "X-Slow: ";
       case "body" -> head + "Content-Length: 100000\r\n\r\n{";

@@ -50,7 +50,9 @@ class ReviewFuzzTest {
         JsonObject answer = WebhookFixture.response(response.body());
         assertThat(answer.text("uid")).as(what).isPresent();
         assertThat(answer.text("allowed").orElse("")).as(what).isIn("true", "false");
-        assertThat(answer.text("status", "message").orElse("")).as(what).doesNotContain("mistake");
+        assertThat(answer.text("status", "message").orElse(""))
+            .as(what)
+            .doesNotContain("internal operator error");
       }
     }
   }

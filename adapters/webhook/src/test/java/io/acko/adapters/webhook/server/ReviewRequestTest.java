@@ -142,7 +142,8 @@ class ReviewRequestTest {
 
   @Test
   void validatesTemplateAtItsOwnPath() {
-    assertThat(allows(RIG.answer(CLIENT, WebhookFixture.TEMPLATES, Reviews.creationOfTemplate()))).isTrue();
+    assertThat(allows(RIG.answer(CLIENT, WebhookFixture.TEMPLATES, Reviews.creationOfTemplate())))
+        .isTrue();
     assertThat(allows(validated(Reviews.creationOfTemplate()))).isFalse();
   }
 
@@ -154,7 +155,8 @@ class ReviewRequestTest {
             .with("monitoring", JsonObject.EMPTY.with("enabled", JsonValue.of(true)))
             .with("fromTheFuture", JsonObject.EMPTY.with("kept", JsonValue.of("as it is")));
     JsonObject response =
-        RIG.answer(CLIENT, WebhookFixture.CLUSTER_DEFAULTS, Reviews.creation(Reviews.cluster(spec)));
+        RIG.answer(
+            CLIENT, WebhookFixture.CLUSTER_DEFAULTS, Reviews.creation(Reviews.cluster(spec)));
     assertThat(allows(response)).isTrue();
     assertThat(response.text("patchType")).contains("JSONPatch");
     String patch =

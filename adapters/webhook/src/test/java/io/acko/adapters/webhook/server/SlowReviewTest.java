@@ -42,7 +42,8 @@ class SlowReviewTest {
       for (int i = 0; i < 3; i++) {
         slow.add(
             CompletableFuture.supplyAsync(
-                () -> rig.post(rig.client(), WebhookFixture.CLUSTERS, SLOW), Thread::startVirtualThread));
+                () -> rig.post(rig.client(), WebhookFixture.CLUSTERS, SLOW),
+                Thread::startVirtualThread));
       }
 
       assertThat(rig.post(client, WebhookFixture.CLUSTERS, QUICK).statusCode()).isEqualTo(200);

@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A volume mount in a sidecar or init container. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-@ValidationRule(value = StorageCelRules.ONE_SUB_PATH, message = StorageCelRules.ONE_SUB_PATH_MESSAGE)
+@ValidationRule(
+    value = StorageCelRules.ONE_SUB_PATH,
+    message = StorageCelRules.ONE_SUB_PATH_MESSAGE)
 record ContainerMountSpec(
     @JsonPropertyDescription("Name of the container.") @Required @Nullable String containerName,
     @JsonPropertyDescription("Absolute mount path.") @Required @Nullable String path,

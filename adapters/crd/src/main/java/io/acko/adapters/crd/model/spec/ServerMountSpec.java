@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A volume mount in the Aerospike container. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-@ValidationRule(value = StorageCelRules.ONE_SUB_PATH, message = StorageCelRules.ONE_SUB_PATH_MESSAGE)
+@ValidationRule(
+    value = StorageCelRules.ONE_SUB_PATH,
+    message = StorageCelRules.ONE_SUB_PATH_MESSAGE)
 record ServerMountSpec(
     @JsonPropertyDescription("Absolute mount path.") @Required @Nullable String path,
     @JsonPropertyDescription("Mount the volume read-only. Defaults to false.")

@@ -1,12 +1,6 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.fabric8.crd.generator.annotation.SchemaFrom;
-import io.fabric8.generator.annotation.Min;
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import io.acko.adapters.crd.model.spec.SchemaEnums;
 import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.CircuitBreaker;
@@ -16,6 +10,12 @@ import io.acko.domain.breaker.HalfOpenState;
 import io.acko.domain.breaker.OpenState;
 import io.acko.domain.breaker.ReconcileInputHash;
 import io.acko.domain.failure.FailureReason;
+import io.fabric8.crd.generator.annotation.SchemaFrom;
+import io.fabric8.generator.annotation.Min;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The state of the circuit breaker, stored so that it survives an operator restart. */
 record CircuitBreakerStatus(

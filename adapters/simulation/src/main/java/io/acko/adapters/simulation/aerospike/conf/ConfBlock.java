@@ -70,7 +70,10 @@ public final class ConfBlock {
   }
 
   public long number(String entry, long otherwise) {
-    return value(entry).flatMap(ConfNumbers::size).map(number -> number.longValue()).orElse(otherwise);
+    return value(entry)
+        .flatMap(ConfNumbers::size)
+        .map(number -> number.longValue())
+        .orElse(otherwise);
   }
 
   /** Returns whether the value is {@code true}, ignoring case. */

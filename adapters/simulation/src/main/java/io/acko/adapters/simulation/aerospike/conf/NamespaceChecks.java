@@ -28,10 +28,18 @@ final class NamespaceChecks {
         engine.values("file").isEmpty() || engine.value("filesize").isPresent(),
         "must configure 'filesize' if using storage files");
     boolean expires =
-        namespace.value("default-ttl").flatMap(ConfNumbers::duration).orElse(BigInteger.ZERO).signum()
+        namespace
+                .value("default-ttl")
+                .flatMap(ConfNumbers::duration)
+                .orElse(BigInteger.ZERO)
+                .signum()
             > 0;
     boolean supervised =
-        namespace.value("nsup-period").flatMap(ConfNumbers::duration).orElse(BigInteger.ZERO).signum()
+        namespace
+                .value("nsup-period")
+                .flatMap(ConfNumbers::duration)
+                .orElse(BigInteger.ZERO)
+                .signum()
             > 0;
     require(
         !expires || supervised || namespace.isTrue("allow-ttl-without-nsup"),

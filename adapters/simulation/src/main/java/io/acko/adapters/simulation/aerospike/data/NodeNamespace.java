@@ -110,7 +110,8 @@ public final class NodeNamespace {
     int other = 0;
     for (int i = 0; i < copies.length; i++) {
       int size = copies[i].size();
-      Partition partition = size == 0 || partitionTable == null ? null : partitionTable.partition(i);
+      Partition partition =
+          size == 0 || partitionTable == null ? null : partitionTable.partition(i);
       if (partition == null) {
         other += size;
       } else if (partition.working() == this) {

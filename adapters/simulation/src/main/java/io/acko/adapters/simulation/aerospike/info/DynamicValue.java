@@ -1,13 +1,13 @@
 package io.acko.adapters.simulation.aerospike.info;
 
-import java.math.BigInteger;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import io.acko.adapters.simulation.aerospike.conf.ConfNumbers;
 import io.acko.adapters.simulation.aerospike.conf.KeyValues;
 import io.acko.adapters.simulation.aerospike.conf.Parameter;
 import io.acko.adapters.simulation.aerospike.server.Server;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** Validates and normalizes a set-config value like server 8.1.2. */
 record DynamicValue(Server server, Parameter parameter, KeyValues list) {
@@ -71,7 +71,8 @@ record DynamicValue(Server server, Parameter parameter, KeyValues list) {
   private boolean fits(BigInteger number) {
     long value = number.longValue();
     return switch (parameter.name()) {
-      case "min-cluster-size" -> !server.clusterView().isMember() || value <= server.clusterView().size();
+      case "min-cluster-size" ->
+          !server.clusterView().isMember() || value <= server.clusterView().size();
       case "proto-fd-max" -> value <= server.startParameters().host().fileDescriptors();
       case "transaction-retry-ms" -> value > 0;
       case "interval" -> beats(value, own("timeout"), own("connect-timeout-ms"));

@@ -48,11 +48,14 @@ final class IdentityCommands {
   }
 
   private String namespaces() {
-    return server.namespaces().stream().map(NodeNamespace::namespace).collect(Collectors.joining(";"));
+    return server.namespaces().stream()
+        .map(NodeNamespace::namespace)
+        .collect(Collectors.joining(";"));
   }
 
   private String failed() {
-    List<String> failed = server.startParameters().conf().failedBestPractices(server.startParameters().host());
+    List<String> failed =
+        server.startParameters().conf().failedBestPractices(server.startParameters().host());
     return failed.isEmpty() ? "none" : String.join(",", failed);
   }
 

@@ -45,7 +45,11 @@ final class PeerCommands {
             })
         .add("tip", this::tip)
         .add("tip-clear", this::clear)
-        .constant("mesh", server.startParameters().address() + ":" + server.startParameters().conf().heartbeatPort())
+        .constant(
+            "mesh",
+            server.startParameters().address()
+                + ":"
+                + server.startParameters().conf().heartbeatPort())
         .constant("mcast", "ERROR:4:heartbeat is in multicast mode")
         .add("endpoints", _ -> new Endpoints(server).toString());
   }
@@ -102,7 +106,8 @@ final class PeerCommands {
 
   /** Returns the access addresses or the alternate access addresses. */
   static List<String> hosts(Server of, String kind) {
-    List<String> access = of.startParameters().conf().network("service").values(kind + "access-address");
+    List<String> access =
+        of.startParameters().conf().network("service").values(kind + "access-address");
     return access.isEmpty() && kind.isEmpty() ? List.of(of.startParameters().address()) : access;
   }
 

@@ -48,7 +48,11 @@ final class StatisticsCommands {
     this.connections = connections;
     this.failsBestPractices =
         Boolean.toString(
-            !server.startParameters().conf().failedBestPractices(server.startParameters().host()).isEmpty());
+            !server
+                .startParameters()
+                .conf()
+                .failedBestPractices(server.startParameters().host())
+                .isEmpty());
   }
 
   void addTo(Commands commands) {

@@ -50,7 +50,8 @@ public final class Mesh {
     }
     server.end();
     warehouse.store(server, cleanly, now);
-    long lastPulse = now - settings.timings().between(chance, 0, (int) server.heartbeat("interval"));
+    long lastPulse =
+        now - settings.timings().between(chance, 0, (int) server.heartbeat("interval"));
     server.heartbeatGroup().ifPresent(heard -> heard.heartbeatsStopped(server, lastPulse));
     advance(now);
   }

@@ -198,7 +198,8 @@ public final class Server implements MigrationNode {
    */
   boolean hears(Server other) {
     boolean acquainted =
-        startParameters.discoveryGroup().isPresent() && startParameters.discoveryGroup().equals(other.startParameters.discoveryGroup());
+        startParameters.discoveryGroup().isPresent()
+            && startParameters.discoveryGroup().equals(other.startParameters.discoveryGroup());
     return !cutOff
         && !other.cutOff
         && clusterName().equals(other.clusterName())

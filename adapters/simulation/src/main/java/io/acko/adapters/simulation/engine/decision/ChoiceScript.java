@@ -39,7 +39,8 @@ public record ChoiceScript(List<RandomChoice> all) {
    * @param after the ISO 8601 delay from the actor's start, such as {@code PT1M2S}
    * @param details alternating names and values
    */
-  public ChoiceScript action(String actor, int number, String after, String what, String... details) {
+  public ChoiceScript action(
+      String actor, int number, String after, String what, String... details) {
     TreeMap<String, String> named = new TreeMap<>();
     for (int i = 0; i + 1 < details.length; i += 2) {
       named.put(details[i], details[i + 1]);

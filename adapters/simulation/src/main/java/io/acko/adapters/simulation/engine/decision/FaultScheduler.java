@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.engine.decision;
 
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.engine.decision.RandomChoice.InjectedFault;
 import io.acko.adapters.simulation.engine.decision.RandomChoice.Setting;
 import io.acko.adapters.simulation.engine.decision.RandomChoice.TimedAction;
@@ -10,7 +11,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import io.acko.adapters.simulation.engine.SimulationEngine;
 
 /** Makes the choices of a run, randomly or from a script, and records those that take effect. */
 public final class FaultScheduler {

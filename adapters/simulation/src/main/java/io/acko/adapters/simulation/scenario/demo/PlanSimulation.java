@@ -1,9 +1,5 @@
 package io.acko.adapters.simulation.scenario.demo;
 
-import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.SimulationEngine;
@@ -18,12 +14,16 @@ import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.operator.SimulatedLease;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
+import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
 import io.acko.adapters.simulation.scenario.timeline.EventLogRecorder;
 import io.acko.domain.breaker.OpenState;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /** Simulates a user's cluster without faults, to preview a change for {@code acko plan}. */
 public final class PlanSimulation {

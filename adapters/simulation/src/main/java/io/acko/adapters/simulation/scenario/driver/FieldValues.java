@@ -50,7 +50,9 @@ public final class FieldValues {
       all.put(
           initialSpec.name(),
           variations.stream()
-              .filter(one -> one.initialSpec().equals(initialSpec) || one.initialSpec().name().equals(ANY))
+              .filter(
+                  one ->
+                      one.initialSpec().equals(initialSpec) || one.initialSpec().name().equals(ANY))
               .toList());
     }
   }

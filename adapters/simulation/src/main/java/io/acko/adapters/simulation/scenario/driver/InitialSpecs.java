@@ -1,5 +1,9 @@
 package io.acko.adapters.simulation.scenario.driver;
 
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.domain.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -7,10 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import io.acko.adapters.crd.yaml.InvalidYamlException;
-import io.acko.adapters.crd.yaml.ParsedResource;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.domain.json.JsonObject;
 
 /** Loads {@code field-values.yaml}. */
 final class InitialSpecs {

@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.scenario.driver;
 
-import java.util.List;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.CrdField;
 import io.acko.adapters.crd.schema.SchemaFieldList;
+import java.util.List;
 
 /** A spec field that has no child fields in the CRD schema. */
 public record SpecLeafField(CustomResourceDefinitions kind, CrdField field) {

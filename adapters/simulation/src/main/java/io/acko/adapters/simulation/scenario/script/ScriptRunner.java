@@ -1,9 +1,5 @@
 package io.acko.adapters.simulation.scenario.script;
 
-import io.acko.adapters.simulation.scenario.script.ScriptEvent.Trigger;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import io.acko.adapters.simulation.aerospike.data.MigrationRate;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
@@ -16,11 +12,15 @@ import io.acko.adapters.simulation.oracle.NoExceptionOracle;
 import io.acko.adapters.simulation.oracle.OracleViolations;
 import io.acko.adapters.simulation.scenario.ClientLoad;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.adapters.simulation.scenario.script.ScriptEvent.Trigger;
 import io.acko.adapters.simulation.scenario.timeline.ObservedProblem;
 import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 import io.acko.adapters.simulation.scenario.timeline.TimelineRecorder;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectKind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Runs a scenario file from cluster creation until the cluster is stable again. */
 public final class ScriptRunner {
@@ -46,7 +46,10 @@ public final class ScriptRunner {
     this.script = script;
     env =
         new SimulationEnvironment(
-            new Seed(script.seed()), TRACE_KEPT, script.cluster(), speed(script.migrationSlowdown()));
+            new Seed(script.seed()),
+            TRACE_KEPT,
+            script.cluster(),
+            speed(script.migrationSlowdown()));
     world = env.engine();
     ScriptedApiFaults apiFaults = new ScriptedApiFaults(world);
     recorder = new TimelineRecorder(env, script.cluster());

@@ -1,14 +1,14 @@
 package io.acko.adapters.simulation.scenario.script;
 
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** Injects the API server faults of a scenario file. */
 final class ScriptedApiFaults implements FaultInjectingApi.FaultSource {
@@ -24,7 +24,8 @@ final class ScriptedApiFaults implements FaultInjectingApi.FaultSource {
   }
 
   void begin(ScriptAction.ApiErrors action) {
-    troubles.add(new ActiveFault(action.fault(), action.rate(), world.now().plus(action.duration())));
+    troubles.add(
+        new ActiveFault(action.fault(), action.rate(), world.now().plus(action.duration())));
   }
 
   boolean isInactive() {

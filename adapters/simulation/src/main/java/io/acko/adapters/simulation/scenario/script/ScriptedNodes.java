@@ -1,13 +1,5 @@
 package io.acko.adapters.simulation.scenario.script;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.IntStream;
 import io.acko.adapters.simulation.kubernetes.EvictionApi;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -18,6 +10,14 @@ import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
 import io.acko.adapters.simulation.scenario.timeline.TimelineRecorder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /** The Kubernetes nodes of a scenario, which can be drained, failed and restored. */
 public final class ScriptedNodes {

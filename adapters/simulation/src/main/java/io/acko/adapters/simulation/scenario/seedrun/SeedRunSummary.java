@@ -33,7 +33,9 @@ public record SeedRunSummary(
   /** Formats the throughput, in total and per profile. */
   public String text() {
     Duration virtual =
-        profiles.values().stream().map(ProfileTotals::virtual).reduce(Duration.ZERO, Duration::plus);
+        profiles.values().stream()
+            .map(ProfileTotals::virtual)
+            .reduce(Duration.ZERO, Duration::plus);
     StringBuilder text =
         new StringBuilder(
             String.format(
@@ -60,7 +62,8 @@ public record SeedRunSummary(
   /** The totals of one profile. */
   public record ProfileTotals(long seeds, Duration virtual, Duration took) {
     ProfileTotals plus(ProfileTotals other) {
-      return new ProfileTotals(seeds + other.seeds, virtual.plus(other.virtual), took.plus(other.took));
+      return new ProfileTotals(
+          seeds + other.seeds, virtual.plus(other.virtual), took.plus(other.took));
     }
   }
 }

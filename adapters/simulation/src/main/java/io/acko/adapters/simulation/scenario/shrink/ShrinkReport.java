@@ -51,7 +51,9 @@ public final class ShrinkReport {
   }
 
   private static boolean alike(RandomChoice one, RandomChoice other) {
-    return one instanceof InjectedFault && other instanceof InjectedFault && one.family().equals(other.family());
+    return one instanceof InjectedFault
+        && other instanceof InjectedFault
+        && one.family().equals(other.family());
   }
 
   private static String words(RandomChoice decision) {

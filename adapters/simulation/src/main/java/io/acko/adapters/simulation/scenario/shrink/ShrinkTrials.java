@@ -66,7 +66,9 @@ final class ShrinkTrials {
   /** Tries to end the workload shortly after the last remaining choice. */
   void shorten() {
     Duration last =
-        best.firedChoices().stream().map(FiredChoice::at).reduce(Duration.ZERO, (_, later) -> later);
+        best.firedChoices().stream()
+            .map(FiredChoice::at)
+            .reduce(Duration.ZERO, (_, later) -> later);
     Duration length = Duration.ofMinutes(1 + last.toMinutes());
     kept = List.of(new Setting("workload", "length", length.toString()));
     if (!accepts(left())) {

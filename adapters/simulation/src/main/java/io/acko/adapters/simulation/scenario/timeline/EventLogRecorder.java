@@ -1,9 +1,5 @@
 package io.acko.adapters.simulation.scenario.timeline;
 
-import io.acko.adapters.simulation.scenario.timeline.EventLog.Actor;
-import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
-import java.util.ArrayList;
-import java.util.List;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -11,11 +7,15 @@ import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.OperatorListener;
+import io.acko.adapters.simulation.scenario.timeline.EventLog.Actor;
+import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
 import io.acko.application.reconcile.PortRequest;
 import io.acko.application.reconcile.PortResponse;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterStatus;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Records store changes and operator writes as timeline entries. */
 public final class EventLogRecorder implements StoreChange.Listener, OperatorListener {
@@ -77,8 +77,7 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
     boolean before = change.kind() != StoreChange.Kind.ADDED && change.before().pod().ready();
     boolean after = change.kind() != StoreChange.Kind.DELETED && change.after().pod().ready();
     if (before != after) {
-      add(
-          Actor.KUBERNETES, "pod " + change.key().name() + (after ? " is ready" : " is not ready"));
+      add(Actor.KUBERNETES, "pod " + change.key().name() + (after ? " is ready" : " is not ready"));
     }
   }
 

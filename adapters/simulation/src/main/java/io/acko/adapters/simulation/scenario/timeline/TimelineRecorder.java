@@ -156,7 +156,9 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
 
   private void sample() {
     List<Server> servers =
-        env.user().pods().stream().flatMap(pod -> env.aerospike().server(pod.key()).stream()).toList();
+        env.user().pods().stream()
+            .flatMap(pod -> env.aerospike().server(pod.key()).stream())
+            .toList();
     List<ClientLoad> loads = env.loads();
     int desired = env.user().cluster().flatMap(TimelineRecorder::size).orElse(0);
     int serving = (int) servers.stream().filter(TimelineRecorder::serves).count();

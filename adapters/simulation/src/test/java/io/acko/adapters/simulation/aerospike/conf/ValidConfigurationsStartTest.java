@@ -2,14 +2,6 @@ package io.acko.adapters.simulation.aerospike.conf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.math.BigDecimal;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Random;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import io.acko.domain.aerospike.config.TestConfig;
 import io.acko.domain.aerospike.parameter.RawRow;
 import io.acko.domain.aerospike.validation.ConfigValidationResult;
@@ -19,6 +11,14 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonNumber;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that the simulated server starts with every configuration that passes validation. */
 class ValidConfigurationsStartTest {
@@ -124,7 +124,8 @@ class ValidConfigurationsStartTest {
         RawRow row = rows.get(random.nextInt(rows.size()));
         List<String> values = row.accepted();
         JsonValue value = JsonValue.of(values.get(random.nextInt(values.size())));
-        config = TestConfig.joined(config, TestConfig.of(row.context(), row.name(), value).config());
+        config =
+            TestConfig.joined(config, TestConfig.of(row.context(), row.name(), value).config());
       }
       ConfigValidationResult review = ConfigValidations.of(config);
       if (ValidationFinding.errors(review.findings()).isEmpty()) {

@@ -2,11 +2,6 @@ package io.acko.adapters.simulation.aerospike.info;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.util.Random;
-import java.util.Set;
-import java.util.TreeSet;
-import org.junit.jupiter.api.Test;
 import io.acko.adapters.simulation.aerospike.conf.KeyValues;
 import io.acko.adapters.simulation.aerospike.conf.RuntimeSettings;
 import io.acko.adapters.simulation.aerospike.server.Server;
@@ -24,6 +19,11 @@ import io.acko.domain.aerospike.validation.ConfigValidations;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
 
 /** Checks that applying a dynamic change gives the same configuration as restarting with it. */
 class DynamicChangesAcceptedTest {
@@ -50,7 +50,8 @@ class DynamicChangesAcceptedTest {
       ConfigChangeSet change =
           ConfigDiff.between(before.conf(), after.conf(), ParameterTable.of(ServerVersion.NEWEST));
       boolean isGood =
-          ValidationFinding.errors(before.findings()).isEmpty() && ValidationFinding.errors(after.findings()).isEmpty();
+          ValidationFinding.errors(before.findings()).isEmpty()
+              && ValidationFinding.errors(after.findings()).isEmpty();
       if (isGood && change.impact() == ChangeImpact.DYNAMIC) {
         live++;
         taken(before, after, change, "-Dlive.seed=%d, change %d".formatted(SEED, i));

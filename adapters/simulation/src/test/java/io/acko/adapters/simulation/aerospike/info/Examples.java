@@ -2,13 +2,13 @@ package io.acko.adapters.simulation.aerospike.info;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.acko.adapters.simulation.aerospike.server.TestMesh;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
-import io.acko.adapters.simulation.aerospike.server.TestMesh;
 
 /** Recorded requests and responses. A line {@code = NAME} starts the examples of a server state. */
 record Examples(List<Example> all) {

@@ -2,12 +2,12 @@ package io.acko.adapters.simulation.aerospike.info;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.aerospike.server.TestMesh;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import io.acko.adapters.simulation.aerospike.server.MeshSettings;
-import io.acko.adapters.simulation.aerospike.server.TestMesh;
 
 /** Compares info responses with those recorded from server 8.1.2. */
 class InfoHandlerTest {
@@ -24,7 +24,8 @@ class InfoHandlerTest {
   private static String conf(String id) {
     return "logging {\n file /var/log/aerospike/aerospike.log {\n context any info\n }\n"
         + " console {\n context any info\n }\n}\n"
-        + TestMesh.conf(id, 2, "memory").replace("  fabric {", "  admin {\n port 3003\n }\n  fabric {")
+        + TestMesh.conf(id, 2, "memory")
+            .replace("  fabric {", "  admin {\n port 3003\n }\n  fabric {")
         + "namespace disk {\n storage-engine device {\n file /data/disk.dat\n filesize 1G\n }\n}\n";
   }
 

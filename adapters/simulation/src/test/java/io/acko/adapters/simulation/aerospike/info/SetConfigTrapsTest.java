@@ -2,11 +2,11 @@ package io.acko.adapters.simulation.aerospike.info;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.aerospike.server.TestMesh;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import io.acko.adapters.simulation.aerospike.server.TestMesh;
 
 /** Surprising set-config behaviour of server 8.1.2. */
 class SetConfigTrapsTest {

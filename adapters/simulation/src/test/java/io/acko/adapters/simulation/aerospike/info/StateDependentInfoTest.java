@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.aerospike.info;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.aerospike.server.TestMesh;
 import java.io.IOException;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -9,7 +10,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import io.acko.adapters.simulation.aerospike.server.TestMesh;
 
 /** Checks recorded responses that depend on the server's state. */
 class StateDependentInfoTest {
@@ -62,7 +62,8 @@ class StateDependentInfoTest {
         "port 3100\n    access-port 3100\n    alternate-access-address 127.0.0.22\n"
             + "    alternate-access-port 3200";
     for (String id : new String[] {"A1", "A2"}) {
-      String conf = TestMesh.conf(id, 2, "device").replace("file /data/test.dat", "device /dev/sda");
+      String conf =
+          TestMesh.conf(id, 2, "device").replace("file /data/test.dat", "device /dev/sda");
       lab.startWith(id, conf.replace("port 3000", access).replaceAll("filesize .*", ""));
     }
     return asked(lab.pass(4_000), "A1");

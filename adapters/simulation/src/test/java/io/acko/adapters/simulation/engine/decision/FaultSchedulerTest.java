@@ -2,15 +2,15 @@ package io.acko.adapters.simulation.engine.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.engine.decision.FaultScheduler.PlannedAction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.SimulationEngine;
 
 class FaultSchedulerTest {
   private static final Duration LONG = Duration.ofMinutes(10);

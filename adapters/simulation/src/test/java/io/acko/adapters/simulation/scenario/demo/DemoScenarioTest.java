@@ -2,12 +2,12 @@ package io.acko.adapters.simulation.scenario.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.scenario.timeline.EventLog;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import io.acko.adapters.simulation.scenario.timeline.EventLog;
 
 /** The demo has its own assertions; these tests run it with many seeds. */
 class DemoScenarioTest {

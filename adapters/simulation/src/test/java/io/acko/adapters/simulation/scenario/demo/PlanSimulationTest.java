@@ -2,13 +2,13 @@ package io.acko.adapters.simulation.scenario.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.OpenState;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.status.ClusterPhase;
+import org.junit.jupiter.api.Test;
 
 class PlanSimulationTest {
   private static final JsonObject SPEC = Clusters.specDocument(3);
@@ -67,7 +67,14 @@ class PlanSimulationTest {
     PlanSimulation simulation = new PlanSimulation(Clusters.KEY, 1);
     simulation.create(SPEC);
 
-    assertThat(simulation.readOnlyPorts().observer().observe(Clusters.KEY).found().orElseThrow().pods())
+    assertThat(
+            simulation
+                .readOnlyPorts()
+                .observer()
+                .observe(Clusters.KEY)
+                .found()
+                .orElseThrow()
+                .pods())
         .hasSize(3);
   }
 }

@@ -2,12 +2,12 @@ package io.acko.adapters.simulation.scenario.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.SchemaValidator;
 import io.acko.domain.json.JsonObject;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 class FieldValuesTest {
   private final FieldValues fieldValues = new FieldValues();

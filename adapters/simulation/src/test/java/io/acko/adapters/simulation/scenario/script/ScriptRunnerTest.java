@@ -2,18 +2,18 @@ package io.acko.adapters.simulation.scenario.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
-import io.acko.adapters.simulation.scenario.script.ScriptEvent.Trigger;
-import java.time.Duration;
-import java.util.Arrays;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.scenario.SpecBuilder;
+import io.acko.adapters.simulation.scenario.script.ScriptEvent.Trigger;
+import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
 import io.acko.adapters.simulation.scenario.timeline.ObservedProblem;
 import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class ScriptRunnerTest {
   private static final ClusterKey KEY = new ClusterKey("data", "demo");

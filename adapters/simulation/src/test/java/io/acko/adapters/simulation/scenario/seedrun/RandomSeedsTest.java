@@ -93,7 +93,8 @@ class RandomSeedsTest {
     SimulationResult outcome = Simulation.run(scenario);
     if (scenario.seed() % AGAIN == 1) {
       SimulationResult again = Simulation.run(scenario.withChoices(outcome.choices()));
-      if (again.traceHash() != outcome.traceHash() || !again.firedChoices().equals(outcome.firedChoices())) {
+      if (again.traceHash() != outcome.traceHash()
+          || !again.firedChoices().equals(outcome.firedChoices())) {
         different.add(outcome.profile().text() + " " + outcome.seed());
       }
     }

@@ -32,7 +32,8 @@ class SeedReplayTest {
             .setting("environment", "WATCH_DROPPED", "true")
             .fault("WATCH_DROPPED", 1, "injected");
 
-    assertThat(texts(new SeedReplay(Scenario.durability(2).withChoices(one)).recording("durability")))
+    assertThat(
+            texts(new SeedReplay(Scenario.durability(2).withChoices(one)).recording("durability")))
         .contains("watch dropped");
   }
 

@@ -151,7 +151,8 @@ final class EventReader {
       return Optional.empty();
     }
     part.allowFields(List.of("response", "rate", "for"));
-    Optional<String> response = required(part, "response", API).flatMap(one -> one.oneOf(RESPONSES));
+    Optional<String> response =
+        required(part, "response", API).flatMap(one -> one.oneOf(RESPONSES));
     Optional<Duration> length = required(part, "for", API).flatMap(ScriptValue::duration);
     Optional<Double> share =
         part.child("rate").isEmpty()

@@ -38,7 +38,8 @@ public final class ScriptReader {
    *
    * @throws InvalidScriptException with all errors in the file
    */
-  public static Script read(ParsedResource file, ClusterLoader clusters) throws InvalidScriptException {
+  public static Script read(ParsedResource file, ClusterLoader clusters)
+      throws InvalidScriptException {
     return new ScriptReader(file, clusters).read();
   }
 

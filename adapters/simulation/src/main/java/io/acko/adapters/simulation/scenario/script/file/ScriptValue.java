@@ -1,16 +1,16 @@
 package io.acko.adapters.simulation.scenario.script.file;
 
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.ui.text.SpellingSuggestions;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import io.acko.adapters.crd.yaml.ParsedResource;
-import io.acko.adapters.ui.text.SpellingSuggestions;
-import io.acko.domain.json.JsonArray;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 
 /**
  * A value in a scenario file, with its location and the shared error list.

@@ -24,7 +24,8 @@ final class SpecHistory {
   private final ClusterKey key;
   private JsonObject current;
 
-  private SpecHistory(ClusterLoader clusters, boolean webhook, List<String> errors, ParsedResource first) {
+  private SpecHistory(
+      ClusterLoader clusters, boolean webhook, List<String> errors, ParsedResource first) {
     this.clusters = clusters;
     this.webhook = webhook;
     this.errors = errors;
@@ -117,7 +118,8 @@ final class SpecHistory {
   Optional<ScriptAction> paused(ScriptValue part, boolean paused) {
     JsonObject next = current.with("spec", spec().with("paused", JsonValue.of(paused)));
     return next(
-        part.file().nested(part.path(), next), paused ? "pauses the cluster" : "resumes the cluster");
+        part.file().nested(part.path(), next),
+        paused ? "pauses the cluster" : "resumes the cluster");
   }
 
   private Optional<ScriptAction> next(ParsedResource given, String words) {
