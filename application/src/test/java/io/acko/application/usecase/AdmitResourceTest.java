@@ -74,7 +74,7 @@ class AdmitResourceTest {
         .satisfies(
             finding -> {
               assertThat(finding.rule()).isEqualTo("config-replication-factor");
-              assertThat(finding.message()).contains("is 2 and the cluster has 1 nodes");
+              assertThat(finding.message()).contains("2 exceeds the cluster size of 1");
             });
     AdmissionResult enterprise =
         withTemplate(template("{size: 3, image: \"aerospike:ee-8.1.1.1\"}"))
