@@ -33,7 +33,7 @@ class PollingTest {
         .withNodes(view.aerospike().nodes());
   }
 
-  private ReconcileResult pass(ObservedCluster view, Instant at) {
+  private ReconcileResult reconcileRun(ObservedCluster view, Instant at) {
     ReconcileDecision decision = reconciliation.plan(view, at);
     return reconciliation.complete(decision, List.of(), at);
   }
@@ -44,8 +44,9 @@ class PollingTest {
     ObservedCluster running =
         Clusters.withPods(
             Clusters.after(bare, reconciliation.plan(bare, NOON).plan().steps()), 3, 3);
-    ObservedCluster settled = with(running, pass(running, NOON).status().orElseThrow());
-    assertThat(pass(settled, LATER).requeue().at()).contains(LATER.plus(Duration.ofMinutes(1)));
+    ObservedCluster settled = with(running, reconcileRun(running, NOON).status().orElseThrow());
+    assertThat(reconcileRun(settled, LATER).requeue().at())
+        .contains(LATER.plus(Duration.ofMinutes(1)));
     assertThat(reconciliation.nodesToQuery(settled, LATER)).hasSize(3);
   }
 
@@ -55,7 +56,7 @@ class PollingTest {
     ClusterSpec spec = ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", config));
     ObservedCluster running = Clusters.withPods(Clusters.bare(Clusters.resource(spec)), 3, 3);
     assertThat(reconciliation.nodesToQuery(running, NOON)).hasSize(3);
-    ClusterStatus open = pass(running, NOON).status().orElseThrow();
+    ClusterStatus open = reconcileRun(running, NOON).status().orElseThrow();
     assertThat(open.breaker()).isNotEqualTo(CircuitBreaker.NEW);
     assertThat(reconciliation.nodesToQuery(with(running, open), LATER)).isEmpty();
   }

@@ -46,13 +46,13 @@ class ReconcileOrderTest {
 
   /** Returns the requests of a reconcile in which all steps succeed. */
   private List<PortRequest> calls(ObservedCluster view, StepOutcome published) {
-    ReconcileRun pass = new ReconcileRun(KEY, reconciliation, ReconcileMemory.EMPTY, NOON);
+    ReconcileRun reconcileRun = new ReconcileRun(KEY, reconciliation, ReconcileMemory.EMPTY, NOON);
     List<PortRequest> calls = new ArrayList<>();
-    for (PortRequest call = pass.next();
+    for (PortRequest call = reconcileRun.next();
         !(call instanceof PortRequest.Finish);
-        call = pass.next()) {
+        call = reconcileRun.next()) {
       calls.add(call);
-      pass.feed(
+      reconcileRun.feed(
           switch (call) {
             case PortRequest.Observe _ -> new PortResponse.Observed(new ReadResult.Found<>(view));
             case PortRequest.ReadNodes _ -> new PortResponse.NodesRead(new TreeMap<>());

@@ -42,17 +42,17 @@ class SealedSwitchTest {
 
     @Override
     public Void visitSwitch(SwitchTree tree, Void none) {
-      judge(tree, tree.getExpression(), tree.getCases());
+      evaluate(tree, tree.getExpression(), tree.getCases());
       return super.visitSwitch(tree, none);
     }
 
     @Override
     public Void visitSwitchExpression(SwitchExpressionTree tree, Void none) {
-      judge(tree, tree.getExpression(), tree.getCases());
+      evaluate(tree, tree.getExpression(), tree.getCases());
       return super.visitSwitchExpression(tree, none);
     }
 
-    private void judge(Tree tree, ExpressionTree selector, List<? extends CaseTree> cases) {
+    private void evaluate(Tree tree, ExpressionTree selector, List<? extends CaseTree> cases) {
       TypeMirror type = source.trees().getTypeMirror(new TreePath(getCurrentPath(), selector));
       if (type == null || type.getKind() == TypeKind.ERROR) {
         findings.markChecked();

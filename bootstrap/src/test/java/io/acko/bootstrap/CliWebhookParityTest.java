@@ -145,7 +145,7 @@ class CliWebhookParityTest {
                     text(finding, "value"),
                     text(finding, "message"),
                     text(finding, "fix")))
-        .filter(said -> !said.rule().equals("schema"))
+        .filter(output -> !output.rule().equals("schema"))
         .toList();
   }
 

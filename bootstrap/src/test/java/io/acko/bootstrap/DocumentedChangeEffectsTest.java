@@ -54,14 +54,14 @@ class DocumentedChangeEffectsTest {
             .map("spec")
             .with("rackConfig", racks());
     List<String> wrong = new ArrayList<>();
-    int judged = 0;
+    int validated = 0;
     for (CrdField field : SchemaFieldList.of(CustomResourceDefinitions.CLUSTERS).all()) {
       List<JsonValue> values = values(field);
       if (field.path().startsWith("spec.") && values.size() == 2) {
         Optional<List<String>> one = pods(at(spec, field.path(), values.getFirst()));
         Optional<List<String>> other = pods(at(spec, field.path(), values.getLast()));
         if (one.isPresent() && other.isPresent()) {
-          judged++;
+          validated++;
           if (!one.equals(other) && !RESTARTS.contains(field.effect())) {
             wrong.add(
                 field.path() + " is documented as " + field.effect() + " but changes the pods");
@@ -70,7 +70,7 @@ class DocumentedChangeEffectsTest {
       }
     }
     assertThat(wrong).isEmpty();
-    assertThat(judged).as("fields checked").isGreaterThan(80);
+    assertThat(validated).as("fields checked").isGreaterThan(80);
   }
 
   private static JsonObject racks() {

@@ -41,11 +41,11 @@ class MalformedInputTest {
         "{kind: A, kind: B}                    | found duplicate key kind",
         "&a {x: *a}                            | nested too deeply or contains a recursive alias",
       })
-  void reportsInvalidInputInOneLine(String text, String told) {
+  void reportsInvalidInputInOneLine(String text, String reported) {
     CliRunner.Result result = new CliRunner().withStdin(text).run("validate", "-f", "-");
 
     assertThat(result.code()).isEqualTo(2);
-    assertThat(result.err()).hasLineCount(1).contains(told);
+    assertThat(result.err()).hasLineCount(1).contains(reported);
     assertThat(result.out()).isEmpty();
   }
 
@@ -131,10 +131,11 @@ class MalformedInputTest {
         "many | 'many' is not a valid number of pods",
         "null | is not set"
       })
-  void reportsInvalidSizeOnce(String size, String told) throws IOException {
+  void reportsInvalidSizeOnce(String size, String reported) throws IOException {
     CliRunner.Result result = new CliRunner().withStdin(sized(size)).run("validate", "-f", "-");
 
-    assertThat(result.out()).contains("spec.size\n    " + told, "1 object: 1 error, 0 warnings");
+    assertThat(result.out())
+        .contains("spec.size\n    " + reported, "1 object: 1 error, 0 warnings");
   }
 
   private static String sized(String size) throws IOException {

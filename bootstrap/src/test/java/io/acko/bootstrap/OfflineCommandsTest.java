@@ -67,11 +67,11 @@ class OfflineCommandsTest {
   @ValueSource(strings = {"samples/memory-3.yaml", "samples/file-3.yaml"})
   void renderMatchesFirstReconcile(String sample) throws IOException, InvalidYamlException {
     ParsedResource given = YamlCodec.read(sample, Files.readString(Path.of(sample))).getFirst();
-    PlanSimulation rehearsal = new PlanSimulation(new ClusterKey("data", given.name()), 1);
-    rehearsal.create(given.object().map("spec"));
+    PlanSimulation scenarioFile = new PlanSimulation(new ClusterKey("data", given.name()), 1);
+    scenarioFile.create(given.object().map("spec"));
 
     ObservedCluster applied =
-        rehearsal
+        scenarioFile
             .readOnlyPorts()
             .observer()
             .observe(new ClusterKey("data", given.name()))
@@ -93,8 +93,8 @@ class OfflineCommandsTest {
                 .toList());
     for (ParsedResource document : documents) {
       ObjectRef ref = new ObjectRef(kind(document), document.name());
-      JsonObject wanted = withoutOwner(document.object());
-      assertThat(new Manifest(ref, wanted).matches(applied.object(ref).orElseThrow()))
+      JsonObject desired = withoutOwner(document.object());
+      assertThat(new Manifest(ref, desired).matches(applied.object(ref).orElseThrow()))
           .as("%s", ref)
           .isTrue();
     }

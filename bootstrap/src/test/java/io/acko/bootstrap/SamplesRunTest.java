@@ -92,13 +92,13 @@ class SamplesRunTest {
         SpecDefaulter.applyDefaults(
             AdmissionRequest.of(
                 AdmissionOperation.CREATE, ResourceKind.CLUSTER, Optional.empty(), object));
-    PlanSimulation rehearsal = new PlanSimulation(new ClusterKey("data", given.name()), 1);
+    PlanSimulation scenarioFile = new PlanSimulation(new ClusterKey("data", given.name()), 1);
     beside.stream()
         .filter(one -> one.kind().equals(ResourceKind.TEMPLATE.text()))
-        .forEach(one -> rehearsal.template(one.name(), values(one)));
-    rehearsal.create(stored.map("spec"));
-    return rehearsal.isComplete()
+        .forEach(one -> scenarioFile.template(one.name(), values(one)));
+    scenarioFile.create(stored.map("spec"));
+    return scenarioFile.isComplete()
         ? COMPLETED
-        : rehearsal.status().condition(ConditionType.READY).orElseThrow().message();
+        : scenarioFile.status().condition(ConditionType.READY).orElseThrow().message();
   }
 }

@@ -159,10 +159,10 @@ class ScenarioFileCommandTest {
           events: [{at: 1m, apply: none.yaml}]           | <stdin>:2: events[0].apply: 'none.yaml' cannot be loaded; none.yaml does not exist
           events: [{at: 1m, apply: samples/file-3.yaml}] | <stdin>:2: events[0].apply: 'samples/file-3.yaml' defines the cluster 'file-3'; rename it to 'memory-3'
           """)
-  void reportsErrorWithLocationValueAndFix(String line, String told) {
+  void reportsErrorWithLocationValueAndFix(String line, String reported) {
     CliRunner.Result result = simulate(CLUSTER + line + "\n");
 
-    assertThat(result.err()).contains(told);
+    assertThat(result.err()).contains(reported);
     assertThat(result.code()).isEqualTo(2);
     assertThat(result.out()).isEmpty();
   }
@@ -192,10 +192,10 @@ class ScenarioFileCommandTest {
           cluster: samples/scenario-drain.yaml | <stdin>:1: cluster: 'samples/scenario-drain.yaml' cannot be loaded; samples/scenario-drain.yaml:
           cluster: {apiVersion: acko.io/v1alpha1, kind: AerospikeCluster, metadata: {name: x}, spec: {templateRef: {name: t}}} | spec.templateRef: templates are not supported in scenarios
           """)
-  void reportsInvalidCluster(String text, String told) {
+  void reportsInvalidCluster(String text, String reported) {
     CliRunner.Result result = simulate(text);
 
-    assertThat(result.err()).contains(told);
+    assertThat(result.err()).contains(reported);
     assertThat(result.code()).isEqualTo(2);
   }
 

@@ -98,10 +98,10 @@ class SimulateCommandTest {
     "--from 7, --from requires --seeds",
     "--seeds 5 --from 9223372036854775806, exceed the largest possible seed"
   })
-  void rejectsInvalidSeedRanges(String options, String told) {
+  void rejectsInvalidSeedRanges(String options, String reported) {
     CliRunner.Result result = new CliRunner().run(("simulate " + options).split(" ", -1));
     assertThat(result.code()).isEqualTo(2);
-    assertThat(result.err()).hasLineCount(1).contains(told);
+    assertThat(result.err()).hasLineCount(1).contains(reported);
   }
 
   @Test

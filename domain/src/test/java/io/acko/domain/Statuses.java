@@ -12,8 +12,8 @@ import java.util.Optional;
 public final class Statuses {
   private Statuses() {}
 
-  public static ClusterStatus withOperatorState(ClusterStatus status, OperatorState ledger) {
-    return status.toBuilder().operatorState(ledger).build();
+  public static ClusterStatus withOperatorState(ClusterStatus status, OperatorState state) {
+    return status.toBuilder().operatorState(state).build();
   }
 
   public static ClusterStatus withObservedGeneration(ClusterStatus status, long generation) {

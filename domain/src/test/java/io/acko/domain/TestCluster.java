@@ -213,13 +213,13 @@ public final class TestCluster {
   /** The revision of a pod. */
   private record Making(int rack, String image, String config, String inputs) {
     static Making of(ClusterSpec spec, int rack) {
-      Rack wanted =
+      Rack desired =
           spec.racks().stream().filter(one -> one.id() == rack).findFirst().orElse(Rack.IMPLICIT);
       return new Making(
           rack,
           spec.image(),
-          ServerConfig.of(spec, wanted).hash(),
-          PodSpecHash.digest(spec, wanted));
+          ServerConfig.of(spec, desired).hash(),
+          PodSpecHash.digest(spec, desired));
     }
   }
 
@@ -257,9 +257,10 @@ public final class TestCluster {
     TestCluster world = fresh(spec);
     TreeMap<String, Uid> names = new TreeMap<>();
     world.pods.forEach((name, pod) -> names.put(name, new Uid(pod.uid)));
-    StableClusterSnapshot calm =
+    StableClusterSnapshot lastStable =
         new StableClusterSnapshot(KEY, names, Clusters.NOON.minus(Duration.ofHours(1)));
-    return world.operatorState(OperatorState.EMPTY.withDisruption(state -> state.withStable(calm)));
+    return world.operatorState(
+        OperatorState.EMPTY.withDisruption(state -> state.withStable(lastStable)));
   }
 
   public static TestCluster stable(int size) {
@@ -453,8 +454,8 @@ public final class TestCluster {
     return this;
   }
 
-  public TestCluster operatorState(OperatorState ledger) {
-    status = Statuses.withOperatorState(status, ledger);
+  public TestCluster operatorState(OperatorState storedState) {
+    status = Statuses.withOperatorState(status, storedState);
     return this;
   }
 

@@ -139,8 +139,8 @@ class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener
   }
 
   @Override
-  public void start(ClusterKey key, Runnable pass) {
-    started.add(pass);
+  public void start(ClusterKey key, Runnable reconcileRun) {
+    started.add(reconcileRun);
   }
 
   @Override

@@ -33,11 +33,11 @@ class DryRunTimeoutTest {
   void slowDryRunsDoNotBlockWrites() {
     ObservedCluster fresh = Clusters.bare(Clusters.resource(Clusters.spec(3)));
     ReconcileCluster useCase = useCase(fresh);
-    ReconcileRun pass = useCase.begin(Clusters.KEY, ReconcileMemory.EMPTY);
-    while (!(pass.next() instanceof PortRequest.DryRunApply)) {
-      pass.feed(useCase.perform(Clusters.KEY, pass.next()), now);
+    ReconcileRun reconcileRun = useCase.begin(Clusters.KEY, ReconcileMemory.EMPTY);
+    while (!(reconcileRun.next() instanceof PortRequest.DryRunApply)) {
+      reconcileRun.feed(useCase.perform(Clusters.KEY, reconcileRun.next()), now);
     }
-    Step.Apply step = ((PortRequest.DryRunApply) pass.next()).steps().getFirst();
+    Step.Apply step = ((PortRequest.DryRunApply) reconcileRun.next()).steps().getFirst();
     List<Step.Apply> many = Collections.nCopies(1000, step);
 
     PortResponse answer =

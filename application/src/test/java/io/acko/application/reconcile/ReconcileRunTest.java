@@ -81,9 +81,9 @@ class ReconcileRunTest {
 
   @Test
   void finishesWhenResourceIsDeleted() {
-    ReconcileRun pass = pass();
-    pass.feed(new PortResponse.Observed(new ReadResult.NotFound<>()), NOON);
-    PortRequest.Finish end = (PortRequest.Finish) pass.next();
+    ReconcileRun reconcileRun = reconcileRun();
+    reconcileRun.feed(new PortResponse.Observed(new ReadResult.NotFound<>()), NOON);
+    PortRequest.Finish end = (PortRequest.Finish) reconcileRun.next();
     assertThat(end.requeue().at()).isEmpty();
   }
 
@@ -390,37 +390,37 @@ class ReconcileRunTest {
     return ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", config));
   }
 
-  private ReconcileRun pass() {
+  private ReconcileRun reconcileRun() {
     return new ReconcileRun(Clusters.KEY, reconciliation, memory, at);
   }
 
   private PortRequest.Finish run(ObservedCluster view, Function<Step, StepOutcome> world) {
     asked.clear();
-    ReconcileRun pass = pass();
+    ReconcileRun reconcileRun = reconcileRun();
     while (true) {
-      PortRequest call = pass.next();
+      PortRequest call = reconcileRun.next();
       asked.add(call);
       switch (call) {
         case PortRequest.Observe _ ->
-            pass.feed(new PortResponse.Observed(new ReadResult.Found<>(view)), at);
-        case PortRequest.ReadNodes _ -> pass.feed(new PortResponse.NodesRead(nodes), at);
+            reconcileRun.feed(new PortResponse.Observed(new ReadResult.Found<>(view)), at);
+        case PortRequest.ReadNodes _ -> reconcileRun.feed(new PortResponse.NodesRead(nodes), at);
         case PortRequest.ReadConfig _ -> throw new IllegalStateException();
         case PortRequest.VerifyVersions _ ->
-            pass.feed(
+            reconcileRun.feed(
                 new PortResponse.VersionsRead(new Read(ObservedResourceVersions.of(view))), at);
         case PortRequest.DryRunApply(var _, var steps) ->
-            pass.feed(
+            reconcileRun.feed(
                 new PortResponse.DryRunCompleted(steps.stream().flatMap(this::refusal).toList()),
                 at);
         case PortRequest.Write(var _, Step step) ->
-            pass.feed(new PortResponse.Executed(world.apply(step)), at);
+            reconcileRun.feed(new PortResponse.Executed(world.apply(step)), at);
         case PortRequest.SendCommands(Step step, var _) ->
-            pass.feed(new PortResponse.Executed(world.apply(step)), at);
-        case PortRequest.RecordEvent _ -> pass.feed(new PortResponse.EventRecorded(), at);
+            reconcileRun.feed(new PortResponse.Executed(world.apply(step)), at);
+        case PortRequest.RecordEvent _ -> reconcileRun.feed(new PortResponse.EventRecorded(), at);
         case PortRequest.UpdateStatus publish ->
-            pass.feed(new PortResponse.Executed(answer(publish, world)), at);
+            reconcileRun.feed(new PortResponse.Executed(answer(publish, world)), at);
         case PortRequest.Finish end -> {
-          memory = pass.memory();
+          memory = reconcileRun.memory();
           return end;
         }
       }

@@ -40,21 +40,21 @@ class RetryBackoffTest {
 
   @Test
   void writesNothingBeforeDeadline() {
-    assertThat(pass(view)).contains(at.plus(ASKED));
+    assertThat(reconcileRun(view)).contains(at.plus(ASKED));
     Instant until = at.plus(ASKED);
     at = until.minusMillis(1);
 
-    assertThat(pass(view)).contains(until);
+    assertThat(reconcileRun(view)).contains(until);
     assertThat(asked).containsExactly(PortRequest.Observe.class, PortRequest.Finish.class);
   }
 
   @Test
   void resumesAfterDeadline() {
-    pass(view);
+    reconcileRun(view);
     at = at.plus(ASKED);
     written = done();
     published = done();
-    pass(view);
+    reconcileRun(view);
 
     assertThat(asked).contains(PortRequest.Write.class, PortRequest.UpdateStatus.class);
     assertThat(memory.backoff().retryAfter()).isEmpty();
@@ -63,27 +63,27 @@ class RetryBackoffTest {
   /** Otherwise a clock that was briefly a day ahead would cause a wait of one day. */
   @Test
   void backwardClockJumpEndsWait() {
-    pass(view);
+    reconcileRun(view);
     at = at.minus(Duration.ofDays(1));
-    pass(view);
+    reconcileRun(view);
 
     assertThat(asked).contains(PortRequest.Write.class);
   }
 
   @Test
   void userEditEndsWait() {
-    pass(view);
+    reconcileRun(view);
     at = at.plusSeconds(1);
-    pass(view.withResource(as(2, "101")));
+    reconcileRun(view.withResource(as(2, "101")));
 
     assertThat(asked).contains(PortRequest.Write.class);
   }
 
   @Test
   void ownMetadataPatchDoesNotEndWait() {
-    pass(view);
+    reconcileRun(view);
     at = at.plusSeconds(10);
-    pass(view.withResource(as(1, "101")));
+    reconcileRun(view.withResource(as(1, "101")));
 
     assertThat(asked).containsExactly(PortRequest.Observe.class, PortRequest.Finish.class);
   }
@@ -91,9 +91,9 @@ class RetryBackoffTest {
   @Test
   void remembersDeadlineAfterStatusConflict() {
     published = new StepOutcome.Conflict("409");
-    pass(view);
+    reconcileRun(view);
     at = at.plusSeconds(10);
-    pass(view);
+    reconcileRun(view);
 
     assertThat(asked).containsExactly(PortRequest.Observe.class, PortRequest.Finish.class);
   }
@@ -103,13 +103,13 @@ class RetryBackoffTest {
     written = unreachable();
     published = throttled(ASKED);
 
-    assertThat(pass(view)).contains(at.plus(ASKED));
+    assertThat(reconcileRun(view)).contains(at.plus(ASKED));
   }
 
   @Test
   void breakerStoresDeadlineWhenStatusIsWritten() {
     published = done();
-    pass(view);
+    reconcileRun(view);
 
     assertThat(memory.backoff().retryAfter()).isEmpty();
   }
@@ -123,23 +123,23 @@ class RetryBackoffTest {
         there.withResource(Clusters.resource(Clusters.spec(3), 1, ClusterStatus.NONE, force));
     published = new StepOutcome.Unchanged();
     Instant until = at.plus(ASKED);
-    pass(forced);
+    reconcileRun(forced);
     assertThat(asked)
         .containsOnlyOnce(PortRequest.Write.class)
         .endsWith(
             PortRequest.UpdateStatus.class, PortRequest.Write.class, PortRequest.Finish.class);
     at = until.minusMillis(1);
 
-    assertThat(pass(cameOff ? there : forced)).contains(until);
+    assertThat(reconcileRun(cameOff ? there : forced)).contains(until);
     assertThat(asked).containsExactly(PortRequest.Observe.class, PortRequest.Finish.class);
   }
 
   @ParameterizedTest
   @CsvSource({"PT24H, PT1H", "PT1H, PT1H", "PT59M, PT59M"})
-  void capsRetryAfterAtOneHour(Duration wish, Duration granted) {
-    written = throttled(wish);
+  void capsRetryAfterAtOneHour(Duration request, Duration granted) {
+    written = throttled(request);
 
-    assertThat(pass(view)).contains(at.plus(granted));
+    assertThat(reconcileRun(view)).contains(at.plus(granted));
   }
 
   private ClusterResource as(long generation, String version) {
@@ -169,27 +169,28 @@ class RetryBackoffTest {
   }
 
   /** Runs one reconcile and returns the requeue time. */
-  private Optional<Instant> pass(ObservedCluster seen) {
+  private Optional<Instant> reconcileRun(ObservedCluster seen) {
     asked.clear();
-    ReconcileRun pass = new ReconcileRun(Clusters.KEY, reconciliation, memory, at);
+    ReconcileRun reconcileRun = new ReconcileRun(Clusters.KEY, reconciliation, memory, at);
     while (true) {
-      PortRequest call = pass.next();
+      PortRequest call = reconcileRun.next();
       asked.add(call.getClass());
       switch (call) {
         case PortRequest.Observe _ ->
-            pass.feed(new PortResponse.Observed(new ReadResult.Found<>(seen)), at);
+            reconcileRun.feed(new PortResponse.Observed(new ReadResult.Found<>(seen)), at);
         case PortRequest.DryRunApply _ ->
-            pass.feed(new PortResponse.DryRunCompleted(List.of()), at);
+            reconcileRun.feed(new PortResponse.DryRunCompleted(List.of()), at);
         case PortRequest.VerifyVersions _ ->
-            pass.feed(
+            reconcileRun.feed(
                 new PortResponse.VersionsRead(new Read(ObservedResourceVersions.of(seen))), at);
-        case PortRequest.Write _ -> pass.feed(new PortResponse.Executed(written), at);
-        case PortRequest.RecordEvent _ -> pass.feed(new PortResponse.EventRecorded(), at);
-        case PortRequest.UpdateStatus _ -> pass.feed(new PortResponse.Executed(published), at);
+        case PortRequest.Write _ -> reconcileRun.feed(new PortResponse.Executed(written), at);
+        case PortRequest.RecordEvent _ -> reconcileRun.feed(new PortResponse.EventRecorded(), at);
+        case PortRequest.UpdateStatus _ ->
+            reconcileRun.feed(new PortResponse.Executed(published), at);
         case PortRequest.ReadNodes _, PortRequest.ReadConfig _, PortRequest.SendCommands _ ->
             throw new IllegalStateException(call.toString());
         case PortRequest.Finish end -> {
-          memory = pass.memory();
+          memory = reconcileRun.memory();
           return end.requeue().at();
         }
       }

@@ -49,7 +49,7 @@ class StaleCacheGuardTest {
 
   @Test
   void disruptsPodAfterConfirmationCheck() {
-    pass(announced(Duration.ofSeconds(6)));
+    reconcileRun(announced(Duration.ofSeconds(6)));
 
     assertThat(taken()).isTrue();
   }
@@ -57,7 +57,7 @@ class StaleCacheGuardTest {
   @Test
   void noDisruptionAfterSlowNodeResponses() {
     answering = Duration.ofMillis(2_101);
-    pass(announced(Duration.ofSeconds(6)));
+    reconcileRun(announced(Duration.ofSeconds(6)));
 
     assertThat(taken()).isFalse();
     assertThat(remark).contains("too slowly");
@@ -74,7 +74,7 @@ class StaleCacheGuardTest {
           stored.pollLastEntry();
           return new Read(new ObservedResourceVersions(stored));
         };
-    pass(announced(Duration.ofSeconds(6)));
+    reconcileRun(announced(Duration.ofSeconds(6)));
 
     assertThat(taken()).isFalse();
     assertThat(asked).noneMatch(PortRequest.UpdateStatus.class::isInstance);
@@ -84,7 +84,7 @@ class StaleCacheGuardTest {
   @Test
   void noDisruptionWhenLiveReadFails() {
     latest = _ -> new Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "no answer in 10 s"));
-    pass(announced(Duration.ofSeconds(6)));
+    reconcileRun(announced(Duration.ofSeconds(6)));
 
     assertThat(taken()).isFalse();
     assertThat(asked)
@@ -96,7 +96,7 @@ class StaleCacheGuardTest {
   @Test
   void noConfigMapUpdateOnStaleCache() {
     latest = _ -> new Read(new ObservedResourceVersions(new TreeMap<>()));
-    pass(world.withUnappliedSpec(TestCluster.changed(world.spec())).observed());
+    reconcileRun(world.withUnappliedSpec(TestCluster.changed(world.spec())).observed());
 
     assertThat(asked).noneMatch(PortRequest.Write.class::isInstance);
     assertThat(remark).contains("is outdated");
@@ -119,7 +119,7 @@ class StaleCacheGuardTest {
         .anyMatch(step -> step.target().name().equals("demo-2"));
     latest = _ -> new Read(ObservedResourceVersions.NONE);
 
-    pass(view);
+    reconcileRun(view);
 
     assertThat(asked).noneMatch(PortRequest.Write.class::isInstance);
   }
@@ -138,7 +138,7 @@ class StaleCacheGuardTest {
         ObservedCluster.of(view.resource(), claims, view.pods(), view.kubernetes().seenUpTo())
             .withNodes(view.aerospike().nodes());
     latest = _ -> new Read(ObservedResourceVersions.of(stored));
-    pass(view);
+    reconcileRun(view);
 
     assertThat(asked).noneMatch(PortRequest.Write.class::isInstance);
     assertThat(remark).contains("PersistentVolumeClaim", "is outdated");
@@ -146,7 +146,7 @@ class StaleCacheGuardTest {
 
   @Test
   void skipsLiveReadWithoutDisruption() {
-    pass(world.observed());
+    reconcileRun(world.observed());
 
     assertThat(asked).noneMatch(PortRequest.VerifyVersions.class::isInstance);
   }
@@ -154,7 +154,7 @@ class StaleCacheGuardTest {
   @Test
   void acceptsResponsesAtTheTimeout() {
     answering = ReconcileTimeouts.NODE_REQUEST.plusMillis(100);
-    pass(announced(Duration.ofSeconds(6)));
+    reconcileRun(announced(Duration.ofSeconds(6)));
 
     assertThat(taken()).isTrue();
   }
@@ -165,7 +165,7 @@ class StaleCacheGuardTest {
     world.withSpec(TestCluster.changed(world.spec()));
     ObservedCluster view = world.observed();
     Instant answered = world.now().plus(answering);
-    pass(view);
+    reconcileRun(view);
 
     assertThat(asked)
         .filteredOn(PortRequest.UpdateStatus.class::isInstance)
@@ -186,7 +186,7 @@ class StaleCacheGuardTest {
   void slowReconcileDoesNotCountAsConfirmation() {
     world.podNames().forEach(name -> world.pod(name).down("CrashLoopBackOff"));
     observing = Duration.ofSeconds(6);
-    pass(announced(Duration.ZERO));
+    reconcileRun(announced(Duration.ZERO));
 
     assertThat(asked).noneMatch(PortRequest.ReadNodes.class::isInstance);
     assertThat(taken()).isFalse();
@@ -204,19 +204,19 @@ class StaleCacheGuardTest {
         .anyMatch(call -> call instanceof PortRequest.Write(var _, var step) && step.disrupts());
   }
 
-  private void pass(ObservedCluster view) {
+  private void reconcileRun(ObservedCluster view) {
     Instant at = world.now();
-    ReconcileRun pass =
+    ReconcileRun reconcileRun =
         new ReconcileRun(view.resource().key(), reconciliation, ReconcileMemory.EMPTY, at);
-    for (PortRequest call = pass.next();
+    for (PortRequest call = reconcileRun.next();
         !(call instanceof PortRequest.Finish);
-        call = pass.next()) {
+        call = reconcileRun.next()) {
       asked.add(call);
       at = at.plus(call instanceof PortRequest.ReadNodes ? answering : Duration.ZERO);
       at = at.plus(call instanceof PortRequest.Observe ? observing : Duration.ZERO);
-      pass.feed(answer(call, view), at);
+      reconcileRun.feed(answer(call, view), at);
     }
-    remark = ((PortRequest.Finish) pass.next()).report().remark();
+    remark = ((PortRequest.Finish) reconcileRun.next()).report().remark();
   }
 
   private PortResponse answer(PortRequest call, ObservedCluster view) {

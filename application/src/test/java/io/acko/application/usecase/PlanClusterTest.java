@@ -57,12 +57,13 @@ class PlanClusterTest {
   @Test
   void previewMatchesReconcilerDecision() {
     ObservedCluster running = running(3, 3);
-    ClusterSpec wanted = Clusters.spec(4);
+    ClusterSpec desired = Clusters.spec(4);
 
-    ChangePreview preview = preview(running, wanted);
+    ChangePreview preview = preview(running, desired);
 
     ClusterResource other =
-        Clusters.resource(wanted, running.resource().generation() + 1, running.resource().status());
+        Clusters.resource(
+            desired, running.resource().generation() + 1, running.resource().status());
     ReconcileDecision decided =
         RECONCILIATION.plan(running.withResource(other).withNodes(new TreeMap<>()), NOON);
     assertThat(preview.next().plan()).isEqualTo(decided.plan());
@@ -87,10 +88,10 @@ class PlanClusterTest {
             .put("id", "one")
             .put("podList", JsonArray.ofTexts(List.of("demo-0-1")))
             .build();
-    ClusterSpec wanted =
+    ClusterSpec desired =
         ClusterSpec.read(Clusters.specDocument(3).with("operations", JsonArray.of(operation)));
 
-    ChangePreview preview = preview(running(3, 3), wanted);
+    ChangePreview preview = preview(running(3, 3), desired);
 
     assertThat(preview.pods())
         .extracting(PodImpact::action)
@@ -132,8 +133,8 @@ class PlanClusterTest {
   void fewerInMemoryReplicasAreRisk() {
     UnaryOperator<JsonObject> single =
         config -> namespace(config, "replication-factor", JsonValue.of(1));
-    for (ClusterSpec wanted : List.of(spec(3, single), dynamic(spec(3, single)))) {
-      assertThat(preview(running(3, 3), wanted).risks())
+    for (ClusterSpec desired : List.of(spec(3, single), dynamic(spec(3, single)))) {
+      assertThat(preview(running(3, 3), desired).risks())
           .singleElement()
           .satisfies(
               danger -> assertThat(danger.what()).contains("replication factor 1", "permanently"));
@@ -215,8 +216,8 @@ class PlanClusterTest {
   @Test
   void hibernationIsDowntimeRisk() {
     ChangePreview kept =
-        preview(running(onAFile("persistentVolume"), 3, 3), asleep("persistentVolume"));
-    ChangePreview lost = preview(running(onAFile("emptyDir"), 3, 3), asleep("emptyDir"));
+        preview(running(onAFile("persistentVolume"), 3, 3), hibernated("persistentVolume"));
+    ChangePreview lost = preview(running(onAFile("emptyDir"), 3, 3), hibernated("emptyDir"));
 
     assertThat(kept.pods()).extracting(PodImpact::action).containsOnly(Action.HIBERNATE).hasSize(3);
     assertThat(kept.risks())
@@ -232,9 +233,9 @@ class PlanClusterTest {
         .containsExactly(ChangeRisk.Type.DOWNTIME, ChangeRisk.Type.DATA_LOSS);
   }
 
-  private static ClusterSpec asleep(String source) {
-    JsonObject wish = JsonObject.build().put("hibernated", true).build();
-    return ClusterSpec.read(onAFile(source).document().with("lifecycle", wish));
+  private static ClusterSpec hibernated(String source) {
+    JsonObject request = JsonObject.build().put("hibernated", true).build();
+    return ClusterSpec.read(onAFile(source).document().with("lifecycle", request));
   }
 
   @Test
@@ -282,15 +283,15 @@ class PlanClusterTest {
         .isEqualTo(new PreviewResult.Unavailable("403"));
   }
 
-  private static ChangePreview preview(ObservedCluster running, ClusterSpec wanted) {
-    return preview(_ -> new ReadResult.Found<>(running), wanted);
+  private static ChangePreview preview(ObservedCluster running, ClusterSpec desired) {
+    return preview(_ -> new ReadResult.Found<>(running), desired);
   }
 
-  private static ChangePreview preview(ClusterObserver observer, ClusterSpec wanted) {
+  private static ChangePreview preview(ClusterObserver observer, ClusterSpec desired) {
     PreviewResult outlook =
         new PlanCluster(
                 RECONCILIATION, observer, NO_TEMPLATES, MUTE, new FakeCommander(), () -> NOON)
-            .plan(Clusters.KEY, wanted);
+            .plan(Clusters.KEY, desired);
     return ((PreviewResult.Available) outlook).preview();
   }
 

@@ -48,7 +48,7 @@ final class CoreModule extends AbstractModule {
       AerospikeCommander control,
       ResourceWriter writer,
       StatusWriter statusWriter,
-      EventRecorder notices,
+      EventRecorder events,
       LeaderStatus leadership,
       TimeSource time) {
     return new ReconcileCluster(
@@ -62,7 +62,7 @@ final class CoreModule extends AbstractModule {
         control,
         writer,
         statusWriter,
-        notices,
+        events,
         leadership,
         time);
   }

@@ -164,7 +164,7 @@ public final class OperatorModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static WorkQueueStats passQueue(ReconcileLoop loop) {
+  static WorkQueueStats workQueue(ReconcileLoop loop) {
     return () -> {
       WorkQueueState state = loop.queueState();
       return new WorkQueueStats.QueueSnapshot(

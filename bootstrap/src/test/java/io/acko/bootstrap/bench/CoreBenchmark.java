@@ -38,16 +38,16 @@ public class CoreBenchmark {
   @Param({"3", "8"})
   private int nodes;
 
-  private ObservedCluster wanted;
+  private ObservedCluster desired;
   private ObservedCluster settled;
   private AdmissionRequest edit;
 
   /** Prepares a new cluster, a converged cluster and a spec change. */
   @Setup
   public void prepare() {
-    wanted = Clusters.bare(Clusters.resource(Clusters.spec(nodes)));
+    desired = Clusters.bare(Clusters.resource(Clusters.spec(nodes)));
     ObservedCluster running =
-        Clusters.withPods(Clusters.after(wanted, firstReconcile().plan().steps()), nodes, nodes);
+        Clusters.withPods(Clusters.after(desired, firstReconcile().plan().steps()), nodes, nodes);
     ReconcileDecision decision = reconciliation.plan(running, Clusters.NOON);
     ReconcileResult settlement = reconciliation.complete(decision, List.of(), Clusters.NOON);
     settled =
@@ -77,7 +77,7 @@ public class CoreBenchmark {
   /** Plans all objects of a new cluster. */
   @Benchmark
   public ReconcileDecision firstReconcile() {
-    return reconciliation.plan(wanted, Clusters.NOON);
+    return reconciliation.plan(desired, Clusters.NOON);
   }
 
   /** Plans the periodic reconcile of an idle cluster. */
@@ -90,9 +90,9 @@ public class CoreBenchmark {
   /** Renders {@code aerospike.conf}. */
   @Benchmark
   public String configuration() {
-    ClusterSpec spec = wanted.resource().spec();
+    ClusterSpec spec = desired.resource().spec();
     return ServerConfig.of(spec, spec.racks().getFirst())
-        .render(wanted.resource().names(), spec, List.of(), 0);
+        .render(desired.resource().names(), spec, List.of(), 0);
   }
 
   /** Validates an update, as the webhook does. */

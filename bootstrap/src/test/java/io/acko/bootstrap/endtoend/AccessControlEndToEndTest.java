@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Runs an ACKO resource with access control against simulated Community Edition servers. */
 @WithControlPlane
 class AccessControlEndToEndTest {
-  private static final String WISH =
+  private static final String REQUEST =
       """
         aerospikeAccessControl:
           roles:
@@ -48,7 +48,7 @@ class AccessControlEndToEndTest {
                   .build())
           .create();
       AuditLog.Mark begin = controlPlane.auditLog().mark();
-      rig.applyText(Files.readString(Path.of("samples/memory-3.yaml")) + WISH);
+      rig.applyText(Files.readString(Path.of("samples/memory-3.yaml")) + REQUEST);
       rig.awaitPhase("memory-3", "Completed");
 
       assertThat(rig.condition("memory-3", "ACLSynced")).isEqualTo("False/EditionUnsupported");

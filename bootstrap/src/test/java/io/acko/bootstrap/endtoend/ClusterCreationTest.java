@@ -42,7 +42,7 @@ class ClusterCreationTest {
       rig.awaitPhase("memory-3", "Completed");
       assertThat(rig.status("memory-3", "health")).isEqualTo("3/3");
       assertThat(rig.condition("memory-3", "Ready")).isEqualTo("True/AllPodsReady");
-      looksAsThePeersUsersKnowIt(rig);
+      matchesAckoLayout(rig);
       kubectlShowsAndWaits(controlPlane, rig);
 
       List<AuditEntry> writes = rig.writes(begin);
@@ -65,7 +65,7 @@ class ClusterCreationTest {
     }
   }
 
-  private static void looksAsThePeersUsersKnowIt(OperatorFixture rig) {
+  private static void matchesAckoLayout(OperatorFixture rig) {
     String space = rig.namespace.name();
     StatefulSet set =
         rig.client.apps().statefulSets().inNamespace(space).withName("memory-3-0").get();

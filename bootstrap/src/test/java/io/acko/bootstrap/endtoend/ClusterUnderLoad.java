@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /** A cluster that receives client writes throughout a test. */
 final class ClusterUnderLoad implements AutoCloseable {
   static final String NAME = "memory-3";
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private final OperatorFixture rig;
   final PodWatch pods;
@@ -68,7 +68,7 @@ final class ClusterUnderLoad implements AutoCloseable {
   /** Waits for a cluster that has no client load. */
   static void awaitConverged(OperatorFixture rig) {
     await("the desired state of " + NAME)
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollInterval(100, TimeUnit.MILLISECONDS)
         .untilAsserted(
             () -> assertThat(isConverged(rig)).describedAs("%s", rig.cluster(NAME)).isTrue());

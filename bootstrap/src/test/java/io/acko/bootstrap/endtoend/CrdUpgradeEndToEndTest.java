@@ -83,16 +83,16 @@ class CrdUpgradeEndToEndTest {
   }
 
   private static Resource<GenericKubernetesResource> stored(OperatorFixture rig) {
-    GenericKubernetesResource wanted =
+    GenericKubernetesResource desired =
         rig.client
             .getKubernetesSerialization()
             .unmarshal(inGroup(ClusterUnderLoad.yaml()), GenericKubernetesResource.class);
-    wanted.getMetadata().setNamespace(rig.namespace.name());
+    desired.getMetadata().setNamespace(rig.namespace.name());
     Resource<GenericKubernetesResource> cluster =
         rig.client
             .genericKubernetesResources(GROUP + "/v1alpha1", "AerospikeCluster")
             .inNamespace(rig.namespace.name())
-            .resource(wanted);
+            .resource(desired);
     await("the API server to accept a cluster")
         .atMost(OperatorFixture.TIMEOUT)
         .ignoreExceptions()

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that the Eviction API blocks a second drain during migrations (B001). */
 @WithControlPlane
 class DrainEndToEndTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   @Test
   @Tag("B001")
@@ -26,16 +26,16 @@ class DrainEndToEndTest {
       long written = cluster.writes.acknowledged();
       cluster.pods.reset();
       await("the PDB to allow an eviction")
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(() -> evicted(rig, "memory-3-0-2"));
       Instant drained = Instant.now();
       await("the new pod")
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(() -> cluster.pods.recreations().get("memory-3-0-2") == 1 && ready(rig) == 3);
 
       AtomicInteger refused = new AtomicInteger();
       await("eviction of the second pod")
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(
               () -> {
                 boolean allReady = ready(rig) == 3;

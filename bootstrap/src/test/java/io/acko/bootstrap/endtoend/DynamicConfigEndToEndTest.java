@@ -55,7 +55,7 @@ class DynamicConfigEndToEndTest {
       cluster.awaitConverged();
 
       assertThat(info(rig, FILES).values()).hasSize(3).allMatch(has(20_000));
-      nobodyWasTouched(cluster);
+      noPodWasRestarted(cluster);
       assertThat(rig.condition(NAME, "ConfigApplied")).startsWith("True/");
       assertThat(rig.condition(NAME, "DynamicConfigDegraded")).isEmpty();
       cluster.assertServedThroughout(written);
@@ -93,7 +93,7 @@ class DynamicConfigEndToEndTest {
       cluster.awaitConverged();
 
       assertThat(rig.condition(NAME, "DynamicConfigDegraded")).isEmpty();
-      nobodyWasTouched(cluster);
+      noPodWasRestarted(cluster);
       cluster.assertServedThroughout(written);
     }
   }
@@ -127,7 +127,7 @@ class DynamicConfigEndToEndTest {
     }
   }
 
-  private static void nobodyWasTouched(ClusterUnderLoad cluster) {
+  private static void noPodWasRestarted(ClusterUnderLoad cluster) {
     assertThat(cluster.pods.recreations().values()).containsExactly(0, 0, 0);
     assertThat(cluster.pods.minAvailable()).isEqualTo(3);
   }

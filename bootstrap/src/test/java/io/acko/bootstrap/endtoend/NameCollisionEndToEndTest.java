@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  */
 @WithControlPlane
 class NameCollisionEndToEndTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final AckoCluster DEMO =
       AckoCluster.of("demo", 2, Feature.PVC, Feature.POD_SERVICES);
   private static final AckoCluster BEGINS_ALIKE =
@@ -62,7 +62,7 @@ class NameCollisionEndToEndTest {
         rig.clusters().inNamespace(here).withName("demo").delete();
         rig.awaitGone("demo");
         await("deletion of all objects of the deleted cluster")
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .until(
                 () ->
                     all(rig, here, other.name()).keySet().stream()
@@ -75,7 +75,7 @@ class NameCollisionEndToEndTest {
       } finally {
         rig.clusters().inNamespace(other.name()).delete();
         await("an empty namespace")
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .until(() -> rig.clusters().inNamespace(other.name()).list().getItems().isEmpty());
       }
     }
@@ -102,7 +102,7 @@ class NameCollisionEndToEndTest {
 
   private static void settle(OperatorFixture rig, String space, AckoCluster cluster) {
     await(cluster.name() + " in " + space)
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> rig.isConverged(space, cluster.name()));
   }
 

@@ -293,7 +293,7 @@ class NetworkEndToEndTest {
       NetworkPolicy policy = Objects.requireNonNull(policy(rig));
       assertThat(policy.getSpec().getIngress()).hasSize(2);
       assertThat(rig.condition(NAME, "NetworkPolicyApplied")).isEqualTo("True/Applied");
-      isMendedWhenEdited(rig, policy);
+      isRestoredWhenEdited(rig, policy);
       assertIdle(rig);
 
       rig.applyText(yaml(2, "networkPolicyConfig: {enabled: true, type: cilium}"));
@@ -316,7 +316,7 @@ class NetworkEndToEndTest {
         await("deletion of the other policy")
             .atMost(OperatorFixture.TIMEOUT)
             .until(() -> policy(rig) == null);
-        isMendedWhenEdited(rig, ciliumPolicy(rig).orElseThrow());
+        isRestoredWhenEdited(rig, ciliumPolicy(rig).orElseThrow());
         assertIdle(rig);
 
         reach(rig, yaml(2, "disablePDB: false"));
@@ -339,7 +339,7 @@ class NetworkEndToEndTest {
                     .isEqualTo("[" + endpoint + "]"));
   }
 
-  private static void isMendedWhenEdited(OperatorFixture rig, HasMetadata policy) {
+  private static void isRestoredWhenEdited(OperatorFixture rig, HasMetadata policy) {
     String edit = "{\"metadata\": {\"annotations\": {\"" + Manifest.DIGEST + "\": \"edited\"}}}";
     rig.client.resource(policy).patch(PatchContext.of(PatchType.JSON_MERGE), edit);
     await("the original policy")

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The operator in a separate process that tests can kill. */
 final class OperatorProcess implements AutoCloseable {
-  private static final long PATIENCE_SECONDS = 10;
+  private static final long TIMEOUT_SECONDS = 10;
 
   private final Process process;
 
@@ -55,7 +55,7 @@ final class OperatorProcess implements AutoCloseable {
 
   /** Waits for the process and returns its exit code. */
   int awaitExit() throws InterruptedException {
-    if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+    if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       throw new AssertionError("the process is still running");
     }
     return process.exitValue();

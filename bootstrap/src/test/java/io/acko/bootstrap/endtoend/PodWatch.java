@@ -53,11 +53,11 @@ final class PodWatch implements ResourceEventHandler<Pod>, AutoCloseable {
 
   /** Returns how often each pod was recreated. */
   synchronized SortedMap<String, Integer> recreations() {
-    SortedMap<String, Integer> anew = new TreeMap<>();
+    SortedMap<String, Integer> recreated = new TreeMap<>();
     for (Map.Entry<String, Set<String>> known : uids.entrySet()) {
-      anew.put(known.getKey(), known.getValue().size() - 1);
+      recreated.put(known.getKey(), known.getValue().size() - 1);
     }
-    return anew;
+    return recreated;
   }
 
   @Override

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 final class PvcStateRecorder implements AutoCloseable {
   static final String STATE = "acko.io/volume-state";
 
-  private final Map<String, List<String>> said = new TreeMap<>();
+  private final Map<String, List<String>> output = new TreeMap<>();
   private final Watch watch;
 
   PvcStateRecorder(OperatorFixture rig) {
@@ -40,7 +40,7 @@ final class PvcStateRecorder implements AutoCloseable {
     String state = annotations == null ? "" : annotations.getOrDefault(STATE, "");
     String word = state.replaceAll(" .*", "");
     List<String> before =
-        said.computeIfAbsent(claim.getMetadata().getUid(), _ -> new ArrayList<>());
+        output.computeIfAbsent(claim.getMetadata().getUid(), _ -> new ArrayList<>());
     String whole = word.equals("used") ? state : word;
     if (before.isEmpty() || !before.getLast().equals(whole)) {
       before.add(whole);
@@ -49,7 +49,7 @@ final class PvcStateRecorder implements AutoCloseable {
 
   /** Returns the states of the PVC with this UID, without pod references. */
   synchronized List<String> of(String uid) {
-    return said.getOrDefault(uid, List.of()).stream()
+    return output.getOrDefault(uid, List.of()).stream()
         .map(state -> state.replaceAll(" .*", ""))
         .toList();
   }

@@ -14,7 +14,7 @@ import org.awaitility.core.ThrowingRunnable;
 
 /** A shell in which {@code kubectl} and {@code acko} use the test control plane. */
 final class Shell {
-  private static final long PATIENCE_SECONDS = 300;
+  private static final long TIMEOUT_SECONDS = 300;
 
   private final Path bin;
   private final Path kubeconfig;
@@ -53,7 +53,7 @@ final class Shell {
   String runScript(String block) throws IOException, InterruptedException {
     Path output = Files.createTempFile(bin, "told", ".txt");
     Process process = start(block, output);
-    boolean ended = process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    boolean ended = process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     process.destroyForcibly();
     String text = Files.readString(output);
     assertThat(ended).as("%s timed out: %s", block, text).isTrue();

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TakeoverEndToEndTest {
   private static final int BEFORE = 15_000;
   private static final int AFTER = 20_000;
-  private static final Duration PATIENCE = Duration.ofMinutes(4);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   static Stream<AckoCluster> shapes() {
     return Stream.of(
@@ -48,7 +48,7 @@ class TakeoverEndToEndTest {
         AuditLog.Mark begin = controlPlane.auditLog().mark();
 
         rig.startOperator();
-        await("the takeover").atMost(PATIENCE).until(() -> isTakenOver(rig, acko));
+        await("the takeover").atMost(TIMEOUT).until(() -> isTakenOver(rig, acko));
         IdleAssertions.assertNoWrites(rig);
 
         assertThat(ObjectUids.of(rig, rig.namespace.name())).containsAllEntriesOf(before);
@@ -58,7 +58,7 @@ class TakeoverEndToEndTest {
 
         long written = writes.acknowledged();
         rig.applyText(acko.spec(AFTER));
-        await("the change").atMost(PATIENCE).until(() -> rig.isConverged(acko.name()));
+        await("the change").atMost(TIMEOUT).until(() -> rig.isConverged(acko.name()));
 
         assertThat(pods.recreations()).isEqualTo(each(acko, 1));
         assertThat(pods.maxTerminating()).isEqualTo(1);

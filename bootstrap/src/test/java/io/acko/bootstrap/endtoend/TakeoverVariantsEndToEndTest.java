@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class TakeoverVariantsEndToEndTest {
   private static final int BEFORE = 15_000;
   private static final int AFTER = 20_000;
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private static final AckoCluster RACKED = AckoCluster.racked("racked", 2, 1, Feature.EXPORTER);
   private static final AckoCluster KEPT = AckoCluster.of("kept", 2, Feature.RETAINED_PVC);
@@ -70,20 +70,20 @@ class TakeoverVariantsEndToEndTest {
       AuditLog.Mark begin = rig.controlPlane.auditLog().mark();
       rig.startOperator();
       for (AckoCluster one : QUIET) {
-        await("the takeover of " + one.name()).atMost(PATIENCE).until(() -> isJudged(rig, one));
+        await("the takeover of " + one.name()).atMost(TIMEOUT).until(() -> isValidated(rig, one));
       }
       await("completion of the rolling restart")
-          .atMost(PATIENCE)
-          .until(() -> isJudged(rig, MIDWAY));
+          .atMost(TIMEOUT)
+          .until(() -> isValidated(rig, MIDWAY));
       await("the pause")
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(() -> rig.condition(PAUSED.name(), "ReconciliationPaused").startsWith("True"));
       IdleAssertions.assertNoWrites(rig);
 
       assertThat(ObjectUids.of(rig, space)).containsAllEntriesOf(before);
       assertThat(objectsOf(ObjectUids.of(rig, space), PAUSED)).isEqualTo(halted);
       assertThat(rig.status(PAUSED.name(), "phase")).isEqualTo("Paused");
-      assertThat(pods.recreations()).isEqualTo(anew(toFollow));
+      assertThat(pods.recreations()).isEqualTo(recreated(toFollow));
       assertThat(pods.maxTerminating()).isEqualTo(1);
       assertThat(rig.writes(begin))
           .filteredOn(entry -> entry.isPodRemoval() || entry.verb().startsWith("delete"))
@@ -107,26 +107,26 @@ class TakeoverVariantsEndToEndTest {
       rig.applyText(TEMPLATED.spec(AFTER));
       rig.applyText(
           AckoCluster.of(PAUSED.name(), PAUSED.size()).spec(BEFORE) + "  paused: false\n");
-      await("the change").atMost(PATIENCE).until(() -> isJudged(rig, TEMPLATED));
-      await("the resumed cluster").atMost(PATIENCE).until(() -> isJudged(rig, PAUSED));
+      await("the change").atMost(TIMEOUT).until(() -> isValidated(rig, TEMPLATED));
+      await("the resumed cluster").atMost(TIMEOUT).until(() -> isValidated(rig, PAUSED));
       IdleAssertions.assertNoWrites(rig);
 
-      assertThat(pods.recreations()).isEqualTo(anew(TEMPLATED.pods()));
+      assertThat(pods.recreations()).isEqualTo(recreated(TEMPLATED.pods()));
       assertThat(pods.maxTerminating()).isEqualTo(1);
       assertThat(rig.condition(PAUSED.name(), "Ready")).startsWith("True");
     }
   }
 
-  private static boolean isJudged(OperatorFixture rig, AckoCluster peers) {
+  private static boolean isValidated(OperatorFixture rig, AckoCluster peers) {
     return rig.isConverged(peers.name())
         && !rig.condition(peers.name(), "CircuitBreakerOpen").isEmpty();
   }
 
-  private static SortedMap<String, Integer> anew(List<String> restarted) {
-    SortedMap<String, Integer> anew = new TreeMap<>();
-    ALL.stream().flatMap(one -> one.pods().stream()).forEach(pod -> anew.put(pod, 0));
-    restarted.forEach(pod -> anew.put(pod, 1));
-    return anew;
+  private static SortedMap<String, Integer> recreated(List<String> restarted) {
+    SortedMap<String, Integer> recreated = new TreeMap<>();
+    ALL.stream().flatMap(one -> one.pods().stream()).forEach(pod -> recreated.put(pod, 0));
+    restarted.forEach(pod -> recreated.put(pod, 1));
+    return recreated;
   }
 
   private static SortedMap<String, String> objectsOf(

@@ -57,7 +57,7 @@ class TemplateEndToEndTest {
         assertThat(conf(rig)).contains("proto-fd-max 12000");
         assertIdle(controlPlane, rig);
 
-        askForANewCopy(rig);
+        requestResync(rig);
         await("the new snapshot in the ConfigMap")
             .atMost(OperatorFixture.TIMEOUT)
             .until(() -> conf(rig).contains("proto-fd-max 13000"));
@@ -84,7 +84,7 @@ class TemplateEndToEndTest {
         .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
   }
 
-  private static void askForANewCopy(OperatorFixture rig) {
+  private static void requestResync(OperatorFixture rig) {
     rig.clusters()
         .inNamespace(rig.namespace.name())
         .withName(NAME)

@@ -43,7 +43,7 @@ import org.awaitility.core.ConditionFactory;
  * {@code acko rbac} prints. No pods run.
  */
 final class WebhookFixture implements AutoCloseable {
-  static final Duration PATIENCE = Duration.ofSeconds(120);
+  static final Duration TIMEOUT = Duration.ofSeconds(120);
 
   final KubernetesClient client;
   final ScratchNamespace namespace;
@@ -164,7 +164,7 @@ final class WebhookFixture implements AutoCloseable {
   }
 
   ConditionFactory eventually() {
-    return await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500));
+    return await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(500));
   }
 
   /** Returns the API server's error message, or an empty string if the request succeeds. */

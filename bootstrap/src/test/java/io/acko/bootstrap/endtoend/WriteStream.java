@@ -24,7 +24,7 @@ final class WriteStream implements AutoCloseable {
   private static final long PAUSE_MILLIS = 5;
 
   private final OperatorFixture rig;
-  private final AcknowledgedWrites ledger = new AcknowledgedWrites();
+  private final AcknowledgedWrites writeLog = new AcknowledgedWrites();
   private final Thread writer;
   private long number;
   private long acknowledged;
@@ -58,7 +58,7 @@ final class WriteStream implements AutoCloseable {
             .orElseGet(() -> new Write.Refused(Write.UNAVAILABLE));
     acknowledged += outcome instanceof Write.Acked ? 1 : 0;
     number++;
-    ledger.wrote(key, value, outcome);
+    writeLog.wrote(key, value, outcome);
   }
 
   /** Every second key is new, because overwriting a lost record would hide the loss. */
@@ -94,8 +94,9 @@ final class WriteStream implements AutoCloseable {
         .atMost(OperatorFixture.TIMEOUT)
         .until(
             () ->
-                ledger.audit(this::read).stream().noneMatch(AuditResult.Unknown.class::isInstance));
-    assertThat(ledger.audit(this::read))
+                writeLog.audit(this::read).stream()
+                    .noneMatch(AuditResult.Unknown.class::isInstance));
+    assertThat(writeLog.audit(this::read))
         .hasSizeGreaterThanOrEqualTo(KEYS)
         .filteredOn(verdict -> !(verdict instanceof AuditResult.Kept))
         .describedAs("acknowledged and lost")

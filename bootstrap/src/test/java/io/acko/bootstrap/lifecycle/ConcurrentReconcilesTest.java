@@ -71,15 +71,15 @@ class ConcurrentReconcilesTest {
     assertThat(ended).isTrue();
   }
 
-  private VirtualThreadReconcileExecutor execution(Duration passTimeout, Duration drain) {
-    return new VirtualThreadReconcileExecutor(now::get, passTimeout, drain);
+  private VirtualThreadReconcileExecutor execution(Duration reconcileTimeout, Duration drain) {
+    return new VirtualThreadReconcileExecutor(now::get, reconcileTimeout, drain);
   }
 
   private static boolean waitFor(CountDownLatch latch) {
     try {
       latch.await();
       return true;
-    } catch (InterruptedException told) {
+    } catch (InterruptedException reported) {
       return false;
     }
   }
@@ -87,7 +87,7 @@ class ConcurrentReconcilesTest {
   private static void pause(Duration time) {
     try {
       Thread.sleep(time);
-    } catch (InterruptedException told) {
+    } catch (InterruptedException reported) {
       Thread.currentThread().interrupt();
     }
   }

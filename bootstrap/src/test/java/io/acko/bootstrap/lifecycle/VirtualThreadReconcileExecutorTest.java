@@ -98,8 +98,8 @@ class VirtualThreadReconcileExecutorTest {
     assertThat(interrupted.await(20, TimeUnit.SECONDS)).isTrue();
   }
 
-  private VirtualThreadReconcileExecutor execution(Duration passTimeout, Duration drainTime) {
-    return new VirtualThreadReconcileExecutor(now::get, passTimeout, drainTime);
+  private VirtualThreadReconcileExecutor execution(Duration reconcileTimeout, Duration drainTime) {
+    return new VirtualThreadReconcileExecutor(now::get, reconcileTimeout, drainTime);
   }
 
   private static void sleepUntilInterrupted(CountDownLatch interrupted) {

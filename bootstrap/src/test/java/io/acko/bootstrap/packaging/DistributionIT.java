@@ -64,14 +64,15 @@ class DistributionIT {
 
   @Test
   void validatesSample() throws IOException, InterruptedException {
-    Shell.Result judged = acko("validate", "-f", home.resolve("samples/memory-3.yaml").toString());
-    assertThat(judged.code()).as(judged.out()).isZero();
+    Shell.Result validated =
+        acko("validate", "-f", home.resolve("samples/memory-3.yaml").toString());
+    assertThat(validated.code()).as(validated.out()).isZero();
   }
 
   @Test
   void runsSimulation() throws IOException, InterruptedException {
-    Shell.Result played = acko("simulate");
-    assertThat(played.code()).as(played.out()).isZero();
+    Shell.Result executed = acko("simulate");
+    assertThat(executed.code()).as(executed.out()).isZero();
     assertThat(folder.resolve("a folder of one's own/acko-simulation.html")).isNotEmptyFile();
   }
 

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs programs in a minimal environment, without the build's tools. */
 final class Shell {
-  private static final int PATIENCE_SECONDS = 120;
+  private static final int TIMEOUT_SECONDS = 120;
 
   private final Path folder;
 
@@ -34,7 +34,7 @@ final class Shell {
       builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
       Process process = builder.start();
       process.getOutputStream().close();
-      if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
         throw new AssertionError(String.join(" ", words) + " timed out");
       }

@@ -34,13 +34,13 @@ public sealed interface DisruptionApproval {
   /** Runs the safety checks and compares the result with the recorded disruption. */
   static DisruptionApproval of(
       ObservedCluster observed,
-      OperatorState ledger,
+      OperatorState storedState,
       DisruptionRequest request,
       Instant now,
       ReconcileDelays delays) {
-    SafetyContext context = SafetyContext.of(observed, ledger, request, now);
+    SafetyContext context = SafetyContext.of(observed, storedState, request, now);
     return switch (DisruptionGuard.runChecks(context, SafetyCheckProfile.of(request, context))) {
-      case SafetyResult.Unsafe(List<DisruptionBlocker> objections) -> new Denied(objections);
+      case SafetyResult.Unsafe(List<DisruptionBlocker> found) -> new Denied(found);
       case SafetyResult.Safe(String key) ->
           confirm(pending(context, request, key), delay(request.type(), context, delays), context);
     };
@@ -48,9 +48,9 @@ public sealed interface DisruptionApproval {
 
   private static DisruptionApproval confirm(
       PendingDisruption requested, Duration delay, SafetyContext context) {
-    OperatorState ledger = context.operatorState();
+    OperatorState storedState = context.operatorState();
     Optional<PendingDisruption> recorded =
-        ledger
+        storedState
             .disruption()
             .current()
             .filter(one -> one.isSameAs(requested))
@@ -58,10 +58,12 @@ public sealed interface DisruptionApproval {
             .filter(one -> !DisruptionProgress.hasStarted(one, context.observed()));
     if (recorded.isEmpty()) {
       return new AwaitingConfirmation(
-          ledger.withDisruption(state -> state.withCurrent(requested)), delay);
+          storedState.withDisruption(state -> state.withCurrent(requested)), delay);
     }
     Duration remaining = delay.minus(Duration.between(recorded.get().startTime(), context.now()));
-    return remaining.isPositive() ? new AwaitingConfirmation(ledger, remaining) : new Granted();
+    return remaining.isPositive()
+        ? new AwaitingConfirmation(storedState, remaining)
+        : new Granted();
   }
 
   private static PendingDisruption pending(

@@ -52,11 +52,11 @@ public final class DisruptionGuard {
   }
 
   static SafetyResult runChecks(SafetyContext context, SafetyCheckProfile profile) {
-    List<DisruptionBlocker> objections = new ArrayList<>();
+    List<DisruptionBlocker> blockers = new ArrayList<>();
     for (SafetyCheck rule : SafetyCheck.values()) {
-      objections.addAll(rule.run(context, profile));
+      blockers.addAll(rule.run(context, profile));
     }
-    return objections.isEmpty()
+    return blockers.isEmpty()
         ? new SafetyResult.Safe(
             switch (profile) {
               case STABILITY,
@@ -69,6 +69,6 @@ public final class DisruptionGuard {
                   MembershipChecks.key(context).orElse("");
               case REPLACE_DEAD_POD, HIBERNATE_UNCHECKED -> "";
             })
-        : new SafetyResult.Unsafe(List.copyOf(objections));
+        : new SafetyResult.Unsafe(List.copyOf(blockers));
   }
 }

@@ -126,14 +126,14 @@ public final class DisruptionStateTracker {
 
   /** Drops the current disruption unless it has started. */
   public static OperatorState withoutUnstartedDisruption(
-      OperatorState ledger, ObservedCluster observed) {
-    return ledger
+      OperatorState storedState, ObservedCluster observed) {
+    return storedState
             .disruption()
             .current()
             .filter(one -> DisruptionProgress.hasStarted(one, observed))
             .isPresent()
-        ? ledger
-        : ledger.withDisruption(DisruptionState::withoutCurrent);
+        ? storedState
+        : storedState.withDisruption(DisruptionState::withoutCurrent);
   }
 
   /** Lists the stored disruption as cancelled if {@code next} drops it before it has completed. */

@@ -37,7 +37,7 @@ final class NamespaceHealthChecks {
     failures.addAll(
         each(context, one -> one.partitions().dead(), count -> count == 0, "has dead partitions"));
     failures.addAll(factors(context, ObservedNamespace::replicationFactor));
-    failures.addAll(factors(context, ObservedNamespace::wantedReplicationFactor));
+    failures.addAll(factors(context, ObservedNamespace::configuredReplicationFactor));
     return failures;
   }
 
@@ -79,7 +79,7 @@ final class NamespaceHealthChecks {
     List<String> failures = new ArrayList<>();
     for (Map.Entry<String, Integer> namespace :
         ReplicationFactors.of(context.spec()).byNamespace().entrySet()) {
-      if (values(context, namespace.getKey(), ObservedNamespace::wantedReplicationFactor)
+      if (values(context, namespace.getKey(), ObservedNamespace::configuredReplicationFactor)
           .anyMatch(running -> !running.equals(namespace.getValue()))) {
         failures.add(
             "namespace "
@@ -136,7 +136,7 @@ final class NamespaceHealthChecks {
     if (!names.isEmpty() && NamespacePresence.targetMayHaveOtherNamespaces(context)) {
       names.addAll(ReplicationFactors.of(context.spec()).namespaces());
     }
-    return tooFew(context, names, ObservedNamespace::wantedReplicationFactor);
+    return tooFew(context, names, ObservedNamespace::configuredReplicationFactor);
   }
 
   private static List<String> tooFew(
@@ -198,7 +198,7 @@ final class NamespaceHealthChecks {
     List<String> failures = new ArrayList<>();
     for (String name : names(context)) {
       if (NamespacePresence.isInSpec(context, name)
-          && values(context, name, ObservedNamespace::wantedReplicationFactor)
+          && values(context, name, ObservedNamespace::configuredReplicationFactor)
               .anyMatch(copies -> copies > remaining)) {
         failures.add(
             "namespace "

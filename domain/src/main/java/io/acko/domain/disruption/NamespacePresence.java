@@ -20,11 +20,11 @@ public final class NamespacePresence {
 
   /** Returns whether the pod is known to lack a namespace that is in the spec. */
   public static boolean lacksAny(ObservedCluster observed, String pod) {
-    return wanted(observed).stream().anyMatch(name -> lacks(observed, pod, name));
+    return desired(observed).stream().anyMatch(name -> lacks(observed, pod, name));
   }
 
   static boolean isInSpec(SafetyContext context, String name) {
-    return wanted(context.observed()).contains(name);
+    return desired(context.observed()).contains(name);
   }
 
   /** Returns the pods that have the namespace or did not report their namespaces. */
@@ -49,7 +49,7 @@ public final class NamespacePresence {
         && context.members().stream()
             .filter(context.revisions()::isCurrent)
             .flatMap(pod -> of(observed, pod).stream())
-            .anyMatch(names -> !names.equals(wanted(observed)));
+            .anyMatch(names -> !names.equals(desired(observed)));
   }
 
   /**
@@ -77,7 +77,7 @@ public final class NamespacePresence {
     return observed.node(pod).flatMap(AerospikeNodeInfo::namespaces).known().map(Map::keySet);
   }
 
-  private static Set<String> wanted(ObservedCluster observed) {
+  private static Set<String> desired(ObservedCluster observed) {
     return ReplicationFactors.of(observed.resource().spec()).namespaces();
   }
 }

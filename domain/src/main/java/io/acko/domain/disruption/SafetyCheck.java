@@ -119,13 +119,13 @@ public enum SafetyCheck {
 
   // A reference to a static method has no state.
   @SuppressWarnings("ImmutableEnumChecker")
-  private final Function<SafetyContext, List<String>> objections;
+  private final Function<SafetyContext, List<String>> blockers;
 
   private final CheckGroup group;
 
-  SafetyCheck(String reason, Function<SafetyContext, List<String>> objections, CheckGroup group) {
+  SafetyCheck(String reason, Function<SafetyContext, List<String>> blockers, CheckGroup group) {
     this.reason = reason;
-    this.objections = objections;
+    this.blockers = blockers;
     this.group = group;
   }
 
@@ -140,7 +140,7 @@ public enum SafetyCheck {
 
   List<DisruptionBlocker> run(SafetyContext context, SafetyCheckProfile profile) {
     return appliesTo(profile)
-        ? objections.apply(context).stream().map(text -> new DisruptionBlocker(this, text)).toList()
+        ? blockers.apply(context).stream().map(text -> new DisruptionBlocker(this, text)).toList()
         : List.of();
   }
 }

@@ -43,12 +43,13 @@ record SafetyContext(
     List<AerospikeNodeInfo> nodes,
     Instant now) {
 
-  static SafetyContext withoutTarget(ObservedCluster observed, OperatorState ledger, Instant now) {
-    return of(observed, ledger, List.of(), false, false, now);
+  static SafetyContext withoutTarget(
+      ObservedCluster observed, OperatorState storedState, Instant now) {
+    return of(observed, storedState, List.of(), false, false, now);
   }
 
   static SafetyContext of(
-      ObservedCluster observed, OperatorState ledger, DisruptionRequest request, Instant now) {
+      ObservedCluster observed, OperatorState storedState, DisruptionRequest request, Instant now) {
     DisruptionType type = request.type();
     boolean apart =
         switch (type) {
@@ -61,7 +62,8 @@ record SafetyContext(
         };
     // Hibernation has no single target: every node must pass the checks.
     List<String> subjects = type instanceof DisruptionType.Hibernation ? List.of() : request.pods();
-    return of(observed, ledger, subjects, apart, type instanceof DisruptionType.ScaleDown, now);
+    return of(
+        observed, storedState, subjects, apart, type instanceof DisruptionType.ScaleDown, now);
   }
 
   private static boolean isReady(ObservedCluster observed, String name) {
@@ -70,7 +72,7 @@ record SafetyContext(
 
   private static SafetyContext of(
       ObservedCluster observed,
-      OperatorState ledger,
+      OperatorState storedState,
       List<String> subjects,
       boolean apart,
       boolean isScaleDown,
@@ -82,8 +84,17 @@ record SafetyContext(
     List<String> expected = formation.pods();
     SafetyContext whole =
         new SafetyContext(
-            observed, ledger, formation, revisions, pods, subjects, apart, Set.of(), expected,
-            List.of(), now);
+            observed,
+            storedState,
+            formation,
+            revisions,
+            pods,
+            subjects,
+            apart,
+            Set.of(),
+            expected,
+            List.of(),
+            now);
     Set<String> ignored = whole.ignorable(isScaleDown);
     List<String> members =
         expected.stream()
@@ -91,7 +102,7 @@ record SafetyContext(
             .toList();
     return new SafetyContext(
         observed,
-        ledger,
+        storedState,
         formation,
         revisions,
         pods,

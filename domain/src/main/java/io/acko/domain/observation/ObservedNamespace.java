@@ -7,7 +7,7 @@ import io.acko.domain.failure.Reading;
  *
  * @param clusterSize {@code ns_cluster_size}: the number of nodes that have the namespace
  * @param replicationFactor {@code effective_replication_factor}; 0 before the first rebalance
- * @param wantedReplicationFactor the configured {@code replication-factor}
+ * @param configuredReplicationFactor the configured {@code replication-factor}
  * @param objects the records on this node, including replicas
  * @param masterObjects the master records; their sum over all nodes is the record count
  * @param clockSkewStopWrites whether writes are stopped because of clock skew
@@ -15,7 +15,7 @@ import io.acko.domain.failure.Reading;
 public record ObservedNamespace(
     Reading<Integer> clusterSize,
     Reading<Integer> replicationFactor,
-    Reading<Integer> wantedReplicationFactor,
+    Reading<Integer> configuredReplicationFactor,
     Reading<Long> objects,
     Reading<Long> masterObjects,
     ObservedStorage storage,

@@ -168,8 +168,8 @@ class DisruptionGuardPropertiesTest {
                     .forEach(
                         change -> {
                           if (one.examine(List.of(change))
-                              instanceof SafetyResult.Unsafe(List<DisruptionBlocker> objections)) {
-                            objections.forEach(objection -> silent.remove(objection.check()));
+                              instanceof SafetyResult.Unsafe(List<DisruptionBlocker> blockers)) {
+                            blockers.forEach(blocker -> silent.remove(blocker.check()));
                           }
                         }));
     assertThat(silent)

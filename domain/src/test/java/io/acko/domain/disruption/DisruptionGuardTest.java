@@ -55,16 +55,14 @@ class DisruptionGuardTest {
   }
 
   private static List<SafetyCheck> against(TestCluster cluster, DisruptionRequest request) {
-    return examine(cluster, request)
-            instanceof SafetyResult.Unsafe(List<DisruptionBlocker> objections)
-        ? objections.stream().map(DisruptionBlocker::check).distinct().toList()
+    return examine(cluster, request) instanceof SafetyResult.Unsafe(List<DisruptionBlocker> found)
+        ? found.stream().map(DisruptionBlocker::check).distinct().toList()
         : List.of();
   }
 
   private static String text(TestCluster cluster, DisruptionRequest request) {
-    return examine(cluster, request)
-            instanceof SafetyResult.Unsafe(List<DisruptionBlocker> objections)
-        ? objections.stream().map(DisruptionBlocker::message).toList().toString()
+    return examine(cluster, request) instanceof SafetyResult.Unsafe(List<DisruptionBlocker> found)
+        ? found.stream().map(DisruptionBlocker::message).toList().toString()
         : "";
   }
 

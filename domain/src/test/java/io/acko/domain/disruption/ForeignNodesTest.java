@@ -50,7 +50,7 @@ class ForeignNodesTest {
     return cluster;
   }
 
-  private static void takesNobody(TestCluster cluster) {
+  private static void restartsNoPod(TestCluster cluster) {
     for (int i = 0; i < 40; i++) {
       assertThat(cluster.reconcile().plan().steps()).noneMatch(Step::disrupts);
       cluster.later(Duration.ofSeconds(30));
@@ -65,7 +65,7 @@ class ForeignNodesTest {
   @Test
   void foreignMemberIsReportedAndBlocksDisruptions() {
     TestCluster cluster = joinedByAnother(changed());
-    takesNobody(cluster);
+    restartsNoPod(cluster);
     assertThat(held(cluster))
         .startsWith("TRUE ClusterSize")
         .contains("cluster size 4, but the cluster has 3 pods", "a foreign Aerospike node");
@@ -74,7 +74,7 @@ class ForeignNodesTest {
   @Test
   void duplicateNodeIdIsReportedAndBlocksDisruptions() {
     TestCluster cluster = withATwinOfTheFirst(changed());
-    takesNobody(cluster);
+    restartsNoPod(cluster);
     assertThat(held(cluster))
         .startsWith("TRUE DuplicateNodeId")
         .contains(

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs the script in a shell with temporary directories. */
 class InitContainerScriptTest {
   private static final Path SHELL = Path.of("/bin/bash");
-  private static final String WISH = "0123456789abcdef";
-  private static final String SEAL = ConfigHash.seal(WISH, "as made\n");
+  private static final String REQUEST = "0123456789abcdef";
+  private static final String SEAL = ConfigHash.seal(REQUEST, "as made\n");
 
   @TempDir Path directory;
 
@@ -47,9 +47,9 @@ class InitContainerScriptTest {
         .removeIf(name -> name.startsWith("POD_") || name.startsWith("NODE_"));
     shell.environment().putAll(environment);
     Process process = shell.start();
-    String said = new String(process.getInputStream().readAllBytes());
+    String output = new String(process.getInputStream().readAllBytes());
     assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();
-    assertThat(process.exitValue()).as(said).isZero();
+    assertThat(process.exitValue()).as(output).isZero();
     return Files.readString(directory.resolve("out-aerospike.conf"));
   }
 
@@ -113,14 +113,14 @@ class InitContainerScriptTest {
 
   @ParameterizedTest
   @CsvSource({"as made,true", "édited,false"})
-  void reportsConfigHashOnExit(String line, boolean ofTheWish)
+  void reportsConfigHashOnExit(String line, boolean ofTheDesiredSpec)
       throws IOException, InterruptedException {
     filledIn(line + "\n", Map.of());
 
-    String said = Files.readString(directory.resolve("termination-log"));
+    String output = Files.readString(directory.resolve("termination-log"));
     JsonObject data =
         JsonObject.ofTexts(Map.of("aerospike.conf", line + "\n", ConfigHash.KEY, SEAL));
-    assertThat(said).isEqualTo(ConfigHash.in(data));
-    assertThat(said.equals(WISH)).isEqualTo(ofTheWish);
+    assertThat(output).isEqualTo(ConfigHash.in(data));
+    assertThat(output.equals(REQUEST)).isEqualTo(ofTheDesiredSpec);
   }
 }

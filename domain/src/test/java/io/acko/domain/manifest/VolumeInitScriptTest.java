@@ -22,7 +22,7 @@ class VolumeInitScriptTest {
 
   @TempDir Path directory;
 
-  private record Ended(int code, String said) {}
+  private record Ended(int code, String output) {}
 
   @BeforeEach
   void createDirectories() throws IOException {
@@ -160,7 +160,7 @@ class VolumeInitScriptTest {
     Ended ended = run("prepare");
 
     assertThat(ended.code()).isNotZero();
-    assertThat(ended.said())
+    assertThat(ended.output())
         .contains("volume raw does not support discard; use dd or headerCleanup");
     assertThat(directory.resolve("etc/.volumes-prepared")).doesNotExist();
   }
@@ -190,7 +190,7 @@ class VolumeInitScriptTest {
     Ended ended = run("prepare");
 
     assertThat(ended.code()).isNotZero();
-    assertThat(ended.said())
+    assertThat(ended.output())
         .contains("volume missing is not mounted", "volume data is a directory")
         .contains("failed to erase a volume");
     assertThat(directory.resolve("volumes/data/test.dat")).hasContent("records");

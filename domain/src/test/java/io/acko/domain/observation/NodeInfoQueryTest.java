@@ -78,7 +78,7 @@ class NodeInfoQueryTest {
     "statistics, cluster_clock_skew_stop_writes_sec, host.clockSkewLimit",
     "namespace/test, ns_cluster_size, test.clusterSize",
     "namespace/test, effective_replication_factor, test.replicationFactor",
-    "namespace/test, ;replication-factor, test.wantedReplicationFactor",
+    "namespace/test, ;replication-factor, test.configuredReplicationFactor",
     "namespace/test, ;objects, test.objects",
     "namespace/test, master_objects, test.masterObjects",
     "namespace/test, ;stop_writes, test.stopWrites",

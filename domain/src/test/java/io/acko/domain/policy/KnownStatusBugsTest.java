@@ -76,7 +76,7 @@ class KnownStatusBugsTest {
       cluster.later(Duration.ofMinutes(1));
     }
     assertThat(truth(cluster, ConditionType.SPEC_WARNINGS)).isEqualTo(Condition.Status.TRUE);
-    assertThat(told).noneMatch(notice -> notice.message().contains("maxUnavailable"));
+    assertThat(told).noneMatch(event -> event.message().contains("maxUnavailable"));
   }
 
   /** A failure occurred while the clock was a day ahead. */

@@ -46,7 +46,7 @@ import org.assertj.core.api.Assertions;
 
 /** Runs the port contracts against an API server, with a client separate from the operator's. */
 public final class ApiContractEnvironment implements ContractEnvironment, AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** A controller that lost its watches can take this long to reconnect. */
   private static final Duration CONTROLLERS = Duration.ofSeconds(120);
@@ -65,7 +65,7 @@ public final class ApiContractEnvironment implements ContractEnvironment, AutoCl
   /** The CRDs must already be installed. */
   public ApiContractEnvironment(KubernetesClient client) {
     this.client = client;
-    api = new RestClient(client, PATIENCE);
+    api = new RestClient(client, TIMEOUT);
     namespace = ScratchNamespace.create(client, "contract");
   }
 
@@ -74,7 +74,7 @@ public final class ApiContractEnvironment implements ContractEnvironment, AutoCl
     client.resource(definition).serverSideApply();
     client
         .resource(definition)
-        .waitUntilCondition(CrdStatus::isServed, PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        .waitUntilCondition(CrdStatus::isServed, TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     return client;
   }
 

@@ -22,7 +22,7 @@ import java.util.Optional;
 final class ApiServerUnderTest {
   static final String NODE = "contract-node";
   static final String OWNER = "owner";
-  private static final JsonValue NOBODY = JsonValue.of("00000000-0000-0000-0000-000000000000");
+  private static final JsonValue NONE = JsonValue.of("00000000-0000-0000-0000-000000000000");
 
   private final RestClient api;
   private final String namespace;
@@ -123,8 +123,8 @@ final class ApiServerUnderTest {
     };
   }
 
-  private ApiResponse finalizers(ApiCall call, List<String> wanted) {
-    JsonObject metadata = JsonObject.EMPTY.with("finalizers", JsonArray.ofTexts(wanted));
+  private ApiResponse finalizers(ApiCall call, List<String> desired) {
+    JsonObject metadata = JsonObject.EMPTY.with("finalizers", JsonArray.ofTexts(desired));
     return api.patch(
         with(call, path(call)),
         RestClient.ContentType.MERGE_PATCH,
@@ -182,9 +182,9 @@ final class ApiServerUnderTest {
     JsonObject expected = expectation(call, live, versions);
     JsonObject options =
         JsonObject.build().put("apiVersion", "v1").put("kind", "DeleteOptions").build();
-    JsonObject rehearsed =
+    JsonObject simulatedRun =
         call.dryRun() ? options.with("dryRun", JsonArray.of(JsonValue.of("All"))) : options;
-    return expected.isEmpty() ? rehearsed : rehearsed.with("preconditions", expected);
+    return expected.isEmpty() ? simulatedRun : simulatedRun.with("preconditions", expected);
   }
 
   private static JsonObject expectation(ApiCall call, JsonObject live, Deque<JsonObject> versions) {
@@ -193,7 +193,7 @@ final class ApiServerUnderTest {
     switch (call.held()) {
       case NOTHING -> {}
       case UID -> expected.put("uid", metadata.get("uid"));
-      case OTHER_UID -> expected.put("uid", NOBODY);
+      case OTHER_UID -> expected.put("uid", NONE);
       case VERSION -> expected.put("resourceVersion", metadata.get("resourceVersion"));
       case STALE_VERSION ->
           expected.put(

@@ -71,10 +71,10 @@ class RealAdapterSimulationTest {
 
   private static void connect(SimulationEnvironment stage, WatchStreams streams, boolean rough) {
     QueuedExecutor strand = new QueuedExecutor();
-    ApiRequestHandler desk =
+    ApiRequestHandler handler =
         new ApiRequestHandler(
             stage.kubernetes().store(), StoreWriter.OPERATOR, stage.kubernetes().api()::write);
-    SimulatedHttp way = new SimulatedHttp(desk, streams, strand);
+    SimulatedHttp way = new SimulatedHttp(handler, streams, strand);
     if (rough) {
       way.setFaults(new RandomTransportFaults(stage.engine(), streams));
     }

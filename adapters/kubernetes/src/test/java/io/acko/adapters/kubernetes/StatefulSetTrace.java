@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /** Runs a scenario, acting as the kubelet, and records the pod changes. */
 final class StatefulSetTrace {
   private static final Duration LOOK = Duration.ofMillis(100);
-  private static final Duration PATIENCE = Duration.ofMillis(700);
+  private static final Duration TIMEOUT = Duration.ofMillis(700);
   private static final Optional<String> RUNNING = Optional.of("Running");
   private static final JsonObject AT_ONCE =
       JsonObject.build()
@@ -31,19 +31,19 @@ final class StatefulSetTrace {
 
   private final RestClient api;
   private final String namespace;
-  private final Consumer<Duration> pass;
+  private final Consumer<Duration> reconcileRun;
   private final List<String> told = new ArrayList<>();
   private final TreeSet<String> batch = new TreeSet<>();
   private final List<String> revisions = new ArrayList<>();
   private TreeMap<String, JsonObject> known = new TreeMap<>();
 
-  StatefulSetTrace(RestClient api, String namespace, Consumer<Duration> pass) {
+  StatefulSetTrace(RestClient api, String namespace, Consumer<Duration> reconcileRun) {
     this.api = api;
     this.namespace = namespace;
-    this.pass = pass;
+    this.reconcileRun = reconcileRun;
   }
 
-  List<String> play(StatefulSetScenario story) {
+  List<String> runScenario(StatefulSetScenario story) {
     JsonObject set =
         JsonObject.build()
             .put("apiVersion", "apps/v1")
@@ -60,8 +60,8 @@ final class StatefulSetTrace {
     return told;
   }
 
-  private void begin(String deed, String what) {
-    switch (deed) {
+  private void begin(String action, String what) {
+    switch (action) {
       case "scale" -> change(JsonObject.build().put("replicas", Integer.parseInt(what)).build());
       case "image" -> change(JsonObject.build().put("template", template(what)).build());
       default -> accepted(api.delete(pod("set-" + what), JsonObject.EMPTY));
@@ -88,8 +88,8 @@ final class StatefulSetTrace {
   /** Waits until no pod has changed or waited for the kubelet for a while. */
   private void rest() {
     Duration quiet = Duration.ZERO;
-    while (quiet.compareTo(PATIENCE) < 0 || !isReported()) {
-      pass.accept(LOOK);
+    while (quiet.compareTo(TIMEOUT) < 0 || !isReported()) {
+      reconcileRun.accept(LOOK);
       quiet = look() ? Duration.ZERO : quiet.plus(LOOK);
     }
   }
@@ -113,10 +113,10 @@ final class StatefulSetTrace {
     }
     told.addAll(batch);
     batch.clear();
-    return play(now);
+    return runScenario(now);
   }
 
-  private boolean play(TreeMap<String, JsonObject> now) {
+  private boolean runScenario(TreeMap<String, JsonObject> now) {
     List<JsonObject> going = now.values().stream().filter(StatefulSetTrace::isGoing).toList();
     going.forEach(pod -> accepted(api.delete(pod(name(pod)), AT_ONCE)));
     List<JsonObject> fresh =

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @WithControlPlane
 class StatefulSetTraceTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @AutoClose private final ApiContractEnvironment world;
 
@@ -39,7 +39,7 @@ class StatefulSetTraceTest {
   void podOrderMatchesRealController(StatefulSetScenario story) {
     List<String> real =
         new StatefulSetTrace(world.api(), world.namespace(), StatefulSetTraceTest::wait)
-            .play(story);
+            .runScenario(story);
     assertThat(simulated(story)).isEqualTo(real);
   }
 
@@ -62,7 +62,7 @@ class StatefulSetTraceTest {
                 new WatchStreams(virtual, kubernetes.store()),
                 new QueuedExecutor())
             .client();
-    RestClient api = new RestClient(client, PATIENCE);
-    return new StatefulSetTrace(api, world.namespace(), virtual::run).play(story);
+    RestClient api = new RestClient(client, TIMEOUT);
+    return new StatefulSetTrace(api, world.namespace(), virtual::run).runScenario(story);
   }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @WithControlPlane
 class StoreConformanceTest {
   private static final int CALLS = Integer.getInteger("conformance.calls", 150);
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @AutoClose private final ApiContractEnvironment world;
 
@@ -52,12 +52,12 @@ class StoreConformanceTest {
     for (int drawn = 0; drawn < CALLS; drawn++) {
       ApiCall call = ApiCall.draw(chance);
       if (asked.stream().noneMatch(other -> other.isSpoiled() && other.isBeside(call))) {
-        ApiServerUnderTest.Result wanted = real.ask(call);
+        ApiServerUnderTest.Result desired = real.ask(call);
         ApiServerUnderTest.Result found = simulated.ask(call);
-        boolean same = wanted.equals(found);
+        boolean same = desired.equals(found);
         asked.add(same ? call : call.spoiled());
         if (!same) {
-          differences.add(told(asked, wanted, found));
+          differences.add(told(asked, desired, found));
         }
       }
     }
@@ -66,13 +66,13 @@ class StoreConformanceTest {
 
   /** Describes the requests to the last object and both results. */
   private static String told(
-      List<ApiCall> asked, ApiServerUnderTest.Result wanted, ApiServerUnderTest.Result found) {
+      List<ApiCall> asked, ApiServerUnderTest.Result desired, ApiServerUnderTest.Result found) {
     return asked.stream()
             .filter(call -> call.isBeside(asked.getLast()))
             .map(ApiCall::toString)
             .collect(Collectors.joining("\n"))
         + "\nreal:      "
-        + wanted
+        + desired
         + "\nsimulated: "
         + found;
   }
@@ -87,7 +87,7 @@ class StoreConformanceTest {
                 new WatchStreams(world, kubernetes.store()),
                 new QueuedExecutor())
             .client();
-    RestClient api = new RestClient(client, PATIENCE);
+    RestClient api = new RestClient(client, TIMEOUT);
     return new ApiServerUnderTest(api, namespace);
   }
 }

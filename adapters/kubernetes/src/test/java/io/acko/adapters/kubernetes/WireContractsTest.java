@@ -74,7 +74,7 @@ class WireContractsTest {
         .findFirst();
   }
 
-  private static EventRecorder noticeBoard(ApiContractEnvironment world) {
+  private static EventRecorder eventRecorder(ApiContractEnvironment world) {
     return new KubernetesEventRecorder(world.api(), MAPPER, Instant::now, "operator-1");
   }
 
@@ -94,7 +94,7 @@ class WireContractsTest {
 
     @Override
     protected EventRecorder board() {
-      return noticeBoard(world);
+      return eventRecorder(world);
     }
   }
 
@@ -169,7 +169,7 @@ class WireContractsTest {
 
     @Override
     protected EventRecorder board() {
-      return noticeBoard(world);
+      return eventRecorder(world);
     }
   }
 

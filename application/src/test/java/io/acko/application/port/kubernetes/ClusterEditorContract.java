@@ -63,9 +63,9 @@ public abstract class ClusterEditorContract {
   @Test
   void missingResourceIsTransientFailure() {
     ClusterResource cluster = world().createCluster();
-    ClusterKey nobody = new ClusterKey(cluster.key().namespace(), "nobody");
+    ClusterKey none = new ClusterKey(cluster.key().namespace(), "nobody");
 
-    assertThat(editor().edit(nobody, seen(cluster), paused(cluster)))
+    assertThat(editor().edit(none, seen(cluster), paused(cluster)))
         .isInstanceOfSatisfying(
             StepOutcome.Failed.class,
             failed -> assertThat(failed.failure().kind()).isEqualTo(FailureKind.TRANSIENT));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link ClusterObserver} implementation. */
 public abstract class ClusterObserverContract {
-  private static final int PATIENCE = 300;
+  private static final int TIMEOUT = 300;
 
   protected abstract ContractEnvironment world();
 
@@ -148,7 +148,7 @@ public abstract class ClusterObserverContract {
   private ReadResult<ObservedCluster> eventually(
       ClusterResource cluster, Predicate<ReadResult<ObservedCluster>> what) {
     ReadResult<ObservedCluster> sighting = observer().observe(cluster.key());
-    for (int i = 0; i < PATIENCE && !what.test(sighting); i++) {
+    for (int i = 0; i < TIMEOUT && !what.test(sighting); i++) {
       world().letTimePass();
       sighting = observer().observe(cluster.key());
     }

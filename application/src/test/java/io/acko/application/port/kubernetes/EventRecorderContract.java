@@ -77,6 +77,6 @@ public abstract class EventRecorderContract {
 
     assertThat(world().events(cluster.key()))
         .singleElement()
-        .satisfies(told -> assertThat(told.message()).startsWith("ä€ä€"));
+        .satisfies(reported -> assertThat(reported.message()).startsWith("ä€ä€"));
   }
 }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 public abstract class ResourceWriterContract {
   private static final String FINALIZER = "acko.io/storage-finalizer";
   private static final String ANNOTATION = "acko.io/force-reconcile";
-  private static final Uid NOBODY = new Uid("00000000-0000-4000-8000-000000000000");
+  private static final Uid NONE = new Uid("00000000-0000-4000-8000-000000000000");
   private static final Map<String, String> DATA = Map.of("aerospike.conf", "namespace test {}");
 
   protected abstract ContractEnvironment world();
@@ -84,7 +84,7 @@ public abstract class ResourceWriterContract {
     done(create(owner, manifest));
 
     assertThat(writer().dryRun(owner, new Step.Apply(manifest, Optional.empty()))).isEmpty();
-    assertThat(writer().dryRun(owner, new Step.Apply(manifest, Optional.of(NOBODY)))).isEmpty();
+    assertThat(writer().dryRun(owner, new Step.Apply(manifest, Optional.of(NONE)))).isEmpty();
   }
 
   /** For example, the StatefulSet of a deleted cluster that awaits garbage collection. */
@@ -95,10 +95,10 @@ public abstract class ResourceWriterContract {
     done(create(owner, former));
     JsonObject spec =
         former.body().map("spec").with("podManagementPolicy", JsonValue.of("OrderedReady"));
-    Manifest wanted = new Manifest(former.ref(), former.body().with("spec", spec));
+    Manifest desired = new Manifest(former.ref(), former.body().with("spec", spec));
 
-    assertThat(writer().dryRun(owner, new Step.Apply(wanted, Optional.empty()))).isEmpty();
-    superseded(create(owner, wanted));
+    assertThat(writer().dryRun(owner, new Step.Apply(desired, Optional.empty()))).isEmpty();
+    superseded(create(owner, desired));
   }
 
   @Test
@@ -146,7 +146,7 @@ public abstract class ResourceWriterContract {
     ClusterResource owner = world().createCluster();
     ResourceVersion version = done(create(owner, Fixtures.configMap(owner, DATA)));
 
-    superseded(change(owner, Fixtures.configMap(owner, Map.of()), NOBODY));
+    superseded(change(owner, Fixtures.configMap(owner, Map.of()), NONE));
 
     assertThat(object(owner).version()).isEqualTo(version);
   }
@@ -169,7 +169,7 @@ public abstract class ResourceWriterContract {
   void applyDoesNotRecreateDeletedObject() {
     ClusterResource owner = world().createCluster();
 
-    superseded(change(owner, Fixtures.configMap(owner, DATA), NOBODY));
+    superseded(change(owner, Fixtures.configMap(owner, DATA), NONE));
 
     assertThat(world().object(owner.key(), Fixtures.settings(owner))).isEmpty();
   }
@@ -310,7 +310,7 @@ public abstract class ResourceWriterContract {
                 owner,
                 new Step.Delete(
                     Fixtures.settings(owner),
-                    new WritePrecondition(NOBODY, object(owner).version()),
+                    new WritePrecondition(NONE, object(owner).version()),
                     "tested")));
 
     assertThat(object(owner).uid()).isEqualTo(before.uid());
@@ -340,7 +340,7 @@ public abstract class ResourceWriterContract {
                 owner,
                 new Step.RestartPod(
                     pod,
-                    new WritePrecondition(NOBODY, seen.version()),
+                    new WritePrecondition(NONE, seen.version()),
                     "restart",
                     Step.RemovalMethod.EVICT)));
     superseded(
@@ -366,7 +366,7 @@ public abstract class ResourceWriterContract {
                 owner,
                 new Step.RestartPod(
                     owner.names().pod(0, 0),
-                    new WritePrecondition(NOBODY, new ResourceVersion("1")),
+                    new WritePrecondition(NONE, new ResourceVersion("1")),
                     "restart",
                     Step.RemovalMethod.EVICT)));
   }
@@ -393,7 +393,7 @@ public abstract class ResourceWriterContract {
     String pod = owner.names().pod(0, 0);
     WritePrecondition seen = pod(owner, pod);
 
-    superseded(deleted(owner, pod, new WritePrecondition(NOBODY, seen.version())));
+    superseded(deleted(owner, pod, new WritePrecondition(NONE, seen.version())));
     superseded(deleted(owner, pod, new WritePrecondition(seen.uid(), new ResourceVersion("1"))));
 
     assertThat(world().isPodPresent(owner.key(), pod)).isTrue();
@@ -402,9 +402,9 @@ public abstract class ResourceWriterContract {
   @Test
   void deletingMissingPodIsConflict() {
     ClusterResource owner = world().createCluster();
-    WritePrecondition nobody = new WritePrecondition(NOBODY, new ResourceVersion("1"));
+    WritePrecondition none = new WritePrecondition(NONE, new ResourceVersion("1"));
 
-    superseded(deleted(owner, owner.names().pod(0, 0), nobody));
+    superseded(deleted(owner, owner.names().pod(0, 0), none));
   }
 
   private StepOutcome deleted(ClusterResource owner, String pod, WritePrecondition seen) {
@@ -478,8 +478,8 @@ public abstract class ResourceWriterContract {
     pod(owner, pod);
     boolean before = world().isReadinessGateTrue(owner.key(), pod);
 
-    superseded(writer().write(owner, vouch(pod, !before, NOBODY)));
-    superseded(writer().write(owner, vouch("demo-9-9", true, NOBODY)));
+    superseded(writer().write(owner, vouch(pod, !before, NONE)));
+    superseded(writer().write(owner, vouch("demo-9-9", true, NONE)));
 
     assertThat(world().isReadinessGateTrue(owner.key(), pod)).isEqualTo(before);
   }
@@ -494,7 +494,7 @@ public abstract class ResourceWriterContract {
     ClusterResource owner = world().createCluster();
     String pod = owner.names().pod(0, 0);
     WritePrecondition seen = pod(owner, pod);
-    WritePrecondition another = new WritePrecondition(NOBODY, seen.version());
+    WritePrecondition another = new WritePrecondition(NONE, seen.version());
     WritePrecondition gone = new WritePrecondition(seen.uid(), new ResourceVersion("1"));
 
     superseded(writer().write(owner, new Step.RecordConfigHash(pod, "hash", "run", another)));
@@ -515,7 +515,7 @@ public abstract class ResourceWriterContract {
     done(
         annotate(owner, ref, "example.com/other", "two", new WritePrecondition(seen.uid(), first)));
     superseded(annotate(owner, ref, ANNOTATION, "late", seen));
-    superseded(annotate(owner, ref, ANNOTATION, "other", new WritePrecondition(NOBODY, first)));
+    superseded(annotate(owner, ref, ANNOTATION, "other", new WritePrecondition(NONE, first)));
     superseded(
         annotate(owner, new ObjectRef(ObjectKind.POD, "demo-9-9"), ANNOTATION, "nobody", seen));
 
@@ -562,7 +562,7 @@ public abstract class ResourceWriterContract {
 
     superseded(writer().write(owner, rescale(before, stale)));
     superseded(
-        writer().write(owner, rescale(before, new WritePrecondition(NOBODY, before.version()))));
+        writer().write(owner, rescale(before, new WritePrecondition(NONE, before.version()))));
 
     ObservedObject after = world().object(owner.key(), before.ref()).orElseThrow();
     assertThat(after.body().at("spec", "replicas").flatMap(JsonValue::asInteger)).contains(0);
@@ -578,11 +578,7 @@ public abstract class ResourceWriterContract {
             .write(
                 owner,
                 new Step.Scale(
-                    gone,
-                    0,
-                    1,
-                    new WritePrecondition(NOBODY, new ResourceVersion("1")),
-                    "tested")));
+                    gone, 0, 1, new WritePrecondition(NONE, new ResourceVersion("1")), "tested")));
   }
 
   private static Step.ApiWrite rescale(ObservedObject set, WritePrecondition seen) {

@@ -163,7 +163,7 @@ public abstract class AerospikeCommanderContract {
     }
     for (AerospikeEndpoint node : List.of(asked.get(0), asked.get(2))) {
       assertThat(changed.get(node.pod())).isEqualTo(new Done());
-      assertThat(read.get(node.pod()).flatMap(told -> told.text("migrate-threads")).is("2"))
+      assertThat(read.get(node.pod()).flatMap(reported -> reported.text("migrate-threads")).is("2"))
           .isTrue();
     }
   }
@@ -189,7 +189,7 @@ public abstract class AerospikeCommanderContract {
 
   private List<String> valuesOf(ConfigContext context, String key) {
     return control().getConfig(threeServers(), context, within()).values().stream()
-        .map(reading -> reading.flatMap(told -> told.text(key)))
+        .map(reading -> reading.flatMap(reported -> reported.text(key)))
         .map(value -> value.known().orElseGet(() -> value.unknownReason().orElseThrow()))
         .toList();
   }

@@ -68,7 +68,7 @@ public abstract class AerospikeInfoReaderContract {
   private static void leavesNothingOpen(ObservedNamespace namespace) {
     assertThat(namespace.clusterSize().is(3)).isTrue();
     assertThat(namespace.replicationFactor().known().orElseThrow()).isPositive();
-    assertThat(namespace.wantedReplicationFactor().known()).isPresent();
+    assertThat(namespace.configuredReplicationFactor().known()).isPresent();
     assertThat(namespace.objects().known()).isPresent();
     assertThat(namespace.masterObjects().known()).isPresent();
     assertThat(namespace.stopWrites().is(false)).isTrue();

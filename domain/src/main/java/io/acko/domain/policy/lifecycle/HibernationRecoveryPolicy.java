@@ -29,11 +29,11 @@ public final class HibernationRecoveryPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    List<RackStatefulSet> asleep =
+    List<RackStatefulSet> hibernated =
         RackTopology.of(context.observed()).statefulSets().stream()
             .filter(set -> set.hibernatedReplicas() > 0)
             .toList();
-    return asleep.isEmpty() || context.operatorState().hibernation().isPresent()
+    return hibernated.isEmpty() || context.operatorState().hibernation().isPresent()
         ? new PolicyResult.InSync()
         : new PolicyResult.Wait(
             new WaitReason(
@@ -41,14 +41,16 @@ public final class HibernationRecoveryPolicy implements ReconcilePolicy {
                 "Restoring the hibernation state in the status from the StatefulSet annotations",
                 Optional.of(SOON)),
             Optional.of(
-                context.operatorState().withHibernation(Optional.of(recovered(context, asleep)))));
+                context
+                    .operatorState()
+                    .withHibernation(Optional.of(recovered(context, hibernated)))));
   }
 
   private static HibernationState recovered(
-      ReconcileContext context, List<RackStatefulSet> asleep) {
+      ReconcileContext context, List<RackStatefulSet> hibernated) {
     TreeMap<String, Integer> replicas = new TreeMap<>();
     TreeMap<String, Uid> served = new TreeMap<>();
-    for (RackStatefulSet set : asleep) {
+    for (RackStatefulSet set : hibernated) {
       replicas.put(set.name(), set.hibernatedReplicas());
       set.podsIncludingHibernated().forEach(pod -> served.put(pod, GONE));
     }

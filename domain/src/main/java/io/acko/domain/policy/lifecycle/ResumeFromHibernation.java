@@ -158,10 +158,10 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
 
   /** Returns the step that sets min-cluster-size on running nodes. */
   static Step setMinClusterSize(
-      ReconcileContext situation, List<AerospikeEndpoint> servers, int least) {
+      ReconcileContext reconcileContext, List<AerospikeEndpoint> servers, int least) {
     SetConfigCommand command =
         new SetConfigCommand("set-config:context=service;" + MinClusterSize.SETTING + "=" + least);
     return new Step.SendInfoCommands(
-        situation.names().self(), servers, List.of(new AdminCommand.SetConfig(command)));
+        reconcileContext.names().self(), servers, List.of(new AdminCommand.SetConfig(command)));
   }
 }

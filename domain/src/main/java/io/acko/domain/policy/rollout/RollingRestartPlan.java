@@ -32,7 +32,7 @@ record RollingRestartPlan(
     PodRevisions revisions,
     List<ObservedPod> outdated) {
 
-  static RollingRestartPlan of(ObservedCluster observed, OperatorState ledger) {
+  static RollingRestartPlan of(ObservedCluster observed, OperatorState storedState) {
     RackTopology formation = RackTopology.of(observed);
     PodRevisions revisions = PodRevisions.of(observed);
     List<ObservedPod> outdated = new ArrayList<>();
@@ -44,7 +44,7 @@ record RollingRestartPlan(
             .ifPresent(outdated::add);
       }
     }
-    return new RollingRestartPlan(observed, ledger, formation, revisions, outdated);
+    return new RollingRestartPlan(observed, storedState, formation, revisions, outdated);
   }
 
   /**

@@ -123,7 +123,7 @@ record NodeReplicationFactors(ReconcileContext context, ReplicationFactors desir
 
   private static boolean isLagging(ObservedNamespace namespace) {
     return namespace
-        .wantedReplicationFactor()
+        .configuredReplicationFactor()
         .flatMap(
             factor ->
                 namespace

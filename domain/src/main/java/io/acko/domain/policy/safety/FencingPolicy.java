@@ -30,9 +30,9 @@ public final class FencingPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    OperatorState ledger = context.operatorState();
+    OperatorState storedState = context.operatorState();
     List<Step> steps =
-        ledger.disruption().cancelled().stream()
+        storedState.disruption().cancelled().stream()
             .flatMap(one -> named(one, context.observed()))
             .distinct()
             .flatMap(ref -> seen(context, ref).map(seen -> fence(ref, seen)).stream())
@@ -42,7 +42,7 @@ public final class FencingPolicy implements ReconcilePolicy {
         : new PolicyResult.Apply(
             steps,
             Optional.empty(),
-            Optional.of(ledger.withDisruption(state -> state.withCancelled(List.of()))));
+            Optional.of(storedState.withDisruption(state -> state.withCancelled(List.of()))));
   }
 
   /** A repair may start by deleting the PVCs of its pod. */

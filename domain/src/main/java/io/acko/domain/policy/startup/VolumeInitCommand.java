@@ -27,11 +27,11 @@ final class VolumeInitCommand {
     boolean mayGoOn = volumes.stream().allMatch(volume -> volume.isFor(pod.uid()));
     return current
         .filter(command -> mayGoOn && !command.equals(START))
-        .map(_ -> wanted(volumes, threads))
+        .map(_ -> desired(volumes, threads))
         .filter(command -> !current.equals(Optional.of(command)));
   }
 
-  private static String wanted(List<VolumeInitProgress> volumes, int threads) {
+  private static String desired(List<VolumeInitProgress> volumes, int threads) {
     return volumes.stream().noneMatch(VolumeInitProgress::isInProgress)
         ? START
         : PREPARE

@@ -72,19 +72,19 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
   private static Optional<DynamicConfigPlan> of(
       ObservedCluster observed, ClusterSpec applied, PodRevisions revisions) {
     SortedMap<String, Target> targets = new TreeMap<>();
-    StringBuilder wish = new StringBuilder();
+    StringBuilder request = new StringBuilder();
     for (RackStatefulSet set : RackTopology.of(observed).statefulSets()) {
       set.rack()
           .flatMap(rack -> step(observed, applied, rack))
           .ifPresent(
               step -> {
-                wish.append(set.id()).append(step.from()).append(step.to());
+                request.append(set.id()).append(step.from()).append(step.to());
                 targets.putAll(step.targets(observed, revisions, set));
               });
     }
     return targets.isEmpty()
         ? Optional.empty()
-        : Optional.of(new DynamicConfigPlan(JsonDigest.of(wish.toString()), targets));
+        : Optional.of(new DynamicConfigPlan(JsonDigest.of(request.toString()), targets));
   }
 
   private static Optional<Step> step(ObservedCluster observed, ClusterSpec applied, Rack rack) {

@@ -82,7 +82,7 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
           factors.flatMap(
               known ->
                   one.getValue()
-                      .wantedReplicationFactor()
+                      .configuredReplicationFactor()
                       .map(
                           factor -> {
                             SortedMap<String, Integer> more = new TreeMap<>(known);

@@ -38,7 +38,7 @@ public final class OperationProgress {
 
   private final OnDemandOperation request;
   private final ObservedCluster observed;
-  private final OperatorState ledger;
+  private final OperatorState operatorState;
   private final Instant now;
   private final TreeMap<String, Uid> due = new TreeMap<>();
   private final TreeSet<String> completed;
@@ -49,11 +49,11 @@ public final class OperationProgress {
       OnDemandOperation request,
       OperationState run,
       ObservedCluster observed,
-      OperatorState ledger,
+      OperatorState operatorState,
       Instant now) {
     this.request = request;
     this.observed = observed;
-    this.ledger = ledger;
+    this.operatorState = operatorState;
     this.now = now;
     this.completed = new TreeSet<>(run.completed());
     if (run.kind() == OperationKind.WARM_RESTART) {
@@ -65,8 +65,9 @@ public final class OperationProgress {
    * Returns the state with the operation updated, or removed if the spec has none. A finished
    * operation does not change.
    */
-  public static OperatorState update(OperatorState ledger, ObservedCluster observed, Instant now) {
-    return ledger.withOperation(
+  public static OperatorState update(
+      OperatorState operatorState, ObservedCluster observed, Instant now) {
+    return operatorState.withOperation(
         observed
             .resource()
             .spec()
@@ -74,23 +75,23 @@ public final class OperationProgress {
             .map(
                 request -> {
                   OperationState run =
-                      ledger
+                      operatorState
                           .operation()
                           .filter(one -> one.id().equals(request.id()))
                           .orElseGet(() -> OperationState.started(request.id(), request.kind()));
                   return run.isInProgress()
-                      ? new OperationProgress(request, run, observed, ledger, now).after(run)
+                      ? new OperationProgress(request, run, observed, operatorState, now).after(run)
                       : run;
                 }));
   }
 
   private OperationState after(OperationState run) {
-    request.pods().stream().filter(name -> !isWanted(name)).forEach(this::reject);
+    request.pods().stream().filter(name -> !isDesired(name)).forEach(this::reject);
     run.pendingPods().entrySet().stream()
-        .filter(pod -> request.isFor(pod.getKey()) && isWanted(pod.getKey()))
+        .filter(pod -> request.isFor(pod.getKey()) && isDesired(pod.getKey()))
         .forEach(pod -> due.put(pod.getKey(), pod.getValue()));
     candidates(run).stream()
-        .filter(name -> isWanted(name) && !due.containsKey(name) && !completed.contains(name))
+        .filter(name -> isDesired(name) && !due.containsKey(name) && !completed.contains(name))
         .forEach(this::enqueue);
     new TreeMap<>(due).forEach(this::complete);
     stopAt(due.entrySet().stream().flatMap(pod -> brokenIn(pod).stream()).toList());
@@ -143,7 +144,7 @@ public final class OperationProgress {
   }
 
   private Optional<Instant> recreatedAt(ObservedPod pod) {
-    return ledger
+    return operatorState
         .disruption()
         .current()
         .filter(one -> one.pods().containsKey(pod.name()))
@@ -170,7 +171,7 @@ public final class OperationProgress {
     }
   }
 
-  private boolean isWanted(String name) {
+  private boolean isDesired(String name) {
     ClusterSpec spec = observed.resource().spec();
     return IntStream.range(0, spec.racks().size())
         .anyMatch(i -> isOf(spec.racks().get(i).id(), spec.rackSizes().get(i), name));

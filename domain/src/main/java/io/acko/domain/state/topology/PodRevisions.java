@@ -34,7 +34,7 @@ public record PodRevisions(
     for (ObservedPod pod : observed.pods()) {
       topology
           .forPod(pod.name())
-          .map(set -> wanted(observed, set, pod))
+          .map(set -> expected(observed, set, pod))
           .ifPresent(
               revision -> {
                 revision.restartReason(pod).ifPresent(why -> superseded.put(pod.name(), why));
@@ -56,7 +56,7 @@ public record PodRevisions(
    * While the StatefulSet and the ConfigMap have different hashes, every new pod gets a mismatched
    * file. Restarting it for that reason would loop forever.
    */
-  private static DesiredRevision wanted(
+  private static DesiredRevision expected(
       ObservedCluster observed, RackStatefulSet set, ObservedPod pod) {
     DesiredRevision desired = DesiredRevision.of(set.object());
     return observed

@@ -35,7 +35,7 @@ public record RackStatefulSet(
   static RackStatefulSet of(
       ObservedObject object,
       int id,
-      Optional<Rack> wanted,
+      Optional<Rack> desired,
       int target,
       Optional<HibernationState> hibernation) {
     int replicas = number(object, "spec", "replicas").orElse(0);
@@ -43,7 +43,7 @@ public record RackStatefulSet(
     return new RackStatefulSet(
         object,
         id,
-        wanted,
+        desired,
         target,
         replicas,
         named(name, replicas),

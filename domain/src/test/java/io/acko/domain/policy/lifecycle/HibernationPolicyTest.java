@@ -27,7 +27,7 @@ class HibernationPolicyTest {
 
   @Test
   void stopsAllPodsAfterRaisingMinClusterSize() {
-    TestCluster cluster = TestCluster.stable(Clusters.persistent(3)).withSpec(asleep(3));
+    TestCluster cluster = TestCluster.stable(Clusters.persistent(3)).withSpec(hibernated(3));
 
     List<Step> steps = ScaleDowns.next(cluster, WHILE);
 
@@ -60,7 +60,7 @@ class HibernationPolicyTest {
 
   @Test
   void nonPersistentDataBlocksUntilOverridden() {
-    TestCluster cluster = TestCluster.stable(3).withSpec(asleep(TestCluster.spec(3)));
+    TestCluster cluster = TestCluster.stable(3).withSpec(hibernated(TestCluster.spec(3)));
 
     assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
     Condition held = condition(cluster, ConditionType.DISRUPTION_BLOCKED);
@@ -100,7 +100,7 @@ class HibernationPolicyTest {
     TestCluster cluster = sleeping(3);
     ClusterSpec changed = TestCluster.changed(Clusters.persistent(3));
 
-    cluster.withUnappliedSpec(asleep(changed)).reconcile();
+    cluster.withUnappliedSpec(hibernated(changed)).reconcile();
     assertThat(cluster.replicasOf("demo-0")).isZero();
     assertThat(file(cluster)).contains("proto-fd-max 20000");
 
@@ -168,9 +168,9 @@ class HibernationPolicyTest {
                     && !process.equals("run-1"));
     assertThat(cluster.lastResult().events())
         .as("its event")
-        .filteredOn(notice -> notice.message().contains("demo-0-1"))
+        .filteredOn(event -> event.message().contains("demo-0-1"))
         .singleElement()
-        .satisfies(notice -> assertThat(notice.message()).contains("is not ready"));
+        .satisfies(event -> assertThat(event.message()).contains("is not ready"));
     assertThat(cluster.operatorState().hibernation()).isEmpty();
   }
 
@@ -179,7 +179,7 @@ class HibernationPolicyTest {
     TestCluster cluster = woken(sleeping(3));
     cluster.pod("demo-0-1").server(ServerContainerState.RUNNING);
 
-    cluster.withUnappliedSpec(asleep(3));
+    cluster.withUnappliedSpec(hibernated(3));
     assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
     assertThat(condition(cluster, ConditionType.DISRUPTION_BLOCKED).message()).contains("demo-0-1");
 
@@ -194,7 +194,7 @@ class HibernationPolicyTest {
   /** It could not be sent min-cluster-size and would accept clients alone. */
   @Test
   void podLostJustBeforeStopBlocksHibernation() {
-    TestCluster cluster = TestCluster.stable(Clusters.persistent(3)).withSpec(asleep(3));
+    TestCluster cluster = TestCluster.stable(Clusters.persistent(3)).withSpec(hibernated(3));
     while (cluster.operatorState().hibernation().isEmpty()) {
       cluster.later(Duration.ofSeconds(5)).reconcile();
     }
@@ -235,7 +235,7 @@ class HibernationPolicyTest {
 
   @Test
   void clusterCreatedHibernatedHasNoPods() {
-    TestCluster cluster = TestCluster.fresh(asleep(3));
+    TestCluster cluster = TestCluster.fresh(hibernated(3));
     assertThat(cluster.podNames()).isEmpty();
     cluster.reconcile();
     assertThat(cluster.status().phase()).contains(ClusterPhase.HIBERNATED);
@@ -248,7 +248,7 @@ class HibernationPolicyTest {
   /** Returns a hibernated cluster whose PVCs have cascadeDelete. */
   private static TestCluster sleeping(int size) {
     TestCluster cluster = TestCluster.stable(Clusters.persistent(size)).withPvcs();
-    cluster.withSpec(asleep(size));
+    cluster.withSpec(hibernated(size));
     ScaleDowns.next(cluster, WHILE);
     cluster.replicas("demo-0", 0);
     cluster.podNames().forEach(cluster::without);
@@ -290,21 +290,21 @@ class HibernationPolicyTest {
     return cluster.status().condition(type).orElseThrow();
   }
 
-  private static ClusterSpec asleep(int size) {
-    return asleep(Clusters.persistent(size));
+  private static ClusterSpec hibernated(int size) {
+    return hibernated(Clusters.persistent(size));
   }
 
-  private static ClusterSpec twoRacks(boolean asleep) {
+  private static ClusterSpec twoRacks(boolean hibernated) {
     JsonObject first = JsonObject.build().put("id", 1).build();
     JsonObject second = JsonObject.build().put("id", 2).build();
     JsonObject racks =
         JsonObject.build().put("racks", JsonArray.of(List.of(first, second))).build();
     ClusterSpec spec =
         ClusterSpec.read(Clusters.persistent(4).document().with("rackConfig", racks));
-    return asleep ? asleep(spec) : spec;
+    return hibernated ? hibernated(spec) : spec;
   }
 
-  private static ClusterSpec asleep(ClusterSpec spec) {
+  private static ClusterSpec hibernated(ClusterSpec spec) {
     JsonObject desired = JsonObject.build().put("hibernated", true).build();
     return ClusterSpec.read(spec.document().with("lifecycle", desired));
   }

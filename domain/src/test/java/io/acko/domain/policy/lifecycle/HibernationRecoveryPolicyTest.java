@@ -18,9 +18,10 @@ class HibernationRecoveryPolicyTest {
   @Test
   void resumesAtPreviousSizeAfterStatusLoss() {
     JsonObject desired = JsonObject.build().put("hibernated", true).build();
-    ClusterSpec asleep =
+    ClusterSpec hibernated =
         ClusterSpec.read(Clusters.persistent(3).document().with("lifecycle", desired));
-    TestCluster cluster = TestCluster.stable(Clusters.persistent(3)).withPvcs().withSpec(asleep);
+    TestCluster cluster =
+        TestCluster.stable(Clusters.persistent(3)).withPvcs().withSpec(hibernated);
     ScaleDowns.next(cluster, WHILE);
     cluster.replicas("demo-0", 0);
     cluster.podNames().forEach(cluster::without);

@@ -110,24 +110,24 @@ class TemplateResyncPolicyTest {
     assertThat(decision.observed().resource().spec().size()).isEqualTo(3);
     ReconcileResult settlement = settled(decision);
     assertThat(settlement.events())
-        .filteredOn(notice -> notice.reason().equals("TemplateDrifted"))
+        .filteredOn(event -> event.reason().equals("TemplateDrifted"))
         .singleElement()
-        .satisfies(notice -> assertThat(notice.message()).contains(TemplateResolver.RESYNC));
+        .satisfies(event -> assertThat(event.message()).contains(TemplateResolver.RESYNC));
     ClusterStatus after = settlement.status().orElseThrow();
     assertThat(settled(decided(resource(after, false, live(LARGE)))).events())
-        .noneMatch(notice -> notice.reason().equals("TemplateDrifted"));
+        .noneMatch(event -> event.reason().equals("TemplateDrifted"));
   }
 
   @Test
   void removesResyncAnnotationAfterSnapshotIsStored() {
     ReconcileDecision first = decided(resource(keeping(SMALL, true), true, live(LARGE)));
     assertThat(first.observed().resource().spec().size()).isEqualTo(4);
-    assertThat(first.plan().steps()).noneMatch(TemplateResyncPolicyTest::takesTheWishAway);
+    assertThat(first.plan().steps()).noneMatch(TemplateResyncPolicyTest::removesTheAnnotation);
 
     ClusterStatus status = settled(first).status().orElseThrow();
     ReconcileDecision second = decided(resource(status, true, live(LARGE)));
     assertThat(second.observed().resource().spec().size()).isEqualTo(4);
-    assertThat(second.plan().steps()).anyMatch(TemplateResyncPolicyTest::takesTheWishAway);
+    assertThat(second.plan().steps()).anyMatch(TemplateResyncPolicyTest::removesTheAnnotation);
   }
 
   @Test
@@ -149,7 +149,7 @@ class TemplateResyncPolicyTest {
         ClusterStatus.NONE, new TemplateSnapshot("small", "1", NOON, synced, spec));
   }
 
-  private static boolean takesTheWishAway(Step step) {
+  private static boolean removesTheAnnotation(Step step) {
     return step
             instanceof
             Step.PatchMetadata(

@@ -99,9 +99,9 @@ class PendingPvcDeletionsTest {
     another.pod("demo-0-2").terminating();
     assertThat(steps(another)).isEmpty();
 
-    TestCluster madeAnew = restarting(RESTART, "demo-0-2", "local");
-    madeAnew.addPod("demo-0-2", 0, "5EED").terminating();
-    assertThat(steps(madeAnew)).isEmpty();
+    TestCluster recreated = restarting(RESTART, "demo-0-2", "local");
+    recreated.addPod("demo-0-2", 0, "5EED").terminating();
+    assertThat(steps(recreated)).isEmpty();
   }
 
   @Test

@@ -17,18 +17,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests an operation with every combination of lost status writes. */
 class InterruptedOperationTest {
-  private static final int PASSES = 7;
+  private static final int RECONCILES = 7;
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   void restartsEachPodOnceDespiteLostStatusWrites(int size) {
-    for (int lost = 0; lost < 1 << PASSES; lost++) {
+    for (int lost = 0; lost < 1 << RECONCILES; lost++) {
       TestCluster cluster = asked(size);
       List<String> order = new ArrayList<>();
-      for (int pass = 0; pass < PASSES + 4 * size; pass++) {
+      for (int reconcileRun = 0; reconcileRun < RECONCILES + 4 * size; reconcileRun++) {
         ClusterStatus before = cluster.status();
         List<String> now = taken(cluster.later(Duration.ofSeconds(6)).reconcile());
-        if ((lost >> pass & 1) == 1) {
+        if ((lost >> reconcileRun & 1) == 1) {
           cluster.status(before);
         }
         order.addAll(now);

@@ -373,7 +373,7 @@ class OperationPolicyTest {
     for (int i = 0; i < 20; i++) {
       List<Step> steps = cluster.later(Duration.ofSeconds(6)).reconcile().plan().steps();
       cluster.lastResult().events().stream()
-          .filter(notice -> notice.reason().equals("Operation"))
+          .filter(event -> event.reason().equals("Operation"))
           .map(ClusterEvent::message)
           .forEach(told::add);
       if (steps.stream().anyMatch(Step::disrupts)) {

@@ -60,7 +60,7 @@ class DynamicConfigPolicyTest {
   }
 
   /** Runs reconciles and applies their set-config commands to the nodes. */
-  private void play(TestCluster cluster, int passes) {
+  private void runScenario(TestCluster cluster, int passes) {
     for (int i = 0; i < passes; i++) {
       ReconcileDecision decision = cluster.reconcile();
       decision.plan().steps().forEach(step -> happens(cluster, step));
@@ -108,7 +108,7 @@ class DynamicConfigPolicyTest {
   @Test
   void appliesDynamicChangeWithoutRestart() {
     TestCluster cluster = wanting(world(true));
-    play(cluster, 8);
+    runScenario(cluster, 8);
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("20000"));
     assertThat(ofKind(Step.RecordConfigHash.class)).hasSize(3);
     assertThat(ofKind(Step.RestartPod.class)).isEmpty();
@@ -140,11 +140,11 @@ class DynamicConfigPolicyTest {
             new StepOutcome.Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "the last look")),
             new StepOutcome.Conflict("no lease"))) {
       TestCluster cluster = wanting(world(true));
-      for (int pass = 0; pass < 6; pass++) {
+      for (int run = 0; run < 6; run++) {
         cluster.later(Duration.ofMinutes(1)).reconcile(hindrance);
       }
 
-      play(cluster, 12);
+      runScenario(cluster, 12);
 
       assertThat(cluster.podNames())
           .allMatch(pod -> cluster.pod(pod).setting(FILES).equals("20000"));
@@ -156,14 +156,14 @@ class DynamicConfigPolicyTest {
   void recordsHashOnlyAfterReadBack() {
     TestCluster cluster = wanting(world(true));
     refusing.add("demo-0-2");
-    play(cluster, 12);
+    runScenario(cluster, 12);
     assertThat(ofKind(Step.RecordConfigHash.class)).isEmpty();
   }
 
   @Test
   void restartsWhenDynamicUpdatesAreDisabled() {
     TestCluster cluster = wanting(world(false));
-    play(cluster, 4);
+    runScenario(cluster, 4);
     assertThat(ofKind(Step.SendInfoCommands.class)).isEmpty();
     assertThat(ofKind(Step.RestartPod.class)).isNotEmpty();
   }
@@ -175,7 +175,7 @@ class DynamicConfigPolicyTest {
   void rollsBackAllNodesAfterRejection() {
     TestCluster cluster = wanting(world(true));
     refusing.add("demo-0-1");
-    play(cluster, 14);
+    runScenario(cluster, 14);
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("15000"));
     assertThat(cluster.operatorState().dynamicConfig().orElseThrow().stage())
         .isEqualTo(Stage.RESTORED);
@@ -192,9 +192,9 @@ class DynamicConfigPolicyTest {
     assertThat(told(cluster))
         .containsExactly(
             Optional.empty(), Optional.of(DynamicConfigStatus.FAILED), Optional.empty());
-    int said = ofKind(Step.SendInfoCommands.class).size();
-    play(cluster, 10);
-    assertThat(ofKind(Step.SendInfoCommands.class)).as("not tried again").hasSize(said);
+    int output = ofKind(Step.SendInfoCommands.class).size();
+    runScenario(cluster, 10);
+    assertThat(ofKind(Step.SendInfoCommands.class)).as("not tried again").hasSize(output);
     assertThat(ofKind(Step.RestartPod.class)).isEmpty();
   }
 
@@ -203,7 +203,7 @@ class DynamicConfigPolicyTest {
     TestCluster cluster = wanting(world(true));
     refusing.add("demo-0-1");
     stuck.add("demo-0-2");
-    play(cluster, 14);
+    runScenario(cluster, 14);
     assertThat(degraded(cluster))
         .satisfies(
             condition -> {
@@ -214,7 +214,7 @@ class DynamicConfigPolicyTest {
                   .doesNotContain("demo-0-0", "demo-0-1");
             });
     stuck.clear();
-    play(cluster, 3);
+    runScenario(cluster, 3);
     assertThat(cluster.pod("demo-0-2").setting(FILES)).isEqualTo("15000");
     assertThat(degraded(cluster).reason()).isEqualTo("DynamicConfigRejected");
   }
@@ -224,8 +224,8 @@ class DynamicConfigPolicyTest {
     TestCluster cluster = world(true);
     ClusterSpec before = cluster.spec();
     refusing.add("demo-0-1");
-    play(wanting(cluster), 14);
-    play(cluster.withSpec(before), 4);
+    runScenario(wanting(cluster), 14);
+    runScenario(cluster.withSpec(before), 4);
     assertThat(cluster.operatorState().dynamicConfig()).isEmpty();
     assertThat(cluster.status().condition(ConditionType.DYNAMIC_CONFIG_DEGRADED)).isEmpty();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
@@ -235,11 +235,11 @@ class DynamicConfigPolicyTest {
   void restartsForRejectedChangeOnRequest() {
     TestCluster cluster = world(true);
     refusing.add("demo-0-1");
-    play(wanting(cluster), 14);
+    runScenario(wanting(cluster), 14);
     cluster.withSpec(
         ClusterSpec.read(
             cluster.spec().document().with("enableDynamicConfigUpdate", JsonValue.of(false))));
-    play(cluster, 6);
+    runScenario(cluster, 6);
     assertThat(cluster.operatorState().dynamicConfig()).isEmpty();
     assertThat(ofKind(Step.RestartPod.class)).isNotEmpty();
   }
@@ -249,9 +249,9 @@ class DynamicConfigPolicyTest {
     TestCluster cluster = world(true);
     ClusterSpec before = cluster.spec();
     wanting(cluster);
-    play(cluster, 2);
+    runScenario(cluster, 2);
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("20000"));
-    play(cluster.withSpec(before), 4);
+    runScenario(cluster.withSpec(before), 4);
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("15000"));
     assertThat(cluster.operatorState().dynamicConfig()).isEmpty();
   }
@@ -263,11 +263,11 @@ class DynamicConfigPolicyTest {
     ClusterSpec before = cluster.spec();
     cluster.withSpec(TestCluster.withReplicationFactor(TestCluster.changed(before), 3));
     haveCopies(cluster, "3");
-    play(cluster, 2);
+    runScenario(cluster, 2);
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("20000"));
 
     haveCopies(cluster.withSpec(before), "2");
-    play(cluster, 4);
+    runScenario(cluster, 4);
 
     assertThat(cluster.podNames())
         .allMatch(pod -> cluster.pod(pod).setting(FILES).equals("15000"))
@@ -289,11 +289,11 @@ class DynamicConfigPolicyTest {
   @Test
   void keepsRecordedPodsAfterLostStatusWrite() {
     TestCluster cluster = wanting(world(true));
-    play(cluster, 2);
+    runScenario(cluster, 2);
     ClusterStatus before = cluster.status();
-    play(cluster, 1);
+    runScenario(cluster, 1);
     assertThat(ofKind(Step.RecordConfigHash.class)).hasSize(3);
-    play(cluster.status(before), 3);
+    runScenario(cluster.status(before), 3);
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("20000"));
     assertThat(cluster.operatorState().dynamicConfig()).isEmpty();
   }
@@ -304,7 +304,7 @@ class DynamicConfigPolicyTest {
     cluster.pod("demo-0-1").has("other", "");
     TestCluster silent = wanting(cluster);
     silent.pod("demo-0-1").forgets(FILES);
-    play(silent, 5);
+    runScenario(silent, 5);
     assertThat(all)
         .noneMatch(
             step -> step instanceof Step.SendInfoCommands || step instanceof Step.RecordConfigHash);
@@ -315,9 +315,9 @@ class DynamicConfigPolicyTest {
   @Test
   void restartsPodThatLostDynamicSettings() {
     TestCluster cluster = wanting(world(true));
-    play(cluster, 8);
+    runScenario(cluster, 8);
     cluster.pod("demo-0-1").restartContainer().has(FILES, "15000");
-    play(cluster, 4);
+    runScenario(cluster, 4);
     assertThat(ofKind(Step.RestartPod.class))
         .extracting(step -> step.target().name())
         .containsOnly("demo-0-1");
@@ -330,7 +330,7 @@ class DynamicConfigPolicyTest {
     TestCluster cluster = TestCluster.stable(spec);
     cluster.status(Statuses.applied(cluster.status(), spec.document()));
     cluster.podNames().forEach(pod -> cluster.pod(pod).has(FILES, "15000").has(COPIES, "2"));
-    play(cluster.withSpec(live(racks(20_000))), 8);
+    runScenario(cluster.withSpec(live(racks(20_000))), 8);
     assertThat(ofKind(Step.RecordConfigHash.class))
         .extracting(step -> step.target().name())
         .allMatch(pod -> pod.startsWith("demo-2-"))
@@ -359,7 +359,7 @@ class DynamicConfigPolicyTest {
     cluster.withSpec(
         ClusterSpec.read(
             cluster.spec().document().with("aerospikeConfig", config.with("service", service))));
-    play(cluster, 3);
+    runScenario(cluster, 3);
     assertThat(cluster.pod("demo-0-0").setting(FILES)).isEqualTo("2000000");
   }
 
@@ -368,7 +368,7 @@ class DynamicConfigPolicyTest {
   void setsReplicationFactorBeforeAnyRestart() {
     TestCluster cluster = world(false);
     cluster.withSpec(TestCluster.withReplicationFactor(cluster.spec(), 3));
-    play(cluster, 3);
+    runScenario(cluster, 3);
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(COPIES).equals("3"));
     assertThat(ofKind(Step.RestartPod.class)).isEmpty();
     assertThat(ofKind(Step.SendInfoCommands.class))
@@ -388,7 +388,7 @@ class DynamicConfigPolicyTest {
             TestCluster.changed(cluster.spec())
                 .document()
                 .with("image", JsonValue.of("aerospike:ce-8.1.2.1"))));
-    play(cluster, 3);
+    runScenario(cluster, 3);
     assertThat(ofKind(Step.SendInfoCommands.class)).isEmpty();
     assertThat(ofKind(Step.RestartPod.class)).isNotEmpty();
   }
@@ -397,9 +397,9 @@ class DynamicConfigPolicyTest {
   void repairsUnhealthyPodDespiteRejection() {
     TestCluster cluster = wanting(world(true));
     refusing.add("demo-0-1");
-    play(cluster, 14);
+    runScenario(cluster, 14);
     cluster.pod("demo-0-2").down("CrashLoopBackOff").server(ServerContainerState.ENDED);
-    play(cluster, 4);
+    runScenario(cluster, 4);
     assertThat(all).anyMatch(step -> step instanceof Step.Delete);
   }
 }

@@ -59,7 +59,7 @@ class ReplicationFactorPolicyTest {
         .stream().filter(step -> step.target().kind() != ObjectKind.POD_DISRUPTION_BUDGET).toList();
   }
 
-  private static List<String> toldTo(List<Step> steps) {
+  private static List<String> sentTo(List<Step> steps) {
     return steps.stream()
         .filter(Step.SendInfoCommands.class::isInstance)
         .map(Step.SendInfoCommands.class::cast)
@@ -78,7 +78,7 @@ class ReplicationFactorPolicyTest {
     TestCluster cluster = changing();
     List<Step> steps = steps(cluster);
     assertThat(steps).hasOnlyElementsOfType(Step.SendInfoCommands.class);
-    assertThat(toldTo(steps)).containsExactly("demo-0-0", "demo-0-1", "demo-0-2");
+    assertThat(sentTo(steps)).containsExactly("demo-0-0", "demo-0-1", "demo-0-2");
     assertThat(applied(steps(told(cluster))))
         .extracting(step -> step.target().kind())
         .contains(ObjectKind.CONFIG_MAP, ObjectKind.STATEFUL_SET);
@@ -88,7 +88,7 @@ class ReplicationFactorPolicyTest {
   @Test
   void singleNodeGetsNewFactorBeforeScaleUp() {
     TestCluster cluster = TestCluster.stable(1).withUnappliedSpec(TestCluster.spec(2));
-    assertThat(toldTo(steps(cluster))).containsExactly("demo-0-0");
+    assertThat(sentTo(steps(cluster))).containsExactly("demo-0-0");
     assertThat(cluster.replicasOf("demo-0")).isEqualTo(1);
     cluster.pod("demo-0-0").has(COPIES, "2");
     assertThat(applied(steps(cluster))).isNotEmpty();
@@ -122,7 +122,7 @@ class ReplicationFactorPolicyTest {
         .contains("demo-0-1 is running but not ready", "kubectl delete pod demo-0-1")
         .doesNotContain("demo-0-0", "demo-0-2");
     cluster.without("demo-0-1");
-    assertThat(toldTo(steps(cluster))).containsExactly("demo-0-0", "demo-0-2");
+    assertThat(sentTo(steps(cluster))).containsExactly("demo-0-0", "demo-0-2");
     assertThat(applied(steps(told(cluster))))
         .extracting(step -> step.target().kind())
         .contains(ObjectKind.CONFIG_MAP);
@@ -139,7 +139,7 @@ class ReplicationFactorPolicyTest {
 
   @Test
   void resetsFactorAfterContainerRestart() {
-    assertThat(toldTo(steps(oneStartedAgain()))).containsExactly("demo-0-1");
+    assertThat(sentTo(steps(oneStartedAgain()))).containsExactly("demo-0-1");
   }
 
   @Test

@@ -37,7 +37,7 @@ class FencingPolicyTest {
   }
 
   /** Returns the fences and disruptions of the next few reconciles, in order. */
-  private static List<String> deeds(TestCluster cluster) {
+  private static List<String> actions(TestCluster cluster) {
     return IntStream.range(0, 6)
         .mapToObj(_ -> cluster.later(LONG).reconcile().plan().steps())
         .flatMap(List::stream)
@@ -51,13 +51,13 @@ class FencingPolicyTest {
   void fencesRestartBeforeScaleDown() {
     TestCluster cluster = announcing(CHANGED).withSpec(TestCluster.spec(2));
 
-    assertThat(deeds(cluster)).containsExactly("revoke " + POD, "take " + SET);
+    assertThat(actions(cluster)).containsExactly("revoke " + POD, "take " + SET);
     assertThat(cluster.operatorState().disruption().cancelled()).isEmpty();
   }
 
   @Test
   void fencesScaleDownBeforeRestart() {
-    assertThat(deeds(announcing(TestCluster.spec(2)).withSpec(CHANGED)))
+    assertThat(actions(announcing(TestCluster.spec(2)).withSpec(CHANGED)))
         .containsExactly("revoke " + SET, "take " + POD);
   }
 
@@ -65,15 +65,15 @@ class FencingPolicyTest {
   void fencesAfterPauseEnds() {
     TestCluster cluster = announcing(CHANGED).withUnappliedSpec(with(CHANGED, "paused"));
 
-    assertThat(deeds(cluster)).isEmpty();
-    assertThat(deeds(cluster.withSpec(TestCluster.spec(3)))).containsExactly("revoke " + POD);
+    assertThat(actions(cluster)).isEmpty();
+    assertThat(actions(cluster.withSpec(TestCluster.spec(3)))).containsExactly("revoke " + POD);
   }
 
   @Test
   void blocksDisruptionsUntilFenced() {
     TestCluster cluster = announcing(CHANGED).withSpec(TestCluster.spec(2));
 
-    for (int pass = 0; pass < 6; pass++) {
+    for (int run = 0; run < 6; run++) {
       assertThat(cluster.later(LONG).reconcile(new StepOutcome.Conflict("changed")).plan().steps())
           .noneMatch(Step::disrupts);
     }
@@ -82,7 +82,7 @@ class FencingPolicyTest {
 
   @Test
   void newClusterKeyNeedsNoFence() {
-    assertThat(deeds(announcing(CHANGED).joined("5EEE"))).containsExactly("take " + POD);
+    assertThat(actions(announcing(CHANGED).joined("5EEE"))).containsExactly("take " + POD);
   }
 
   @Test
@@ -91,7 +91,7 @@ class FencingPolicyTest {
     cluster.reconcile();
     assertThat(cluster.operatorState().disruption().cancelled()).isNotEmpty();
 
-    assertThat(deeds(cluster.without(POD.name()))).isEmpty();
+    assertThat(actions(cluster.without(POD.name()))).isEmpty();
     assertThat(cluster.operatorState().disruption().cancelled()).isEmpty();
   }
 

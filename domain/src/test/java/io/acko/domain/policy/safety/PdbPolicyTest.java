@@ -56,18 +56,18 @@ class PdbPolicyTest {
         unrest("a pod is not there", w -> w.without("demo-0-1")),
         unrest("a pod is down", w -> w.pod("demo-0-1").down("CrashLoopBackOff")),
         unrest("a server is silent", w -> w.pod("demo-0-1").unreachable()),
-        unrest("partitions migrate", w -> tell(w, "migrate_partitions_remaining", "7")),
-        unrest("a counter is unreadable", w -> tell(w, "migrate_partitions_remaining", "?")),
-        unrest("a rebalance is due", w -> tell(w, "migrate_allowed", "false")),
-        unrest("a member is missed", w -> tell(w, "cluster_size", "2")),
-        unrest("a server left", w -> tell(w, "cluster_key", "B2")));
+        unrest("partitions migrate", w -> report(w, "migrate_partitions_remaining", "7")),
+        unrest("a counter is unreadable", w -> report(w, "migrate_partitions_remaining", "?")),
+        unrest("a rebalance is due", w -> report(w, "migrate_allowed", "false")),
+        unrest("a member is missed", w -> report(w, "cluster_size", "2")),
+        unrest("a server left", w -> report(w, "cluster_key", "B2")));
   }
 
   private static Arguments unrest(String what, Consumer<TestCluster> change) {
     return Arguments.of(what, change);
   }
 
-  private static void tell(TestCluster cluster, String statistic, String value) {
+  private static void report(TestCluster cluster, String statistic, String value) {
     cluster.pod("demo-0-1").responses().set("statistics/" + statistic, value);
   }
 
@@ -168,7 +168,7 @@ class PdbPolicyTest {
   @Test
   void restoresEditedPdbDuringMigrations() {
     TestCluster cluster = TestCluster.stable(3);
-    tell(cluster, "migrate_partitions_remaining", "7");
+    report(cluster, "migrate_partitions_remaining", "7");
     cluster.withoutObject(budget());
     cluster.reconcile();
     assertThat(allowed(cluster)).contains("0");
@@ -179,7 +179,7 @@ class PdbPolicyTest {
     ClusterSpec spec =
         ClusterSpec.read(TestCluster.spec(3).document().with("disablePDB", JsonValue.of(true)));
     TestCluster cluster = TestCluster.stable(spec);
-    tell(cluster, "migrate_partitions_remaining", "7");
+    report(cluster, "migrate_partitions_remaining", "7");
     cluster.reconcile();
     assertThat(allowed(cluster)).isEmpty();
   }

@@ -58,7 +58,7 @@ class AccessAddressPolicyTest {
         "configuredIP | NodePort     | MY_ACCESS_ADDRESS | MY_ACCESS_PORT",
       })
   void configContainsPlaceholders(String type, String via, String address, String port) {
-    String file = file(spec(wish(type, via)));
+    String file = file(spec(request(type, via)));
 
     assertThat(file).contains("\taccess-address " + address + "\n");
     assertThat(file).contains("\talternate-access-address MY_POD_IP\n");
@@ -187,7 +187,7 @@ class AccessAddressPolicyTest {
 
   @Test
   void usesNodePortOfPodService() {
-    TestCluster cluster = waiting(wish("hostInternal", "NodePort"));
+    TestCluster cluster = waiting(request("hostInternal", "NodePort"));
     assertThat(told(cluster)).as("no node port is allocated").isEmpty();
 
     cluster.withObject(service("{spec: {ports: [{name: service, port: 3000, nodePort: 31234}]}}"));
@@ -198,7 +198,7 @@ class AccessAddressPolicyTest {
   @ParameterizedTest
   @CsvSource({"ip, 198.51.100.4", "hostname, lb.example"})
   void waitsForLoadBalancerAddress(String form, String address) {
-    TestCluster cluster = waiting(wish("hostExternal", "LoadBalancer"));
+    TestCluster cluster = waiting(request("hostExternal", "LoadBalancer"));
     assertThat(told(cluster)).isEmpty();
 
     cluster.withObject(
@@ -219,7 +219,7 @@ class AccessAddressPolicyTest {
 
   @Test
   void reportsChangedAddressWithoutUpdatingPod() {
-    TestCluster cluster = TestCluster.stable(spec(wish("hostInternal", "NodePort")));
+    TestCluster cluster = TestCluster.stable(spec(request("hostInternal", "NodePort")));
     cluster.podNames().forEach(name -> cluster.pod(name).withAddresses("MY_ACCESS_PORT=31000"));
     cluster.withObject(service("{spec: {ports: [{name: service, port: 3000, nodePort: 31234}]}}"));
 
@@ -238,7 +238,7 @@ class AccessAddressPolicyTest {
 
   @Test
   void statusReportsNodePort() {
-    TestCluster cluster = TestCluster.stable(spec(wish("hostInternal", "NodePort")));
+    TestCluster cluster = TestCluster.stable(spec(request("hostInternal", "NodePort")));
     cluster.podNames().forEach(name -> cluster.pod(name).withAddresses("MY_ACCESS_PORT=31234"));
     cluster.withObject(service("{spec: {ports: [{name: service, port: 3000, nodePort: 31234}]}}"));
     cluster.reconcile();
@@ -286,7 +286,7 @@ class AccessAddressPolicyTest {
     return cluster.status().condition(ConditionType.ADDRESSES_RESOLVED).orElseThrow();
   }
 
-  private static String wish(String type, String via) {
+  private static String request(String type, String via) {
     return "{aerospikeNetworkPolicy: {accessType: "
         + type
         + "}, podService: {serviceType: "

@@ -39,8 +39,8 @@ record VolumeInitModel(
   }
 
   /** A pod in the API server. Pods are numbered from 1. */
-  record Told(int number, boolean exists, String mark, String order, boolean carriedOut) {
-    static final Told NONE = new Told(0, false, FIRST_MARK, "", false);
+  record Recorded(int number, boolean exists, String mark, String order, boolean carriedOut) {
+    static final Recorded NONE = new Recorded(0, false, FIRST_MARK, "", false);
   }
 
   /**
@@ -49,15 +49,15 @@ record VolumeInitModel(
    * @param heard the command that the kubelet exposes, which may be stale
    * @param done whether the completion file exists
    */
-  record Pod(Told told, String heard, Phase phase, boolean done) {
-    static final Pod NONE = new Pod(Told.NONE, "", Phase.PREPARING, false);
+  record Pod(Recorded told, String heard, Phase phase, boolean done) {
+    static final Pod NONE = new Pod(Recorded.NONE, "", Phase.PREPARING, false);
 
     static Pod made(int number, String mark) {
-      return new Pod(new Told(number, true, mark, "", false), "", Phase.PREPARING, false);
+      return new Pod(new Recorded(number, true, mark, "", false), "", Phase.PREPARING, false);
     }
 
     Pod ordered(String next) {
-      Told more = new Told(told.number(), true, told.mark(), next, told.carriedOut());
+      Recorded more = new Recorded(told.number(), true, told.mark(), next, told.carriedOut());
       return new Pod(more, heard, phase, done);
     }
 
@@ -66,18 +66,18 @@ record VolumeInitModel(
     }
 
     Pod at(Phase next, boolean ended, boolean kept) {
-      Told more = new Told(told.number(), true, told.mark(), told.order(), ended);
+      Recorded more = new Recorded(told.number(), true, told.mark(), told.order(), ended);
       return new Pod(more, heard, next, kept);
     }
 
     Pod gone() {
       return new Pod(
-          new Told(told.number(), false, told.mark(), "", false), "", Phase.PREPARING, false);
+          new Recorded(told.number(), false, told.mark(), "", false), "", Phase.PREPARING, false);
     }
   }
 
   /** The cache of one operator. */
-  record View(Claim claim, Told pod) {}
+  record View(Claim claim, Recorded pod) {}
 
   VolumeInitModel {
     views = List.copyOf(views);
@@ -95,7 +95,7 @@ record VolumeInitModel(
     return new VolumeInitModel(
         claim,
         Pod.NONE,
-        Collections.nCopies(operators, new View(claim, Told.NONE)),
+        Collections.nCopies(operators, new View(claim, Recorded.NONE)),
         false,
         takenOver,
         "");
@@ -264,7 +264,7 @@ record VolumeInitModel(
         "data", VolumeInitState.read(view.claim().state()), method, method);
   }
 
-  private static ObservedPod observed(Told pod) {
+  private static ObservedPod observed(Recorded pod) {
     return Pods.waiting(
         new Uid("pod-" + pod.number()),
         new ResourceVersion("150"),

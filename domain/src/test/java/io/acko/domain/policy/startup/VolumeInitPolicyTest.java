@@ -47,7 +47,7 @@ class VolumeInitPolicyTest {
   @Test
   void assignsNewPvcBeforeSendingCommand() {
     TestCluster cluster = world("deleteFiles", "none");
-    bearing(cluster, new VolumeInitState.Pending(VolumeInitState.Task.INIT, mark(cluster)));
+    withMetadata(cluster, new VolumeInitState.Pending(VolumeInitState.Task.INIT, mark(cluster)));
     cluster.pod("demo-0-2").server(ServerContainerState.ABSENT).waiting(mark(cluster), "", false);
 
     assertThat(steps(cluster))
@@ -64,7 +64,7 @@ class VolumeInitPolicyTest {
     VolumeInitState underWay = new VolumeInitState.InProgress(VolumeInitState.Task.INIT, mark, UID);
     VolumeInitState used = new VolumeInitState.InUse(UID);
 
-    bearing(cluster, underWay);
+    withMetadata(cluster, underWay);
     cluster.pod("demo-0-2").waiting(mark, "", false);
     assertThat(steps(cluster)).containsExactly(order("prepare 1 data=deleteFiles"));
 
@@ -74,7 +74,7 @@ class VolumeInitPolicyTest {
     cluster.pod("demo-0-2").waiting(mark, "prepare 1 data=deleteFiles", true);
     assertThat(steps(cluster)).as("recorded first").containsExactly(state(cluster, used));
 
-    bearing(cluster, used);
+    withMetadata(cluster, used);
     assertThat(steps(cluster)).containsExactly(order("start"));
 
     cluster.pod("demo-0-2").waiting(mark, "start", true);
@@ -87,7 +87,7 @@ class VolumeInitPolicyTest {
   @Tag("F060")
   void recreatedPodKeepsData() {
     TestCluster cluster = world("deleteFiles", "deleteFiles");
-    bearing(cluster, new VolumeInitState.InUse(new Uid("an earlier one")));
+    withMetadata(cluster, new VolumeInitState.InUse(new Uid("an earlier one")));
     cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
 
     assertThat(steps(cluster)).containsExactly(state(cluster, new VolumeInitState.InUse(UID)));
@@ -97,7 +97,7 @@ class VolumeInitPolicyTest {
   @ValueSource(strings = {"", "garbage", "new", "new a b c", "initialising", "wiping x", "NEW x"})
   void doesNotErasePvcWithUnreadableState(String text) {
     TestCluster cluster = world("deleteFiles", "deleteFiles");
-    bearing(cluster, text);
+    withMetadata(cluster, text);
     cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
 
     assertThat(steps(cluster)).containsExactly(state(cluster, new VolumeInitState.InUse(UID)));
@@ -106,7 +106,7 @@ class VolumeInitPolicyTest {
   @Test
   void doesNotErasePvcWithDifferentMarker() {
     TestCluster cluster = world("deleteFiles", "none");
-    bearing(cluster, new VolumeInitState.Pending(VolumeInitState.Task.INIT, "another"));
+    withMetadata(cluster, new VolumeInitState.Pending(VolumeInitState.Task.INIT, "another"));
     cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
 
     assertThat(steps(cluster)).containsExactly(state(cluster, new VolumeInitState.InUse(UID)));
@@ -126,7 +126,7 @@ class VolumeInitPolicyTest {
   @Test
   void markedStatefulSetKeepsMarker() {
     TestCluster cluster = world("deleteFiles", "none");
-    bearing(cluster, new VolumeInitState.Pending(VolumeInitState.Task.INIT, mark(cluster)));
+    withMetadata(cluster, new VolumeInitState.Pending(VolumeInitState.Task.INIT, mark(cluster)));
     JsonObject before = template(cluster);
     cluster.withSpec(spec("none", "none"));
 
@@ -145,7 +145,8 @@ class VolumeInitPolicyTest {
   @Test
   void updatesMethodUntilErased() {
     TestCluster cluster = TestCluster.stable(block("dd")).withPvcs();
-    bearing(cluster, new VolumeInitState.InProgress(VolumeInitState.Task.INIT, mark(cluster), UID));
+    withMetadata(
+        cluster, new VolumeInitState.InProgress(VolumeInitState.Task.INIT, mark(cluster), UID));
     cluster.pod("demo-0-2").waiting(mark(cluster), "prepare 1 data=blkdiscard", false);
 
     assertThat(steps(cluster)).containsExactly(order("prepare 1 data=dd"));
@@ -154,7 +155,7 @@ class VolumeInitPolicyTest {
   @Test
   void waitsForAllPvcs() {
     TestCluster cluster = world("deleteFiles", "none");
-    bearing(cluster, new VolumeInitState.InUse(UID));
+    withMetadata(cluster, new VolumeInitState.InUse(UID));
     cluster.withoutObject(CLAIM);
     cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
 
@@ -165,7 +166,7 @@ class VolumeInitPolicyTest {
   @Test
   void runsWhilePaused() {
     TestCluster cluster = world("deleteFiles", "none");
-    bearing(cluster, new VolumeInitState.InUse(UID));
+    withMetadata(cluster, new VolumeInitState.InUse(UID));
     cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
     cluster.withUnappliedSpec(
         ClusterSpec.read(cluster.spec().document().with("paused", JsonValue.of(true))));
@@ -176,7 +177,7 @@ class VolumeInitPolicyTest {
   @Test
   void runsWhileCircuitBreakerIsOpen() {
     TestCluster cluster = world("deleteFiles", "none");
-    bearing(cluster, new VolumeInitState.InUse(UID));
+    withMetadata(cluster, new VolumeInitState.InUse(UID));
     cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
     cluster.withUnappliedSpec(
         ClusterSpec.read(cluster.spec().document().with("image", JsonValue.of("not an image"))));
@@ -241,12 +242,12 @@ class VolumeInitPolicyTest {
     return cluster.observed().object(SET).orElseThrow().body().map("spec").map("template");
   }
 
-  private static void bearing(TestCluster cluster, VolumeInitState state) {
-    bearing(cluster, state.text());
+  private static void withMetadata(TestCluster cluster, VolumeInitState state) {
+    withMetadata(cluster, state.text());
   }
 
   /** Sets the state of the last PVC and marks the others as in use. */
-  private static void bearing(TestCluster cluster, String state) {
+  private static void withMetadata(TestCluster cluster, String state) {
     for (String pod : List.of("demo-0-0", "demo-0-1")) {
       put(cluster, ObjectNames.pvc("data", pod), "used uid-" + pod);
     }

@@ -84,21 +84,21 @@ class AllConditionsTest {
   }
 
   static List<Case> cases() {
-    UnaryOperator<TestCluster> calm = cluster -> cluster;
+    UnaryOperator<TestCluster> lastStable = cluster -> cluster;
     UnaryOperator<TestCluster> down =
         cluster -> {
           cluster.podNames().forEach(pod -> cluster.pod(pod).down("CrashLoopBackOff"));
           return cluster;
         };
     return List.of(
-        whenTrue(ConditionType.AVAILABLE, "ClusterAvailable", "3/3 pods ready", calm),
+        whenTrue(ConditionType.AVAILABLE, "ClusterAvailable", "3/3 pods ready", lastStable),
         whenFalse(ConditionType.AVAILABLE, "NoPodReady", "0/3 pods ready", down),
-        whenTrue(ConditionType.READY, "AllPodsReady", "3/3 pods ready", calm),
+        whenTrue(ConditionType.READY, "AllPodsReady", "3/3 pods ready", lastStable),
         whenFalse(ConditionType.READY, "InProgress", "CrashLoopBackOff", down),
         whenTrue(ConditionType.RECONCILING, "InProgress", "CrashLoopBackOff", down),
-        whenFalse(ConditionType.RECONCILING, "Completed", "healthy and stable", calm),
+        whenFalse(ConditionType.RECONCILING, "Completed", "healthy and stable", lastStable),
         whenTrue(ConditionType.STALLED, "PermanentError", "xdr", AllConditionsTest::enterprise),
-        whenTrue(ConditionType.CONFIG_APPLIED, "ConfigApplied", "All pods", calm),
+        whenTrue(ConditionType.CONFIG_APPLIED, "ConfigApplied", "All pods", lastStable),
         whenFalse(
             ConditionType.CONFIG_APPLIED, "ConfigPending", "demo-0-1", AllConditionsTest::changed),
         whenTrue(
@@ -116,7 +116,8 @@ class AllConditionsTest {
             "RollbackFailed",
             "demo-0-1 has proto-fd-max 20000 instead of 15000",
             AllConditionsTest::drifted),
-        whenTrue(ConditionType.MIGRATION_COMPLETE, "MigrationComplete", "No partitions", calm),
+        whenTrue(
+            ConditionType.MIGRATION_COMPLETE, "MigrationComplete", "No partitions", lastStable),
         whenFalse(
             ConditionType.MIGRATION_COMPLETE,
             "MigrationInProgress",
@@ -160,7 +161,7 @@ class AllConditionsTest {
             "ReconciliationPaused",
             "spec.paused",
             AllConditionsTest::paused),
-        whenFalse(ConditionType.RECONCILIATION_PAUSED, "NotPaused", "not paused", calm),
+        whenFalse(ConditionType.RECONCILIATION_PAUSED, "NotPaused", "not paused", lastStable),
         whenFalse(
             ConditionType.MONITORING_ACTIVE,
             "CRDNotInstalled",
@@ -171,13 +172,13 @@ class AllConditionsTest {
             "ResourcesCreated",
             "Prometheus",
             cluster -> monitored(cluster, new ObjectLookup.Found(serviceMonitor()))),
-        whenTrue(ConditionType.RECONCILE_HEALTHY, "ReconcileSucceeded", "", calm),
+        whenTrue(ConditionType.RECONCILE_HEALTHY, "ReconcileSucceeded", "", lastStable),
         whenFalse(
             ConditionType.RECONCILE_HEALTHY,
             "PermanentError",
             "xdr",
             AllConditionsTest::enterprise),
-        whenFalse(ConditionType.CIRCUIT_BREAKER_OPEN, "Closed", "", calm),
+        whenFalse(ConditionType.CIRCUIT_BREAKER_OPEN, "Closed", "", lastStable),
         whenTrue(
             ConditionType.CIRCUIT_BREAKER_OPEN,
             "PermanentError",

@@ -55,12 +55,12 @@ class ScaleUpCalculatorTest {
   /** Its orphaned pods keep running, and a smaller StatefulSet would delete some. */
   @Test
   void recreatesDeletedStatefulSetAtPreviousSize() {
-    JsonObject asleep = JsonObject.build().put("hibernated", true).build();
+    JsonObject hibernated = JsonObject.build().put("hibernated", true).build();
     for (ClusterSpec desired :
         List.of(
             TestCluster.spec(3),
             TestCluster.spec(5),
-            ClusterSpec.read(TestCluster.spec(5).document().with("lifecycle", asleep)))) {
+            ClusterSpec.read(TestCluster.spec(5).document().with("lifecycle", hibernated)))) {
       TestCluster cluster = TestCluster.stable(5).withUnappliedSpec(desired);
       cluster.withoutObject(new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0"));
       cluster.podNames().forEach(cluster::without);

@@ -129,7 +129,7 @@ class PodRevisionsTest {
 
   @Test
   void takeoverCausesNoRestartButLaterChangeDoes() {
-    ObservedCluster peers = ofThePeer(ClusterStatus.NONE);
+    ObservedCluster peers = ofAcko(ClusterStatus.NONE);
     ObservedCluster ours = taken(peers);
     assertThat(PodRevisions.of(ours).outdated()).isEmpty();
 
@@ -149,7 +149,7 @@ class PodRevisionsTest {
     JsonObject pod = JsonObject.build().put("serviceAccountName", "db").build();
     JsonObject last = Clusters.specDocument(2).with("podSpec", pod);
     ClusterStatus applied = Statuses.applied(ClusterStatus.NONE, last);
-    assertThat(PodRevisions.of(taken(ofThePeer(applied))).outdated())
+    assertThat(PodRevisions.of(taken(ofAcko(applied))).outdated())
         .containsOnlyKeys("demo-0-0", "demo-0-1");
   }
 
@@ -158,7 +158,7 @@ class PodRevisionsTest {
     JsonObject last =
         Clusters.specDocument(2).overlaidBy(Doc.of("{rackConfig: {racks: [{id: 0, zone: a}]}}"));
     ClusterStatus applied = Statuses.applied(ClusterStatus.NONE, last);
-    assertThat(PodRevisions.of(taken(ofThePeer(applied))).outdated())
+    assertThat(PodRevisions.of(taken(ofAcko(applied))).outdated())
         .containsOnlyKeys("demo-0-0", "demo-0-1");
   }
 
@@ -173,7 +173,7 @@ class PodRevisionsTest {
             .with("templateRef", JsonObject.build().put("name", "small").build());
     JsonObject values = JsonObject.build().put("image", whole.get("image")).put("size", 2).build();
     TemplateSnapshot copy = new TemplateSnapshot("small", "7", Clusters.NOON, true, values);
-    ObservedCluster peers = ofThePeer(Statuses.withTemplateSnapshot(ClusterStatus.NONE, copy));
+    ObservedCluster peers = ofAcko(Statuses.withTemplateSnapshot(ClusterStatus.NONE, copy));
     ClusterStatus told = Statuses.applied(peers.resource().status(), written);
     ClusterResource resource =
         Clusters.resource(ClusterSpec.read(written), 1, told)
@@ -195,7 +195,7 @@ class PodRevisionsTest {
     return Clusters.after(before, steps);
   }
 
-  private static ObservedCluster ofThePeer(ClusterStatus status) {
+  private static ObservedCluster ofAcko(ClusterStatus status) {
     ClusterSpec spec = Clusters.spec(2);
     ClusterResource resource = Clusters.resource(spec, 1, status);
     String config = ServerConfig.of(spec, Rack.IMPLICIT).hash();
@@ -226,12 +226,12 @@ class PodRevisionsTest {
             body));
     List<ObservedPod> pods = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
-      pods.add(peersPod("demo-0-" + i, spec, config));
+      pods.add(ackoPod("demo-0-" + i, spec, config));
     }
     return ObservedCluster.of(resource, objects, pods, Map.of());
   }
 
-  private static ObservedPod peersPod(String name, ClusterSpec spec, String config) {
+  private static ObservedPod ackoPod(String name, ClusterSpec spec, String config) {
     return TestPod.named(name).revision("demo-0-5d9f7", spec.image(), config, PEERS).build();
   }
 }

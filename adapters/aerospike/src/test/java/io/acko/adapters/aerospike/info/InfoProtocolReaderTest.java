@@ -171,14 +171,14 @@ class InfoProtocolReaderTest {
           new ServerBehaviour.Slow(Duration.ofMillis(300)));
     }
     List<AerospikeEndpoint> eight = servers.addresses();
-    Duration patience = Duration.ofSeconds(60);
-    Map<String, Reading<AerospikeNodeInfo>> warm = probe.read(eight.subList(0, 1), patience);
+    Duration timeout = Duration.ofSeconds(60);
+    Map<String, Reading<AerospikeNodeInfo>> warm = probe.read(eight.subList(0, 1), timeout);
     assertThat(warm.get("pod-A1").known()).isPresent();
 
     long start = System.nanoTime();
-    assertThat(probe.read(eight.subList(0, 1), patience).get("pod-A1").known()).isPresent();
+    assertThat(probe.read(eight.subList(0, 1), timeout).get("pod-A1").known()).isPresent();
     long one = System.nanoTime() - start;
-    assertThat(probe.read(eight, patience).values())
+    assertThat(probe.read(eight, timeout).values())
         .hasSize(8)
         .allMatch(reading -> reading.known().isPresent());
     long all = System.nanoTime() - start - one;

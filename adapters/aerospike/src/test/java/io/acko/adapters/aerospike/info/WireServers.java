@@ -23,7 +23,7 @@ import java.util.Map;
 /** Simulated Aerospike nodes that listen on TCP, by node ID. */
 final class WireServers implements ThreeNodeCluster {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private static final ServerConf CONF =
       ServerConf.unchecked("service {\n cluster-name lab\n}\nnamespace test {\n}\n");
@@ -103,8 +103,8 @@ final class WireServers implements ThreeNodeCluster {
 
   /** Waits briefly for all connections to close, and returns whether they did. */
   boolean connectionsGone() {
-    long patience = System.nanoTime() + PATIENCE.toNanos();
-    while (openConnections() > 0 && System.nanoTime() < patience) {
+    long debounce = System.nanoTime() + TIMEOUT.toNanos();
+    while (openConnections() > 0 && System.nanoTime() < debounce) {
       Thread.onSpinWait();
     }
     return openConnections() == 0;

@@ -197,14 +197,14 @@ public final class PlanCommand implements Callable<Integer> {
   }
 
   private boolean isAllowed(InputCluster cluster, Optional<JsonObject> before) {
-    ValidationResult judged = cluster.validate(before);
-    boolean rejected = judged.errors() > 0;
-    if (!judged.problems().isEmpty()) {
+    ValidationResult validated = cluster.validate(before);
+    boolean rejected = validated.errors() > 0;
+    if (!validated.problems().isEmpty()) {
       TextWriter writer = rejected ? errors() : writer();
       if (rejected) {
         writer.line(cluster.key() + " would be rejected:");
       }
-      new ValidationPrinter(List.of(judged), List.of()).print(writer);
+      new ValidationPrinter(List.of(validated), List.of()).print(writer);
       writer.blank();
       writer.flush();
     }

@@ -107,9 +107,9 @@ public final class RenderCommand implements Callable<Integer> {
   private boolean rejected(InputCluster cluster, Failure rejection) {
     TextWriter writer = new TextWriter(spec.commandLine().getErr(), env.columns());
     writer.line(cluster.key() + ": nothing would be applied");
-    ValidationResult judged = cluster.validate(Optional.empty());
-    if (judged.errors() > 0) {
-      new ValidationPrinter(List.of(judged), List.of()).print(writer);
+    ValidationResult validated = cluster.validate(Optional.empty());
+    if (validated.errors() > 0) {
+      new ValidationPrinter(List.of(validated), List.of()).print(writer);
     } else {
       writer.text("  ", rejection.message());
     }

@@ -94,7 +94,7 @@ class SpecFieldsTest {
   void everyParsedValueComesFromACrdField() {
     Set<String> constant = new TreeSet<>(BASE_COMPONENTS.keySet());
     CHANGED_COMPONENTS.values().forEach(constant::removeAll);
-    constant.remove("AccessAddressSource.channel"); // Names the field that the value was read from.
+    constant.remove("AccessAddressSource.type"); // Names the field that the value was read from.
     assertThat(constant)
         .as(
             "Values that no CRD field sets. Add the field to its record in adapters/crd"

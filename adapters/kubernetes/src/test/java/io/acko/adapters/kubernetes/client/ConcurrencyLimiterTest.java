@@ -155,8 +155,8 @@ class ConcurrencyLimiterTest {
 
   private CompletableFuture<ApiResponse> waiting(ConcurrencyLimiter limit, String path) {
     CompletableFuture<ApiResponse> answer = new CompletableFuture<>();
-    Thread pass = Thread.startVirtualThread(() -> answer.complete(get(limit, path, LONG)));
-    await().atMost(LONG).until(() -> pass.getState() == Thread.State.TIMED_WAITING);
+    Thread reconcileRun = Thread.startVirtualThread(() -> answer.complete(get(limit, path, LONG)));
+    await().atMost(LONG).until(() -> reconcileRun.getState() == Thread.State.TIMED_WAITING);
     return answer;
   }
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 
 @WithControlPlane
 class InformerClusterObserverTest extends ClusterObserverContract {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final ControlPlane controlPlane;
   private final BlockingQueue<ClusterKey> dirty = new LinkedBlockingQueue<>();
@@ -113,7 +113,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
 
   @Test
   void unknownInUnwatchedNamespace() {
-    await().atMost(PATIENCE).until(watch::synced);
+    await().atMost(TIMEOUT).until(watch::synced);
 
     assertThat(observer.observe(new ClusterKey("kube-system", "any")))
         .isEqualTo(new ReadResult.Unknown<>("the namespace kube-system is not watched"));
@@ -128,7 +128,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
     watch.start(dirty::add);
     ClusterKey key = world.createCluster().key();
 
-    await().atMost(PATIENCE).until(() -> observer.observe(key) instanceof ReadResult.Found);
+    await().atMost(TIMEOUT).until(() -> observer.observe(key) instanceof ReadResult.Found);
     assertThat(watch.isSelected(key)).isFalse();
 
     world
@@ -141,7 +141,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
               found.getMetadata().setLabels(Map.of("shard", "east"));
               return found;
             });
-    await().atMost(PATIENCE).until(() -> watch.isSelected(key));
+    await().atMost(TIMEOUT).until(() -> watch.isSelected(key));
 
     running.close();
     started.close();
@@ -189,7 +189,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
     var set = world.create(cluster.key(), StatefulSets.of(cluster));
 
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
                 observer.observe(cluster.key()) instanceof ReadResult.Found(var view)
@@ -202,9 +202,9 @@ class InformerClusterObserverTest extends ClusterObserverContract {
 
   /** Waits until the cluster was enqueued and no further events arrive. */
   private void marks(ClusterResource cluster) {
-    await().atMost(PATIENCE).until(() -> dirty.contains(cluster.key()));
+    await().atMost(TIMEOUT).until(() -> dirty.contains(cluster.key()));
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               dirty.clear();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 @WithControlPlane
 class InformerTemplateRepositoryTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final ControlPlane controlPlane;
 
@@ -33,7 +33,7 @@ class InformerTemplateRepositoryTest {
       assertThat(catalog.template("small")).isInstanceOf(ReadResult.Unknown.class);
       List<String> changed = new CopyOnWriteArrayList<>();
       catalog.start(changed::add);
-      await().atMost(PATIENCE).until(catalog::synced);
+      await().atMost(TIMEOUT).until(catalog::synced);
       assertThat(catalog.template("small")).isEqualTo(new ReadResult.NotFound<>());
 
       GenericKubernetesResource template =
@@ -51,7 +51,7 @@ class InformerTemplateRepositoryTest {
                   GenericKubernetesResource.class);
       client.resource(template).create();
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(catalog.template("small").found().orElseThrow())
@@ -59,9 +59,7 @@ class InformerTemplateRepositoryTest {
       assertThat(changed).containsOnly("small");
       int told = changed.size();
       client.resource(template).delete();
-      await()
-          .atMost(PATIENCE)
-          .until(() -> catalog.template("small") instanceof ReadResult.NotFound);
+      await().atMost(TIMEOUT).until(() -> catalog.template("small") instanceof ReadResult.NotFound);
       assertThat(changed).as("the deletion is reported").hasSizeGreaterThan(told);
       catalog.stop();
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the detection of a silently dead watch against a real API server. */
 @WithControlPlane
 class SilentWatchTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final ControlPlane controlPlane;
   private ApiContractEnvironment world;
@@ -47,7 +47,7 @@ class SilentWatchTest {
         new NamespaceInformers(new InformerFactory(client, Optional.of(world.namespace())), now);
     ConversionCache conversions = new ConversionCache();
     caches.start(new EnqueueOwnerHandler(caches, conversions, _ -> {}));
-    await().atMost(PATIENCE).until(() -> caches.unsynced().isEmpty());
+    await().atMost(TIMEOUT).until(() -> caches.unsynced().isEmpty());
   }
 
   @AfterEach
@@ -61,7 +61,7 @@ class SilentWatchTest {
   @Test
   void listVerifiesIdleWatch() {
     ClusterResource cluster = world.createCluster();
-    await().atMost(PATIENCE).until(() -> caches.cluster(cluster.key()).isPresent());
+    await().atMost(TIMEOUT).until(() -> caches.cluster(cluster.key()).isPresent());
     caches.check(now);
 
     now = now.plus(CacheStalenessDetector.MAX_IDLE);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 @WithControlPlane
 class LeaderElectionLoopTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration REQUEST = Duration.ofSeconds(1);
 
   private final ControlPlane controlPlane;
@@ -56,9 +56,9 @@ class LeaderElectionLoopTest {
     try (Process a = new Process("a");
         Process b = new Process("b")) {
       a.begin();
-      await().atMost(PATIENCE).until(a::leads);
+      await().atMost(TIMEOUT).until(a::leads);
       b.begin();
-      await().pollDelay(Duration.ofSeconds(2)).atMost(PATIENCE).until(() -> !b.leads());
+      await().pollDelay(Duration.ofSeconds(2)).atMost(TIMEOUT).until(() -> !b.leads());
       var lease = lease();
       assertThat(lease.getHolderIdentity()).isEqualTo("a");
       assertThat(lease.getLeaseDurationSeconds()).isEqualTo(6);
@@ -67,7 +67,7 @@ class LeaderElectionLoopTest {
       long start = System.nanoTime();
       a.close();
 
-      await().atMost(PATIENCE).until(b::leads);
+      await().atMost(TIMEOUT).until(b::leads);
       assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(4));
       assertThat(lease().getHolderIdentity()).isEqualTo("b");
       assertThat(a.lost).hasValue(0);
@@ -80,7 +80,7 @@ class LeaderElectionLoopTest {
     try (Process a = new Process("a");
         Process b = new Process("b")) {
       a.begin();
-      await().atMost(PATIENCE).until(a::leads);
+      await().atMost(TIMEOUT).until(a::leads);
       b.begin();
       Thread observer =
           Thread.ofPlatform()
@@ -97,10 +97,10 @@ class LeaderElectionLoopTest {
                   });
 
       a.freeze();
-      await().atMost(PATIENCE).until(b::leads);
+      await().atMost(TIMEOUT).until(b::leads);
       assertThat(a.leads()).isFalse();
       a.thaw();
-      await().atMost(PATIENCE).until(() -> a.lost.get() == 1);
+      await().atMost(TIMEOUT).until(() -> a.lost.get() == 1);
 
       observer.interrupt();
       assertThat(both).isFalse();
@@ -114,13 +114,13 @@ class LeaderElectionLoopTest {
   void leaderPausesWhileApiServerIsFrozen() {
     try (Process a = new Process("a")) {
       a.begin();
-      await().atMost(PATIENCE).until(a::leads);
+      await().atMost(TIMEOUT).until(a::leads);
 
       controlPlane.pauseApiServer();
-      await().atMost(PATIENCE).until(() -> !a.leads());
+      await().atMost(TIMEOUT).until(() -> !a.leads());
       controlPlane.resumeApiServer();
 
-      await().atMost(PATIENCE).until(a::leads);
+      await().atMost(TIMEOUT).until(a::leads);
       assertThat(a.started).hasValue(1);
       assertThat(a.lost).hasValue(0);
     }

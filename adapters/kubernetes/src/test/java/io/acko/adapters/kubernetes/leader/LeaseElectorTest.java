@@ -43,12 +43,12 @@ class LeaseElectorTest {
     a.attempt();
     b.attempt();
 
-    pass(Duration.ofMillis(9_999));
+    reconcileRun(Duration.ofMillis(9_999));
     assertThat(a.isLeader()).isTrue();
-    pass(Duration.ofMillis(1));
+    reconcileRun(Duration.ofMillis(1));
     assertThat(a.isLeader()).isFalse();
     assertThat(b.attempt()).isEqualTo(new ElectionState.Following("a"));
-    pass(Duration.ofSeconds(5));
+    reconcileRun(Duration.ofSeconds(5));
     assertThat(b.attempt()).isEqualTo(new ElectionState.Leading());
   }
 
@@ -57,10 +57,10 @@ class LeaseElectorTest {
     LeaseElector a = elector("a");
     assertThat(a.isDue()).isTrue();
     a.attempt();
-    pass(Duration.ofSeconds(3));
+    reconcileRun(Duration.ofSeconds(3));
     assertThat(a.isDue()).isFalse();
 
-    pass(Duration.ofSeconds(1));
+    reconcileRun(Duration.ofSeconds(1));
     store.silent = true;
     a.attempt();
     assertThat(a.isDue()).isTrue();
@@ -74,13 +74,13 @@ class LeaseElectorTest {
   void leadershipCountsFromBeforeRenewalRequest() {
     LeaseElector a = elector("a");
     a.attempt();
-    pass(Duration.ofSeconds(2));
+    reconcileRun(Duration.ofSeconds(2));
     store.answerTakes = Duration.ofSeconds(9);
 
     assertThat(a.attempt()).isEqualTo(new ElectionState.Leading());
 
     assertThat(a.isLeader()).isTrue();
-    pass(Duration.ofSeconds(1));
+    reconcileRun(Duration.ofSeconds(1));
     assertThat(a.isLeader()).isFalse();
   }
 
@@ -90,7 +90,7 @@ class LeaseElectorTest {
     LeaseElector b = elector("b");
     a.attempt();
     b.attempt();
-    pass(Duration.ofSeconds(15));
+    reconcileRun(Duration.ofSeconds(15));
     b.attempt();
 
     assertThat(a.attempt()).isEqualTo(new ElectionState.Lost("b"));
@@ -105,7 +105,7 @@ class LeaseElectorTest {
     LeaseElector a = elector("a");
     a.attempt();
     store.silent = true;
-    pass(Duration.ofSeconds(60));
+    reconcileRun(Duration.ofSeconds(60));
     assertThat(a.attempt()).isInstanceOf(ElectionState.Uncertain.class);
     assertThat(a.isLeader()).isFalse();
 
@@ -163,7 +163,7 @@ class LeaseElectorTest {
     LeaseElector b = elector("b");
     a.attempt();
     b.attempt();
-    pass(Duration.ofSeconds(15));
+    reconcileRun(Duration.ofSeconds(15));
     b.attempt();
 
     a.release();
@@ -200,9 +200,9 @@ class LeaseElectorTest {
     LeaseElector b = elector("b");
     b.attempt();
 
-    pass(Duration.ofSeconds(59));
+    reconcileRun(Duration.ofSeconds(59));
     assertThat(b.attempt()).isEqualTo(new ElectionState.Following("patient"));
-    pass(Duration.ofSeconds(1));
+    reconcileRun(Duration.ofSeconds(1));
     assertThat(b.attempt()).isEqualTo(new ElectionState.Leading());
   }
 
@@ -225,7 +225,7 @@ class LeaseElectorTest {
         terms++;
       }
       // Occasional long network outages.
-      pass(Duration.ofMillis(chance.nextInt(40) == 0 ? 20_000 : chance.nextInt(800)));
+      reconcileRun(Duration.ofMillis(chance.nextInt(40) == 0 ? 20_000 : chance.nextInt(800)));
       int leaders = 0;
       for (LeaseElector elector : electors) {
         leaders += elector.isLeader() ? 1 : 0;
@@ -257,7 +257,7 @@ class LeaseElectorTest {
         Duration.ofSeconds(retry));
   }
 
-  private void pass(Duration time) {
+  private void reconcileRun(Duration time) {
     now += time.toNanos();
   }
 
@@ -278,41 +278,41 @@ class LeaseElectorTest {
     }
 
     @Override
-    public Result create(Lease wanted) {
+    public Result create(Lease desired) {
       if (nowhere) {
         return new Absent();
       }
-      return write(wanted, lease.isEmpty());
+      return write(desired, lease.isEmpty());
     }
 
     @Override
-    public Result replace(Lease wanted) {
+    public Result replace(Lease desired) {
       if (!silent && lease.isEmpty()) {
         return new Absent();
       }
-      return write(wanted, lease.map(Lease::version).equals(Optional.of(wanted.version())));
+      return write(desired, lease.map(Lease::version).equals(Optional.of(desired.version())));
     }
 
-    private Result write(Lease wanted, boolean allowed) {
+    private Result write(Lease desired, boolean allowed) {
       if (silent) {
-        pass(answerTakes);
+        reconcileRun(answerTakes);
         return new Unknown("silence");
       }
       // Half of the latency applies to the request and half to the response.
-      pass(answerTakes.dividedBy(2));
+      reconcileRun(answerTakes.dividedBy(2));
       if (!allowed) {
         return new Conflict();
       }
       Lease written =
           new Lease(
               new ResourceVersion(String.valueOf(++version)),
-              wanted.holder(),
-              wanted.duration(),
-              wanted.acquired(),
-              wanted.renewed(),
-              wanted.transitions());
+              desired.holder(),
+              desired.duration(),
+              desired.acquired(),
+              desired.renewed(),
+              desired.transitions());
       lease = Optional.of(written);
-      pass(answerTakes.minus(answerTakes.dividedBy(2)));
+      reconcileRun(answerTakes.minus(answerTakes.dividedBy(2)));
       return deaf ? new Unknown("unheard") : new Present(written);
     }
   }

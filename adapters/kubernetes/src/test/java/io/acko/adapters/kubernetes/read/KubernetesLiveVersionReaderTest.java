@@ -127,7 +127,7 @@ class KubernetesLiveVersionReaderTest extends LiveVersionReaderContract {
 
   @Test
   void unreachableApiServerIsTransientFailure() {
-    try (KubernetesClient nobody =
+    try (KubernetesClient none =
         new KubernetesClientBuilder()
             .withConfig(
                 new ConfigBuilder(world.client().getConfiguration())
@@ -136,7 +136,7 @@ class KubernetesLiveVersionReaderTest extends LiveVersionReaderContract {
                     .build())
             .build()) {
       assertThat(
-              latest(nobody)
+              latest(none)
                   .read(new ClusterKey(world.namespace(), "demo"), ObservedResourceVersions.NONE))
           .isInstanceOfSatisfying(
               Failed.class,

@@ -104,8 +104,8 @@ class ListingClusterObserverTest extends ClusterObserverContract {
 
   @Test
   void reportsForbiddenImmediately() {
-    Path nobody = controlPlane.kubeconfigFor("nobody", "nobodies");
-    try (KubernetesClient client = controlPlane.newClient(nobody)) {
+    Path none = controlPlane.kubeconfigFor("nobody", "nobodies");
+    try (KubernetesClient client = controlPlane.newClient(none)) {
       assertThat(observer(client).observe(new ClusterKey(world.namespace(), "any")))
           .isInstanceOfSatisfying(
               ReadResult.Unknown.class,

@@ -115,8 +115,8 @@ class PodMapperTest {
           UNKNOWN | {phase: Running, conditions: [{type: Ready, status: "False"}, {type: ContainersReady, status: "True"}], containerStatuses: [{name: aerospike-server, ready: true, state: {running: {}}}]}
           READY   | {phase: Running, conditions: [{type: Ready, status: "False"}, {type: ContainersReady, status: "False"}], containerStatuses: [{name: sidecar, ready: false}, {name: aerospike-server, ready: true, state: {running: {}}}]}
           """)
-  void mapsServerContainerState(ServerContainerState wanted, String status) {
-    assertThat(read("status: " + status + "\n").server()).isEqualTo(wanted);
+  void mapsServerContainerState(ServerContainerState desired, String status) {
+    assertThat(read("status: " + status + "\n").server()).isEqualTo(desired);
   }
 
   @ParameterizedTest
@@ -181,7 +181,7 @@ class PodMapperTest {
     "12:00:05, 12:00:01, READY"
   })
   void recentlyPassedGateDoesNotMeanUnreachableKubelet(
-      String gate, String ready, ServerContainerState wanted) {
+      String gate, String ready, ServerContainerState desired) {
     String gated =
         POD.replace(
             "spec:\n", "spec:\n  readinessGates: [{conditionType: acko.io/aerospike-ready}]\n");
@@ -193,7 +193,7 @@ class PodMapperTest {
             + " state: {running: {}}}]}\n";
     ObservedPod pod =
         PodMapper.of(YAML.unmarshal(gated + status.formatted(ready, gate), Pod.class));
-    assertThat(pod.server()).isEqualTo(wanted);
+    assertThat(pod.server()).isEqualTo(desired);
     assertThat(pod.readiness().hasGate()).isTrue();
   }
 

@@ -131,8 +131,8 @@ class KubernetesWebhookCertificateStoreTest extends WebhookCertificateStoreContr
 
   @Test
   void forbiddenReadIsUnknown() {
-    Path nobody = controlPlane.kubeconfigFor("nobody");
-    try (KubernetesClient limited = controlPlane.newClient(nobody)) {
+    Path none = controlPlane.kubeconfigFor("nobody");
+    try (KubernetesClient limited = controlPlane.newClient(none)) {
       assertThat(registry(limited).keys()).isInstanceOf(ReadResult.Unknown.class);
       assertThat(registry(limited).registrations()).isInstanceOf(Reading.Unknown.class);
     }

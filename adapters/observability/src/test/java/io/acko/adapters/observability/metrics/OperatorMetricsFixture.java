@@ -54,23 +54,23 @@ final class OperatorMetricsFixture {
     ClusterSpec good = world.spec();
     JsonObject xdr = Clusters.config().with("xdr", JsonObject.EMPTY);
     world.withSpec(ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", xdr)));
-    pass();
+    reconcileRun();
     world.withSpec(good);
     for (int i = 0; i < 5; i++) {
       world.later(Duration.ofSeconds(60));
-      pass();
+      reconcileRun();
     }
   }
 
   /** Reconciles, returns the scrape and advances the clock by one minute. */
   String next() {
-    pass();
+    reconcileRun();
     String text = scrape();
     world.later(ScrapeRecording.SCRAPE_INTERVAL);
     return text;
   }
 
-  private void pass() {
+  private void reconcileRun() {
     ReconcileDecision decision = world.reconcile();
     listener.onReconciled(
         new ReconcileReport(

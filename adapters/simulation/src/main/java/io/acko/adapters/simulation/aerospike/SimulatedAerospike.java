@@ -48,7 +48,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private Function<String, HostEnvironment> setHosts = _ -> HostEnvironment.GOOD;
 
   /** A running server and its info handler. */
-  private record Running(ObjectKey pod, Server server, InfoHandler desk) {}
+  private record Running(ObjectKey pod, Server server, InfoHandler handler) {}
 
   /** Creates a simulation with few partitions, for speed. */
   public SimulatedAerospike(SimulationEngine world, ObjectStore store) {
@@ -92,8 +92,8 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   public Optional<ContainerExit> startupFailure(StoredObject pod) {
     Optional<StartupError> refusal = verdict(pod).refused();
     refusal.ifPresent(
-        said -> world.addTrace("server", "refused", pod.key().name() + " " + said.text()));
-    return refusal.map(said -> new ContainerExit(StartupError.IN_A_CONTAINER, said.text()));
+        output -> world.addTrace("server", "refused", pod.key().name() + " " + output.text()));
+    return refusal.map(output -> new ContainerExit(StartupError.IN_A_CONTAINER, output.text()));
   }
 
   private ServerConf.ParseResult verdict(StoredObject pod) {
@@ -125,7 +125,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         .get(pod)
         .map(queue)
         .filter(waits -> !waits.equals(FOR_EVER))
-        .flatMap(waits -> open.map(found -> found.desk().answerLate(command, now(), waits)));
+        .flatMap(waits -> open.map(found -> found.handler().answerLate(command, now(), waits)));
   }
 
   public Mesh mesh() {
@@ -175,8 +175,8 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     if (conf.isPresent()) {
       ServerStartParameters order = new ServerPodSpec(store, pod).order(conf.get(), machine(pod));
       Server server = mesh.start(order, now());
-      InfoHandler desk = new InfoHandler(mesh, server, Connections.NONE);
-      running.put(pod.uid().text(), new Running(pod.key(), server, desk));
+      InfoHandler handler = new InfoHandler(mesh, server, Connections.NONE);
+      running.put(pod.uid().text(), new Running(pod.key(), server, handler));
     }
   }
 
@@ -218,7 +218,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     Duration waits = queue.apply(pod.get());
     return asked == null || waits.compareTo(within) > 0
         ? new Reading.Unknown<>("no answer within " + within)
-        : new Reading.Known<>(command -> asked.desk().answerLate(command, now(), waits));
+        : new Reading.Known<>(command -> asked.handler().answerLate(command, now(), waits));
   }
 
   /** Returns the pod at an address if its server is listening. */

@@ -158,10 +158,10 @@ public final class SimulateCommand implements Callable<Integer> {
     }
   }
 
-  private int seeded(long first, LongFunction<RunRecording> play) {
+  private int seeded(long first, LongFunction<RunRecording> runScenario) {
     return seeds > 0
-        ? many(from.orElse(first), at -> problem(play.apply(at)))
-        : one(play.apply(first));
+        ? many(from.orElse(first), at -> problem(runScenario.apply(at)))
+        : one(runScenario.apply(first));
   }
 
   private static Optional<String> problem(RunRecording recording) {

@@ -84,9 +84,9 @@ public final class EvictionApi {
   }
 
   private static boolean selects(StoredObject budget, StoredObject pod) {
-    JsonObject wanted = budget.spec().map("selector").map("matchLabels");
+    JsonObject requested = budget.spec().map("selector").map("matchLabels");
     return budget.key().namespace().equals(pod.key().namespace())
-        && wanted.texts().entrySet().stream()
+        && requested.texts().entrySet().stream()
             .allMatch(label -> pod.label(label.getKey()).equals(Optional.of(label.getValue())));
   }
 }

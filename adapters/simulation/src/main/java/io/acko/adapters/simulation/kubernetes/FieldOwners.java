@@ -80,10 +80,10 @@ public final class FieldOwners {
       int end = item < 0 ? -1 : path.indexOf(FieldPaths.STEP, item + 1);
       if (end > 0) {
         String whole = path.substring(0, end);
-        boolean isWanted =
+        boolean isDesired =
             Stream.concat(desired.stream(), others.values().stream().flatMap(Set::stream))
                 .anyMatch(one -> one.startsWith(whole + FieldPaths.STEP));
-        if (!isWanted) {
+        if (!isDesired) {
           items.add(whole);
         }
       }

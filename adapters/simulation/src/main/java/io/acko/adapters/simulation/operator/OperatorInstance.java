@@ -74,7 +74,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
 
   /** Runs the reconcile one request at a time. */
   @Override
-  public void start(ClusterKey key, Runnable pass) {
+  public void start(ClusterKey key, Runnable reconcileRun) {
     operator.listeners().forEach(watch -> watch.onReconcileStart(key));
     proceed(key, reconcile.begin(key, loop.memoryOf(key)));
   }
@@ -106,17 +106,17 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
     world.addTrace("operator", "forgot", key.toString());
   }
 
-  private void proceed(ClusterKey key, ReconcileRun pass) {
-    PortRequest call = pass.next();
+  private void proceed(ClusterKey key, ReconcileRun reconcileRun) {
+    PortRequest call = reconcileRun.next();
     if (call instanceof PortRequest.Finish finish) {
-      finished(key, new ReconcileRunResult(finish, pass.memory()));
+      finished(key, new ReconcileRunResult(finish, reconcileRun.memory()));
       return;
     }
     pendingRequests.put(key, call);
-    later(() -> send(key, pass, operator.injectedBug().onRequest(call)));
+    later(() -> send(key, reconcileRun, operator.injectedBug().onRequest(call)));
   }
 
-  private void send(ClusterKey key, ReconcileRun pass, PortRequest call) {
+  private void send(ClusterKey key, ReconcileRun reconcileRun, PortRequest call) {
     pendingRequests.remove(key);
     CrashPlan.CrashPoint moment =
         isWrite(call) ? operator.crashAtNextWrite() : CrashPlan.CrashPoint.NOT_NOW;
@@ -126,14 +126,14 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
     }
     Optional<PortResponse> madeUp = operator.injectedBug().fakeResponse(call);
     PortResponse response =
-        madeUp.map(told -> noted(key, call, told)).orElseGet(() -> perform(key, call));
+        madeUp.map(reported -> noted(key, call, reported)).orElseGet(() -> perform(key, call));
     if (moment == CrashPlan.CrashPoint.AFTER) {
       operator.crash();
       return;
     }
     operator.injectedBug().extraRequests(call).forEach(other -> perform(key, other));
     Runnable deliver =
-        () -> deliver(key, pass, call, operator.injectedBug().onResponse(call, response));
+        () -> deliver(key, reconcileRun, call, operator.injectedBug().onResponse(call, response));
     Duration wait = queued(call);
     if (wait.isZero()) {
       later(deliver);
@@ -158,15 +158,16 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
         : Duration.ZERO;
   }
 
-  private void deliver(ClusterKey key, ReconcileRun pass, PortRequest call, PortResponse response) {
+  private void deliver(
+      ClusterKey key, ReconcileRun reconcileRun, PortRequest call, PortResponse response) {
     try {
-      pass.feed(response, operator.clock().now());
+      reconcileRun.feed(response, operator.clock().now());
     } catch (RuntimeException error) {
       world.addTrace("operator", "exception", call + " returned " + response + ": " + error);
-      finished(key, pass.abort(String.valueOf(error), operator.clock().now()));
+      finished(key, reconcileRun.abort(String.valueOf(error), operator.clock().now()));
       return;
     }
-    proceed(key, pass);
+    proceed(key, reconcileRun);
   }
 
   private void finished(ClusterKey key, ReconcileRunResult end) {

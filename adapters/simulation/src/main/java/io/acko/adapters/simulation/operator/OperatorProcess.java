@@ -37,7 +37,7 @@ public final class OperatorProcess implements KubernetesPorts {
   private final LeaderStatus leadership;
   private final StoreResourceWriter writer;
   private final StoreStatusWriter statusWriter;
-  private final StoreEventRecorder notices;
+  private final StoreEventRecorder events;
   private final StoreClusterAnnotator annotator;
   private final StoreClusterReader clusterReader;
   private final StoreClusterEditor editor;
@@ -64,7 +64,7 @@ public final class OperatorProcess implements KubernetesPorts {
     editor = new StoreClusterEditor(kubernetes.store());
     templates = new StoreTemplateRepository(kubernetes.store());
     kubernetes.store().listen(change -> templates.users(change.key()).forEach(onChange));
-    notices = new StoreEventRecorder(kubernetes.api());
+    events = new StoreEventRecorder(kubernetes.api());
   }
 
   private static void enqueue(StoredObject object, Consumer<ClusterKey> onChange) {
@@ -130,7 +130,7 @@ public final class OperatorProcess implements KubernetesPorts {
 
   @Override
   public EventRecorder eventRecorder() {
-    return notices;
+    return events;
   }
 
   public ClusterAnnotator annotator() {

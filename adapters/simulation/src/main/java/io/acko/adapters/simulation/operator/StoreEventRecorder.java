@@ -19,14 +19,17 @@ final class StoreEventRecorder implements EventRecorder {
   }
 
   @Override
-  public void record(ClusterResource about, ClusterEvent notice) {
-    String name = about.key().name() + '.' + JsonDigest.of(about.uid().text() + notice.dedupKey());
+  public void record(ClusterResource about, ClusterEvent clusterEvent) {
+    String name =
+        about.key().name() + '.' + JsonDigest.of(about.uid().text() + clusterEvent.dedupKey());
     ObjectKey key = new ObjectKey(Kinds.EVENT, about.key().namespace(), name);
     JsonObject event =
         JsonObject.build()
-            .put("type", notice.severity() == ClusterEvent.Severity.WARNING ? "Warning" : "Normal")
-            .put("reason", notice.reason())
-            .put("message", notice.message())
+            .put(
+                "type",
+                clusterEvent.severity() == ClusterEvent.Severity.WARNING ? "Warning" : "Normal")
+            .put("reason", clusterEvent.reason())
+            .put("message", clusterEvent.message())
             .put("regarding", about.uid().text())
             .build();
     var _ =

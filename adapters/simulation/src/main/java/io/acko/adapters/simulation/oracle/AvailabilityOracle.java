@@ -160,7 +160,8 @@ public final class AvailabilityOracle implements Oracle {
           server.clusterView().key(),
           server.clusterView().isMember(),
           server.clusterView().size(),
-          server.namespaces().stream().anyMatch(shelf -> shelf.counters().remaining() > 0));
+          server.namespaces().stream()
+              .anyMatch(nodeNamespace -> nodeNamespace.counters().remaining() > 0));
     }
 
     Optional<String> unsettled(int members) {

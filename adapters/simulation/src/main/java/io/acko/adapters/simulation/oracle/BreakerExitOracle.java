@@ -41,10 +41,11 @@ public final class BreakerExitOracle implements Oracle {
     report
         .decision()
         .ifPresent(
-            decision -> views.of(key).ifPresent(resource -> judge(resource, decision, report)));
+            decision -> views.of(key).ifPresent(resource -> evaluate(resource, decision, report)));
   }
 
-  private void judge(ClusterResource resource, ReconcileDecision decision, ReconcileReport report) {
+  private void evaluate(
+      ClusterResource resource, ReconcileDecision decision, ReconcileReport report) {
     if (!ReconcileObservations.isOpen(resource)
         || !views.hasExit(withoutHandled(resource, decision), decision.at())) {
       return;

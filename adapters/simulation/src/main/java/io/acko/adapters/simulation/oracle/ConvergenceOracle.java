@@ -36,12 +36,12 @@ public final class ConvergenceOracle implements Oracle {
   private Optional<String> difference() {
     if (evaluatedVersion != store.version()) {
       evaluatedVersion = store.version();
-      difference = judge();
+      difference = evaluate();
     }
     return difference;
   }
 
-  private Optional<String> judge() {
+  private Optional<String> evaluate() {
     for (StoredObject cluster : store.list(Kinds.CLUSTER)) {
       Optional<String> missing = new ExpectedState(store, cluster).firstDifference();
       if (missing.isPresent()) {

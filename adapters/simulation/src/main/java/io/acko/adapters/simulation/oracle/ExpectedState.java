@@ -116,31 +116,33 @@ final class ExpectedState {
 
   /** Requires exactly the Services and network policies that the spec specifies. */
   private Optional<String> network() {
-    TreeSet<String> wanted = new TreeSet<>(Set.of(names.headlessService().toString()));
+    TreeSet<String> expected = new TreeSet<>(Set.of(names.headlessService().toString()));
     if (spec.networking().podService().isPresent()) {
       for (int i = 0; i < spec.racks().size(); i++) {
         for (int ordinal = 0; ordinal < spec.rackSizes().get(i); ordinal++) {
           String pod = names.pod(spec.racks().get(i).id(), ordinal);
-          wanted.add(ObjectNames.podService(pod).toString());
+          expected.add(ObjectNames.podService(pod).toString());
         }
       }
     }
     if (spec.monitoring().isEnabled()) {
-      wanted.add(names.metricsService().toString());
+      expected.add(names.metricsService().toString());
     }
-    spec.networking().seedLoadBalancer().ifPresent(_ -> wanted.add(names.seedService().toString()));
+    spec.networking()
+        .seedLoadBalancer()
+        .ifPresent(_ -> expected.add(names.seedService().toString()));
     spec.networking()
         .policyKind()
-        .ifPresent(kind -> wanted.add(names.networkPolicy(kind).toString()));
+        .ifPresent(kind -> expected.add(names.networkPolicy(kind).toString()));
     Set<String> there =
         NETWORK.stream()
             .flatMap(kind -> store.list(kind.kind()).stream())
             .filter(object -> object.owner().equals(Optional.of(cluster.uid())))
             .map(object -> object.key().kind() + "/" + object.key().name())
             .collect(Collectors.toCollection(TreeSet::new));
-    return there.equals(wanted)
+    return there.equals(expected)
         ? Optional.empty()
-        : Optional.of("services and policies are " + there + ", expected " + wanted);
+        : Optional.of("services and policies are " + there + ", expected " + expected);
   }
 
   /** Requires that the PDB allows the evictions that the spec allows. */

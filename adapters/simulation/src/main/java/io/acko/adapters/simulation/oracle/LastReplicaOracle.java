@@ -124,8 +124,8 @@ public final class LastReplicaOracle implements Oracle {
 
   private static Read best(List<Server> servers, String key) {
     return servers.stream()
-        .flatMap(server -> server.shelf(NAMESPACE).stream())
-        .flatMap(shelf -> shelf.record(key).stream())
+        .flatMap(server -> server.nodeNamespace(NAMESPACE).stream())
+        .flatMap(nodeNamespace -> nodeNamespace.record(key).stream())
         .reduce((one, other) -> other.beats(one, false) ? other : one)
         .<Read>map(LastReplicaOracle::found)
         .orElseGet(Read.NotFound::new);

@@ -34,11 +34,11 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
       answers.put(key, nodes);
     }
     if (call instanceof PortRequest.Write(var _, Step step) && step.disrupts()) {
-      judge(step, answers.getOrDefault(key, Collections.emptySortedMap()));
+      evaluate(step, answers.getOrDefault(key, Collections.emptySortedMap()));
     }
   }
 
-  private void judge(Step step, SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {
+  private void evaluate(Step step, SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {
     if (nodes.isEmpty()) {
       violations.report(this, step + " without querying any Aerospike node");
     }

@@ -84,7 +84,7 @@ public final class StatusAccuracyOracle implements Oracle {
       claimed.getOrDefault(key, List.of()).forEach(object -> requireWritten(key, object));
       views.view(key).ifPresent(view -> requireShown(status, view));
       if (status.phase().equals(Optional.of(ClusterPhase.COMPLETED))) {
-        views.view(key).ifPresent(view -> judge(key, view));
+        views.view(key).ifPresent(view -> evaluate(key, view));
       }
     }
   }
@@ -117,7 +117,7 @@ public final class StatusAccuracyOracle implements Oracle {
     }
   }
 
-  private void judge(ClusterKey key, ObservedCluster view) {
+  private void evaluate(ClusterKey key, ObservedCluster view) {
     long ready = view.pods().stream().filter(pod -> pod.ready() && !pod.terminating()).count();
     int desired = view.resource().spec().size();
     if (ready != desired) {

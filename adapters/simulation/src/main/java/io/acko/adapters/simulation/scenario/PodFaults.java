@@ -35,7 +35,7 @@ final class PodFaults {
   private final SimulationEnvironment env;
   private final SimulationEngine world;
   private final TrueClusterHealth health;
-  private final ReconcileInProgress pass;
+  private final ReconcileInProgress reconcileRun;
   private final RandomStream random;
   private final Set<String> silent = new TreeSet<>();
   private boolean over;
@@ -55,7 +55,7 @@ final class PodFaults {
     this.world = env.engine();
     this.health = new TrueClusterHealth(env);
     this.random = world.seed().stream("mishaps");
-    this.pass = new ReconcileInProgress(env.operator());
+    this.reconcileRun = new ReconcileInProgress(env.operator());
     env.aerospike().mute(pod -> silent.contains(pod.uid().text()));
     env.kubernetes().store().listen(change -> unnoticed = unnoticed && !closesBudget(change));
   }
@@ -90,7 +90,7 @@ final class PodFaults {
     }
     Kind kind = Kind.valueOf(scheduled.name());
     boolean guarded = kind == Kind.POD_EVICTED && !unnoticed && !env.user().pods().isEmpty();
-    if (pass.isActive() || !(guarded || health.isHealthy())) {
+    if (reconcileRun.isActive() || !(guarded || health.isHealthy())) {
       world.after(RETRY_DELAY, () -> inject(scheduled));
       return;
     }

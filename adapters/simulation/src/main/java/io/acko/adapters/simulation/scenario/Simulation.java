@@ -67,7 +67,7 @@ public final class Simulation implements OperatorListener {
 
   /** Runs a scenario and retains the given number of trace entries. */
   public static SimulationResult run(Scenario scenario, int traceKept) {
-    return new Simulation(scenario, traceKept).play();
+    return new Simulation(scenario, traceKept).runScenario();
   }
 
   @Override
@@ -75,7 +75,7 @@ public final class Simulation implements OperatorListener {
     passes++;
   }
 
-  private SimulationResult play() {
+  private SimulationResult runScenario() {
     Optional<DurabilityOracle> writes = runWorkload();
     stopFaults();
     env.engine().run(RECONCILE_TIME);

@@ -46,6 +46,7 @@ public record TrueClusterHealth(SimulationEnvironment env) {
         && standing.isMember()
         && standing.hasIntegrity()
         && standing.migrateAllowed()
-        && server.namespaces().stream().allMatch(shelf -> shelf.counters().remaining() == 0);
+        && server.namespaces().stream()
+            .allMatch(nodeNamespace -> nodeNamespace.counters().remaining() == 0);
   }
 }

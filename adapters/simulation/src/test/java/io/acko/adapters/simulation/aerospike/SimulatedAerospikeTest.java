@@ -26,6 +26,6 @@ class SimulatedAerospikeTest extends AerospikeInfoReaderContract {
 
   @Override
   protected AerospikeEndpoint closedPort() {
-    return ThreePods.nobody();
+    return ThreePods.none();
   }
 }

@@ -32,7 +32,7 @@ class SimulatedCommanderTest extends AerospikeCommanderContract {
 
   @Override
   protected AerospikeEndpoint closedPort() {
-    return ThreePods.nobody();
+    return ThreePods.none();
   }
 
   private List<ClusterStability> stability() {
@@ -51,7 +51,7 @@ class SimulatedCommanderTest extends AerospikeCommanderContract {
     control().execute(threeServers(), new AdminCommand.Recluster(), within());
     assertThat(stability()).doesNotContainAnyElementsOf(before);
 
-    pods.pass(Duration.ofSeconds(5));
+    pods.reconcileRun(Duration.ofSeconds(5));
     assertThat(stability())
         .hasSize(1)
         .hasOnlyElementsOfType(ClusterStability.Stable.class)

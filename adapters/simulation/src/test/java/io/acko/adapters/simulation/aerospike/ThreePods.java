@@ -60,7 +60,7 @@ final class ThreePods {
   }
 
   /** Advances virtual time. */
-  void pass(Duration time) {
+  void reconcileRun(Duration time) {
     world.run(time);
   }
 
@@ -72,7 +72,7 @@ final class ThreePods {
     muted.add(server.pod());
   }
 
-  static AerospikeEndpoint nobody() {
+  static AerospikeEndpoint none() {
     return new AerospikeEndpoint("nobody", "10.255.255.1", 3000);
   }
 }

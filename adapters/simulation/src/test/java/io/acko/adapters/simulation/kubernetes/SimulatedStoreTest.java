@@ -82,12 +82,12 @@ class SimulatedStoreTest {
 
   @Test
   void applyChecksExpectedUid() {
-    Optional<Uid> nobody = Optional.of(new Uid("nobody"));
+    Optional<Uid> none = Optional.of(new Uid("nobody"));
 
-    assertThat(rejected(store.apply(StoreWriter.OPERATOR, KEY, data("a", "1"), nobody)).code())
+    assertThat(rejected(store.apply(StoreWriter.OPERATOR, KEY, data("a", "1"), none)).code())
         .isEqualTo(409);
     accepted(store.apply(StoreWriter.OPERATOR, KEY, data("a", "1"), Optional.empty()));
-    assertThat(rejected(store.apply(StoreWriter.OPERATOR, KEY, data("a", "2"), nobody)).code())
+    assertThat(rejected(store.apply(StoreWriter.OPERATOR, KEY, data("a", "2"), none)).code())
         .isEqualTo(409);
     assertThat(
             rejected(store.apply(StoreWriter.OPERATOR, KEY, data("a", "2"), Optional.empty()))

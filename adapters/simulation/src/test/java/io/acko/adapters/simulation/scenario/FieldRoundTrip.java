@@ -21,13 +21,13 @@ import java.util.Set;
 /** Changes one field of a stable cluster and reverts it, with all oracles enabled. */
 final class FieldRoundTrip {
   private static final Duration AT_LEAST = Duration.ofMinutes(1);
-  private static final Duration CALM = Duration.ofMinutes(2);
+  private static final Duration STABLE = Duration.ofMinutes(2);
   private static final Duration TIMEOUT = Duration.ofMinutes(45);
   private static final int TRACE_KEPT = 200;
   private static final String OVERRIDES = "spec.overrides";
   private static final String NO_WAY_BACK = "claim-changed";
 
-  private static final Set<ClusterPhase> AS_WANTED =
+  private static final Set<ClusterPhase> UP_TO_DATE =
       EnumSet.of(ClusterPhase.COMPLETED, ClusterPhase.HIBERNATED);
 
   private final FieldVariation variation;
@@ -116,7 +116,7 @@ final class FieldRoundTrip {
     List<String> there = ClusterSnapshot.of(env);
     ChangeEffectRecorder onTheWayBack = new ChangeEffectRecorder(env);
     back();
-    env.engine().run(CALM);
+    env.engine().run(STABLE);
     boolean rejected =
         status().breaker().state() instanceof OpenState open
             && open.cause() == BreakerOpenCause.PERMANENT_ERROR
@@ -143,7 +143,7 @@ final class FieldRoundTrip {
       return;
     }
     ChangeEffectRecorder unasked = new ChangeEffectRecorder(env);
-    env.engine().run(CALM);
+    env.engine().run(STABLE);
     if (unasked.effect().compareTo(ObservedEffect.STATUS) < 0) {
       problems.add("the template was applied without a resync: " + unasked.effect());
     }
@@ -158,15 +158,15 @@ final class FieldRoundTrip {
       oracles.convergence().requireWithin(Duration.ofMinutes(1));
       oracles.requireRuntimeConfig(env);
     }
-    env.engine().run(CALM);
+    env.engine().run(STABLE);
     oracles.idempotence().setIdle(complete);
-    env.engine().run(CALM);
+    env.engine().run(STABLE);
     oracles.idempotence().setIdle(false);
     return complete;
   }
 
   private boolean isComplete() {
-    return status().phase().filter(AS_WANTED::contains).isPresent()
+    return status().phase().filter(UP_TO_DATE::contains).isPresent()
         && env.user()
             .cluster()
             .filter(one -> one.clusterStatus().observedGeneration() == one.generation())

@@ -43,8 +43,8 @@ final class HibernationFixture {
   }
 
   /** Updates the spec without waiting. */
-  void setHibernated(boolean asleep) {
-    spec().hibernated(asleep);
+  void setHibernated(boolean isHibernating) {
+    spec().hibernated(isHibernating);
     env.user().applySpec();
   }
 
@@ -56,9 +56,9 @@ final class HibernationFixture {
 
   void resume() {
     setHibernated(false);
-    long asleep = load.acknowledged();
+    long isHibernating = load.acknowledged();
     // Audit immediately, because a rewrite would hide a loss.
-    await(() -> load.acknowledged() > asleep);
+    await(() -> load.acknowledged() > isHibernating);
     acknowledged.requireAll();
     await(ClusterPhase.COMPLETED);
   }

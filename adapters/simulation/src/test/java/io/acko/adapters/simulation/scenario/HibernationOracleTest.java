@@ -45,8 +45,8 @@ class HibernationOracleTest {
     cluster.start();
     cluster.hibernate();
     cluster.setHibernated(false);
-    long asleep = cluster.load.acknowledged();
-    cluster.await(() -> cluster.load.acknowledged() > asleep);
+    long hibernated = cluster.load.acknowledged();
+    cluster.await(() -> cluster.load.acknowledged() > hibernated);
 
     assertScaleToZeroIsDetected();
   }

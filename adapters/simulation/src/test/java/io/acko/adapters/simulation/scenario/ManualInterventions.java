@@ -18,13 +18,13 @@ final class ManualInterventions {
   private static final Duration FIRST = Duration.ofMinutes(4);
   private static final Duration LAST = Duration.ofMinutes(19);
   private static final Duration RETRY_DELAY = Duration.ofMillis(700);
-  private static final int MOST_DEEDS = 5;
+  private static final int MAX_ACTIONS = 5;
   private static final int MOST_TRIES = 400;
 
   private final SimulationEnvironment env;
   private final RandomStream random;
   private final TrueClusterHealth health;
-  private final ReconcileInProgress pass;
+  private final ReconcileInProgress reconcileRun;
 
   private enum Intervention {
     SCALE_UP,
@@ -44,12 +44,12 @@ final class ManualInterventions {
     this.env = env;
     this.random = env.engine().seed().stream("meddler");
     this.health = new TrueClusterHealth(env);
-    this.pass = new ReconcileInProgress(env.operator());
+    this.reconcileRun = new ReconcileInProgress(env.operator());
   }
 
   static void meddle(SimulationEnvironment env) {
     ManualInterventions meddler = new ManualInterventions(env);
-    int actions = 1 + meddler.random.nextInt(MOST_DEEDS);
+    int actions = 1 + meddler.random.nextInt(MAX_ACTIONS);
     for (int i = 0; i < actions; i++) {
       Intervention action =
           Intervention.values()[meddler.random.nextInt(Intervention.values().length)];
@@ -62,7 +62,7 @@ final class ManualInterventions {
     if (tries == 0) {
       return;
     }
-    if (pass.isActive() || !isPossible(action)) {
+    if (reconcileRun.isActive() || !isPossible(action)) {
       env.engine().after(RETRY_DELAY, () -> come(action, tries - 1));
       return;
     }
@@ -103,20 +103,20 @@ final class ManualInterventions {
       case DELETE_DURING_CONFIRMATION ->
           env.user().delete(Kinds.POD, any(env.user().pods()).key().name());
       case SAME_OPERATION_AGAIN -> {
-        sheet().operation(random.happens(0.5) ? "PodRestart" : "WarmRestart", "same");
+        specBuilder().operation(random.happens(0.5) ? "PodRestart" : "WarmRestart", "same");
         env.user().applySpec();
       }
       case DELETE_PDB -> env.user().delete("PodDisruptionBudget", "demo-pdb");
       case DELETE_CONFIG -> env.user().delete("ConfigMap", "demo-0-config");
       case UNLABEL_STATEFULSET -> editMetadata(any(sets()).key(), "labels");
       case CHANGE_REPLICATION_AND_SIZE -> {
-        sheet()
-            .replicationFactor(sheet().replicationFactor() == 2 ? 3 : 2)
+        specBuilder()
+            .replicationFactor(specBuilder().replicationFactor() == 2 ? 3 : 2)
             .size(2 + random.nextInt(4));
         env.user().applySpec();
       }
       case ALL_AT_ONCE -> {
-        sheet()
+        specBuilder()
             .replicationFactor(2 + random.nextInt(2))
             .size(2 + random.nextInt(4))
             .racks(random.nextInt(4))
@@ -127,7 +127,7 @@ final class ManualInterventions {
     }
   }
 
-  private SpecBuilder sheet() {
+  private SpecBuilder specBuilder() {
     return env.user().spec();
   }
 

@@ -91,7 +91,7 @@ class ReadinessDelayTest {
       seen.started = seen.started || answer(env, pod, "build").isPresent();
       boolean serves =
           answer(env, pod, "partition-generation")
-              .filter(told -> !told.startsWith("-"))
+              .filter(reported -> !reported.startsWith("-"))
               .isPresent();
       seen.ready = seen.started && serves ? Optional.of(now) : Optional.empty();
     }
@@ -107,7 +107,9 @@ class ReadinessDelayTest {
 
   private static Optional<String> answer(
       SimulationEnvironment env, StoredObject pod, String command) {
-    return env.aerospike().info(pod.key(), command).filter(told -> !told.startsWith("ERROR"));
+    return env.aerospike()
+        .info(pod.key(), command)
+        .filter(reported -> !reported.startsWith("ERROR"));
   }
 
   private static Duration period(SimulationEnvironment env, String probe) {

@@ -122,8 +122,8 @@ final class SafetyBugs {
                 name,
                 new ObservedNamespace(
                     new Reading.Known<>(size),
-                    one.wantedReplicationFactor(),
-                    one.wantedReplicationFactor(),
+                    one.configuredReplicationFactor(),
+                    one.configuredReplicationFactor(),
                     one.objects(),
                     one.masterObjects(),
                     one.storage(),

@@ -55,7 +55,7 @@ class VolumeInitScenarioTest {
               storage-engine: {type: device, file: /opt/aerospike/data/test.dat, filesize: 2147483648}
       """;
 
-  private static final InitialSpec INITIAL_SPEC = scene();
+  private static final InitialSpec INITIAL_SPEC = initialSpec();
 
   /** Creates a cluster and then deletes one pod. */
   private static final class Run implements StoreChange.Listener {
@@ -189,7 +189,7 @@ class VolumeInitScenarioTest {
     }
   }
 
-  private static InitialSpec scene() {
+  private static InitialSpec initialSpec() {
     try {
       JsonObject cluster = YamlCodec.read("emptied", CLUSTER).getFirst().object();
       return new InitialSpec("emptied", cluster, List.of());

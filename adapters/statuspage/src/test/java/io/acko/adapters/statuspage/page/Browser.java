@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * it.
  */
 final class Browser implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static final List<String> QUIET =
       List.of(
@@ -73,7 +73,7 @@ final class Browser implements AutoCloseable {
     if (System.getProperty("user.name").equals("root")) {
       arguments.add("--no-sandbox");
     }
-    JsonObject wanted =
+    JsonObject desired =
         JsonObject.build()
             .put(
                 "goog:chromeOptions",
@@ -82,9 +82,9 @@ final class Browser implements AutoCloseable {
             .build();
     JsonObject capabilities =
         JsonObject.build()
-            .put("capabilities", JsonObject.build().put("alwaysMatch", wanted).build())
+            .put("capabilities", JsonObject.build().put("alwaysMatch", desired).build())
             .build();
-    long until = System.nanoTime() + PATIENCE.toNanos();
+    long until = System.nanoTime() + TIMEOUT.toNanos();
     while (session.isEmpty()) {
       try {
         session =
@@ -162,7 +162,7 @@ final class Browser implements AutoCloseable {
   private JsonValue send(String path, JsonObject body) throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(base + path))
-            .timeout(PATIENCE)
+            .timeout(TIMEOUT)
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofString(PrettyJson.write(body)))
             .build();

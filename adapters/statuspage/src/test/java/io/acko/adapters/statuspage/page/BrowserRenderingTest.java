@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks the HTML pages in a real browser. {@code -Dpictures=DIRECTORY} saves screenshots. */
 @Tag("integration")
 class BrowserRenderingTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** A script that lists the texts whose contrast is below the WCAG minimum. */
   private static final String LOW_CONTRAST =
@@ -151,7 +151,7 @@ class BrowserRenderingTest {
     shown = board.replace("action required", "updated content");
 
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> browser.run("return document.body.innerText").contains("updated content"));
     assertThat(browser.run("return document.querySelectorAll('details[open]').length"))
         .isEqualTo("1");
@@ -167,7 +167,7 @@ class BrowserRenderingTest {
     endpoint.close();
 
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
                 browser

@@ -41,25 +41,25 @@ final class SimulatedClusters {
 
   /** Creates one cluster in each state that the page distinguishes. */
   static SimulatedClusters inEveryState() {
-    SimulatedClusters played = new SimulatedClusters();
-    played.create("shop", "carts", "memory-3.yaml");
-    played.create("shop", "prices", "memory-3.yaml");
-    played.create("shop", "sessions", "memory-8.yaml");
-    played.create("search", "racks", "racks-4.yaml");
-    played.create("search", "terms", "memory-3.yaml");
-    played.run(Duration.ofMinutes(30));
-    played.edit(
+    SimulatedClusters executed = new SimulatedClusters();
+    executed.create("shop", "carts", "memory-3.yaml");
+    executed.create("shop", "prices", "memory-3.yaml");
+    executed.create("shop", "sessions", "memory-8.yaml");
+    executed.create("search", "racks", "racks-4.yaml");
+    executed.create("search", "terms", "memory-3.yaml");
+    executed.run(Duration.ofMinutes(30));
+    executed.edit(
         "shop",
         "prices",
         spec ->
             spec.with(
                 "aerospikeConfig", spec.map("aerospikeConfig").with("xdr", JsonObject.EMPTY)));
-    played.edit("search", "terms", spec -> spec.with("paused", JsonValue.of(true)));
-    played.run(Duration.ofMinutes(12));
-    played.edit("shop", "sessions", spec -> spec.with("image", JsonValue.of(OTHER_IMAGE)));
-    played.edit("search", "racks", spec -> spec.with("image", JsonValue.of(OTHER_IMAGE)));
-    played.run(Duration.ofSeconds(95));
-    return played;
+    executed.edit("search", "terms", spec -> spec.with("paused", JsonValue.of(true)));
+    executed.run(Duration.ofMinutes(12));
+    executed.edit("shop", "sessions", spec -> spec.with("image", JsonValue.of(OTHER_IMAGE)));
+    executed.edit("search", "racks", spec -> spec.with("image", JsonValue.of(OTHER_IMAGE)));
+    executed.run(Duration.ofSeconds(95));
+    return executed;
   }
 
   void create(String namespace, String name, String sample) {

@@ -7,11 +7,11 @@ import java.time.Duration;
 public final class ModelInfoResponder implements InfoResponder {
 
   private final SharedClusterModel fabric;
-  private final InfoHandler desk;
+  private final InfoHandler handler;
 
   public ModelInfoResponder(AerospikeNodeHandle membership, ConnectionCounters traffic) {
     this.fabric = membership.fabric();
-    this.desk = fabric.desk(membership, traffic);
+    this.handler = fabric.handler(membership, traffic);
   }
 
   @Override
@@ -21,6 +21,6 @@ public final class ModelInfoResponder implements InfoResponder {
 
   @Override
   public String answerLate(String command, Duration waited) {
-    return fabric.answer(desk, command, waited);
+    return fabric.answer(handler, command, waited);
   }
 }

@@ -60,11 +60,11 @@ public final class SharedClusterModel {
     return use.apply(mesh);
   }
 
-  synchronized String answer(InfoHandler desk, String command, Duration waited) {
-    return desk.answerLate(command, now(), waited);
+  synchronized String answer(InfoHandler handler, String command, Duration waited) {
+    return handler.answerLate(command, now(), waited);
   }
 
-  synchronized InfoHandler desk(AerospikeNodeHandle membership, ConnectionCounters traffic) {
+  synchronized InfoHandler handler(AerospikeNodeHandle membership, ConnectionCounters traffic) {
     return new InfoHandler(mesh, membership.process(), traffic);
   }
 

@@ -73,7 +73,7 @@ final class InProcessClient
             CompletableFuture.failedFuture(new IOException(message));
       };
     }
-    return way.desk()
+    return way.handler()
         .answer(asked)
         .<CompletableFuture<HttpResponse<AsyncBody>>>map(
             response ->

@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 
 /** Queues the client's tasks and runs them on the simulation thread. */
 public final class QueuedExecutor implements Executor {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final LinkedBlockingDeque<Runnable> tasks = new LinkedBlockingDeque<>();
 
@@ -26,7 +26,7 @@ public final class QueuedExecutor implements Executor {
 
   /** Runs tasks, including those submitted by the client's timers, until the condition is true. */
   public void runUntil(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     run();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > deadline) {

@@ -18,14 +18,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class SimulatedHttp implements HttpClient.Factory {
   private static final int RECONNECT_MILLIS = 1;
 
-  private final ApiRequestHandler desk;
+  private final ApiRequestHandler handler;
   private final WatchStreams streams;
   private final QueuedExecutor strand;
   private TransportFaults setFaults = TransportFaults.NONE;
   private final Set<List<String>> owed = new HashSet<>();
 
-  public SimulatedHttp(ApiRequestHandler desk, WatchStreams streams, QueuedExecutor strand) {
-    this.desk = desk;
+  public SimulatedHttp(ApiRequestHandler handler, WatchStreams streams, QueuedExecutor strand) {
+    this.handler = handler;
     this.streams = streams;
     this.strand = strand;
   }
@@ -55,8 +55,8 @@ public final class SimulatedHttp implements HttpClient.Factory {
     strand.runUntil(owed::isEmpty);
   }
 
-  ApiRequestHandler desk() {
-    return desk;
+  ApiRequestHandler handler() {
+    return handler;
   }
 
   WatchStreams streams() {

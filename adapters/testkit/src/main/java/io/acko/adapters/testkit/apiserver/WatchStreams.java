@@ -55,7 +55,7 @@ public final class WatchStreams implements StoreChange.Listener {
     long from = request.parameter("resourceVersion").map(Long::parseLong).orElse(0L);
     if (from == 0) {
       // A watch without a version starts with the existing objects.
-      store.list(target.resource().kind()).forEach(one -> stream.tell("ADDED", printed.of(one)));
+      store.list(target.resource().kind()).forEach(one -> stream.report("ADDED", printed.of(one)));
     } else if (from < forgotten) {
       stream.gone(from);
       return stream;
@@ -142,15 +142,15 @@ public final class WatchStreams implements StoreChange.Listener {
       boolean now = selector.matches(after);
       if (change.kind() == StoreChange.Kind.DELETED || (before && !now)) {
         if (before || now) {
-          tell("DELETED", after);
+          report("DELETED", after);
         }
       } else if (now) {
         boolean fresh = change.kind() == StoreChange.Kind.ADDED || !before;
-        tell(fresh ? "ADDED" : "MODIFIED", after);
+        report(fresh ? "ADDED" : "MODIFIED", after);
       }
     }
 
-    void tell(String type, JsonObject object) {
+    void report(String type, JsonObject object) {
       deliver(event(type, object));
     }
 
@@ -161,7 +161,7 @@ public final class WatchStreams implements StoreChange.Listener {
             if (!over) {
               JsonObject metadata =
                   JsonObject.EMPTY.with("resourceVersion", JsonValue.of("" + store.version()));
-              tell(
+              report(
                   "BOOKMARK",
                   JsonObject.build()
                       .put("apiVersion", target.resource().apiVersion())

@@ -17,7 +17,7 @@ public final class Benchmark {
   /** The median is reported, because the API server is cold on the first start. */
   private static final int STARTS = 3;
 
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /** The disruption state can still be written after the phase is Completed. */
   private static final Duration SETTLING = Duration.ofSeconds(10);
@@ -82,12 +82,12 @@ public final class Benchmark {
   private BenchmarkResults.Start start(BenchmarkEnvironment ground, String cluster) {
     ground.apply(Specs.memory(cluster, 1, "a"));
     try (MeasuredOperator operator = operator(ground)) {
-      BenchmarkEnvironment.await("the first status", PATIENCE, () -> ground.isReported(cluster));
+      BenchmarkEnvironment.await("the first status", TIMEOUT, () -> ground.isReported(cluster));
       Duration start = operator.age();
       progress.accept("the operator started in " + start.toMillis() + " ms");
       // If a second reconcile has already run, only the time to the first status is reliable.
       ResourceUsage first = operator.cost();
-      ground.removeAll(PATIENCE);
+      ground.removeAll(TIMEOUT);
       return new BenchmarkResults.Start(
           first.reconciles() == 1 ? start.minus(first.reconcileTime()) : start, start);
     }
@@ -115,7 +115,7 @@ public final class Benchmark {
     ResourceUsage before = operator.cost();
     long began = System.nanoTime();
     specs.forEach(ground::apply);
-    ground.awaitComplete(specs.size(), PATIENCE);
+    ground.awaitComplete(specs.size(), TIMEOUT);
     Duration took = Duration.ofNanos(System.nanoTime() - began);
     rest(SETTLING);
     return told(new OperationMeasurement(name, took, operator.cost().since(before)));
@@ -152,9 +152,9 @@ public final class Benchmark {
 
   /** Also waits for the per-cluster metrics to be removed, since they count the reconciles. */
   private static void clear(BenchmarkEnvironment ground, MeasuredOperator operator) {
-    ground.removeAll(PATIENCE);
+    ground.removeAll(TIMEOUT);
     BenchmarkEnvironment.await(
-        "removal of the cluster metrics", PATIENCE, () -> operator.cost().reconciles() == 0);
+        "removal of the cluster metrics", TIMEOUT, () -> operator.cost().reconciles() == 0);
   }
 
   private static void rest(Duration time) {

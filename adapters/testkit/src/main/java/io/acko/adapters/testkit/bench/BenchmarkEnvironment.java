@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
 
 /** A temporary namespace with simulated Kubernetes and Aerospike nodes on a real API server. */
 public final class BenchmarkEnvironment implements AutoCloseable {
-  private static final String PLAYED = "sim-";
+  private static final String SIMULATED = "sim-";
   private static final long BETWEEN_LOOKS_MILLIS = 20;
   private static final int NODES = 4;
   private static final Duration SERVED_WITHIN = Duration.ofSeconds(30);
@@ -91,7 +91,7 @@ public final class BenchmarkEnvironment implements AutoCloseable {
     List<String> real =
         client.nodes().list().getItems().stream()
             .map(node -> node.getMetadata().getName())
-            .filter(name -> !name.startsWith(PLAYED))
+            .filter(name -> !name.startsWith(SIMULATED))
             .sorted()
             .toList();
     if (!real.isEmpty()) {

@@ -16,7 +16,7 @@ import java.util.Set;
 public record ResourceUsage(
     long writes, long reads, long reconciles, Duration reconcileTime, Duration cpuTime) {
   private static final String REQUESTS = "acko_api_requests_total";
-  private static final String PASSES = "acko_reconcile_duration_seconds";
+  private static final String RECONCILES = "acko_reconcile_duration_seconds";
   private static final Set<String> READS = Set.of("get", "list");
   private static final Set<String> NEITHER = Set.of("watch", "dry-run");
   private static final double NANOS = 1e9;
@@ -25,8 +25,8 @@ public record ResourceUsage(
     return new ResourceUsage(
         (long) scrape.sum(REQUESTS, ResourceUsage::isWrite),
         (long) scrape.sum(REQUESTS, labels -> !isLease(labels) && READS.contains(verb(labels))),
-        (long) scrape.sum(PASSES + "_count"),
-        Duration.ofNanos((long) (scrape.sum(PASSES + "_sum") * NANOS)),
+        (long) scrape.sum(RECONCILES + "_count"),
+        Duration.ofNanos((long) (scrape.sum(RECONCILES + "_sum") * NANOS)),
         processor);
   }
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends requests to an API server with a short timeout and no retries. */
 final class ApiProbe implements AutoCloseable {
-  private static final int PATIENCE_MILLIS = 5_000;
+  private static final int TIMEOUT_MILLIS = 5_000;
 
   private final Path kubeconfig;
   private @Nullable KubernetesClient client;
@@ -39,8 +39,8 @@ final class ApiProbe implements AutoCloseable {
     if (client == null) {
       Config config =
           new ConfigBuilder(Config.fromKubeconfig(kubeconfig.toFile()))
-              .withRequestTimeout(PATIENCE_MILLIS)
-              .withConnectionTimeout(PATIENCE_MILLIS)
+              .withRequestTimeout(TIMEOUT_MILLIS)
+              .withConnectionTimeout(TIMEOUT_MILLIS)
               .withRequestRetryBackoffLimit(0)
               .build();
       client = new KubernetesClientBuilder().withConfig(config).build();

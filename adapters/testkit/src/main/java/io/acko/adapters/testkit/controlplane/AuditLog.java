@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
  * are included.
  */
 public final class AuditLog {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final String PROBE = "/version?audit-probe=";
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -65,11 +65,11 @@ public final class AuditLog {
     } catch (RuntimeException unreachable) {
       return; // The API server is stopped, so the log is complete.
     }
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (!content.from(from).contains(probe)) {
       if (System.nanoTime() > deadline) {
         throw new IllegalStateException(
-            "The marker request is not in the audit log after " + PATIENCE);
+            "The marker request is not in the audit log after " + TIMEOUT);
       }
       Pause.of(Duration.ofMillis(10));
     }

@@ -83,8 +83,8 @@ final class ChildProcess {
   /** Suspends the process and waits until the signal has reached all its threads. */
   void pause() {
     signal("STOP");
-    long patience = System.nanoTime() + GRACE.toNanos();
-    while (anyThreadRuns() && System.nanoTime() < patience) {
+    long timeout = System.nanoTime() + GRACE.toNanos();
+    while (anyThreadRuns() && System.nanoTime() < timeout) {
       Thread.onSpinWait();
     }
   }

@@ -16,7 +16,7 @@ import org.testcontainers.utility.DockerImageName;
 /** K3s in a container. Stopping the API server stops the whole container. */
 final class K3sControlPlane implements ControlPlane {
   private static final int API_PORT = K3sContainer.KUBE_SECURE_PORT;
-  private static final Duration RESTART_PATIENCE = Duration.ofMinutes(2);
+  private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(2);
   private static final String POLICY = "/etc/acko/audit-policy.yaml";
   private static final String LOG = "/tmp/acko-audit.log";
 
@@ -84,7 +84,7 @@ final class K3sControlPlane implements ControlPlane {
     if (!container.isRunning()) {
       docker().startContainerCmd(container.getContainerId()).exec();
     }
-    long deadline = System.nanoTime() + RESTART_PATIENCE.toNanos();
+    long deadline = System.nanoTime() + RESTART_TIMEOUT.toNanos();
     while (!probe.isThere("/readyz")) {
       if (System.nanoTime() > deadline) {
         throw new IllegalStateException(description() + " did not become ready after the restart");

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 
 /** The running processes of a control plane, by name. */
 final class Processes {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration STEP = Duration.ofMillis(50);
 
   private final Path folder;
@@ -50,7 +50,7 @@ final class Processes {
 
   /** Waits for a condition, and fails early if a process exits. */
   void await(String name, String what, BooleanSupplier condition) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (!condition.getAsBoolean()) {
       checkAll();
       if (System.nanoTime() > deadline) {

@@ -15,13 +15,13 @@ public final class ScratchNamespace implements AutoCloseable {
 
   /** Creates the namespace. The caller remains responsible for closing the client. */
   public static ScratchNamespace create(KubernetesClient client, String prefix) {
-    var wanted =
+    var desired =
         new NamespaceBuilder()
             .withNewMetadata()
             .withGenerateName(prefix + "-")
             .endMetadata()
             .build();
-    return new ScratchNamespace(client, client.resource(wanted).create().getMetadata().getName());
+    return new ScratchNamespace(client, client.resource(desired).create().getMetadata().getName());
   }
 
   public String name() {

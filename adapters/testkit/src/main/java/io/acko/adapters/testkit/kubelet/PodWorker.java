@@ -26,7 +26,7 @@ final class PodWorker implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(PodWorker.class);
   private static final Duration TICK = Duration.ofMillis(100);
   private static final Duration PAUSE_AFTER_ERROR = Duration.ofMillis(500);
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final KubeletContext world;
   private final PodLifecycle life;
@@ -77,7 +77,7 @@ final class PodWorker implements Runnable {
   /** Waits, with a timeout, until the port is released. */
   void awaitEnd() {
     try {
-      if (!ended.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!ended.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         LOG.warn("{} is still running", pod.getMetadata().getName());
       }
     } catch (InterruptedException _) {
@@ -168,7 +168,7 @@ final class PodWorker implements Runnable {
   private Duration grace(Pod now) {
     Duration longest = world.settings().timing().longestGrace();
     Long asked = now.getMetadata().getDeletionGracePeriodSeconds();
-    Duration wanted = asked == null ? longest : Duration.ofSeconds(asked);
-    return wanted.compareTo(longest) < 0 ? wanted : longest;
+    Duration desired = asked == null ? longest : Duration.ofSeconds(asked);
+    return desired.compareTo(longest) < 0 ? desired : longest;
   }
 }

@@ -28,9 +28,9 @@ record ServerProcess(SimulatedServer server, AerospikeNodeHandle membership) {
     }
   }
 
-  void behave(ServerBehaviour wanted) throws IOException {
-    if (!wanted.equals(server.behaviour())) {
-      server.behave(wanted);
+  void behave(ServerBehaviour desired) throws IOException {
+    if (!desired.equals(server.behaviour())) {
+      server.behave(desired);
     }
   }
 

@@ -83,10 +83,10 @@ final class VolumeProvisioner implements AutoCloseable {
       return;
     }
     try {
-      String wanted = claim.getSpec().getStorageClassName();
-      if (wanted == null
-          || wanted.isEmpty()
-          || client.storage().v1().storageClasses().withName(wanted).get() != null) {
+      String desired = claim.getSpec().getStorageClassName();
+      if (desired == null
+          || desired.isEmpty()
+          || client.storage().v1().storageClasses().withName(desired).get() != null) {
         client.resource(volume(claim)).patch(FieldOwner.apply());
       }
     } catch (KubernetesClientException e) {

@@ -27,7 +27,7 @@ class SharedClusterModelTest {
     return fabric.join(new ServerLaunchSettings(id, "8.1.2.0", address, mesh, conf));
   }
 
-  private void pass(long millis) {
+  private void reconcileRun(long millis) {
     now = now.plusMillis(millis);
   }
 
@@ -56,7 +56,7 @@ class SharedClusterModelTest {
   @Test
   void membersShareKeyAndHighestIdIsPrincipal() {
     List<AerospikeNodeHandle> three = List.of(join("A1"), join("A3"), join("A2"));
-    pass(3_200);
+    reconcileRun(3_200);
     String key = ask(three.getFirst(), "cluster-stable:size=3");
     assertThat(key).matches("[1-9A-F][0-9A-F]{1,11}");
     assertThat(three)
@@ -74,12 +74,12 @@ class SharedClusterModelTest {
   void nodeLossChangesKeyAfterDelay() {
     AerospikeNodeHandle one = join("A1");
     AerospikeNodeHandle two = join("A2");
-    pass(4_000);
+    reconcileRun(4_000);
     String before = ask(one, "cluster-stable:size=2");
     two.close();
-    pass(1_300);
+    reconcileRun(1_300);
     assertThat(ask(one, "cluster-stable:size=2")).isEqualTo(before);
-    pass(2_700);
+    reconcileRun(2_700);
     assertThat(size(one)).isEqualTo("1");
     assertThat(ask(one, "cluster-stable:size=1")).isNotEqualTo(before).doesNotContain("ERROR");
   }
@@ -88,20 +88,20 @@ class SharedClusterModelTest {
   void migrationCountersAreBrieflyZeroAfterClusterChange() {
     AerospikeNodeHandle one = join("A1");
     join("A2");
-    pass(4_000);
+    reconcileRun(4_000);
     join("A3");
     boolean gap = false;
     for (int i = 0; i < 2_500 && !gap; i++) {
-      pass(1);
+      reconcileRun(1);
       gap = size(one).equals("3");
     }
     assertThat(ask(one, "statistics"))
         .contains("migrate_allowed=false", "migrate_partitions_remaining=0");
-    pass(150);
+    reconcileRun(150);
     assertThat(ask(one, "statistics")).doesNotContain("migrate_partitions_remaining=0");
     assertThat(ask(one, "cluster-stable:size=3")).isEqualTo("ERROR:7:unstable cluster");
     String key = ask(one, "cluster-stable:size=3;ignore-migrations=true");
-    pass(5_000);
+    reconcileRun(5_000);
     assertThat(ask(one, "cluster-stable:size=3")).isEqualTo(key);
   }
 
@@ -110,12 +110,12 @@ class SharedClusterModelTest {
     AerospikeNodeHandle one = join("A1");
     AerospikeNodeHandle two = join("A2");
     AerospikeNodeHandle three = join("A3");
-    pass(3_000);
+    reconcileRun(3_000);
     assertThat(ask(one, "peers-clear-std"))
         .isEqualTo("4,3000,[[A2,,[127.0.0.2]],[A3,,[127.0.0.3]]]");
     assertThat(ask(two, "peers-clear-std:generation=4")).isEqualTo("4,3000,[]");
     three.close();
-    pass(4_000);
+    reconcileRun(4_000);
     assertThat(ask(one, "peers-clear-std")).isEqualTo("5,3000,[[A2,,[127.0.0.2]]]");
     assertThat(ask(one, "peers-clear-std:generation=4")).isEqualTo("5,3000,[[A3,,]]");
     assertThat(ask(one, "alumni-clear-std")).contains("[A3,,]");
@@ -128,7 +128,7 @@ class SharedClusterModelTest {
     AerospikeNodeHandle one = join("A1");
     AerospikeNodeHandle otherName = join("A2", "one", "other");
     AerospikeNodeHandle otherMesh = join("A3", "two", "lab");
-    pass(9_000);
+    reconcileRun(9_000);
     assertThat(List.of(one, otherName, otherMesh))
         .allSatisfy(member -> assertThat(size(member)).isEqualTo("1"));
     assertThat(fabric.members("one", "lab")).containsExactly("A1");
@@ -140,27 +140,27 @@ class SharedClusterModelTest {
     for (int i = 1; i <= 8; i++) {
       nine.add(join("A" + i));
     }
-    pass(1_000);
+    reconcileRun(1_000);
     nine.add(join("A9"));
-    pass(3_000);
+    reconcileRun(3_000);
     assertThat(size(nine.getFirst())).isEqualTo("8");
     assertThat(isMember(nine.getLast())).isFalse();
     assertThat(ask(nine.getLast(), "status")).isEqualTo("ok");
     nine.getFirst().close();
-    pass(4_000);
+    reconcileRun(4_000);
     assertThat(isMember(nine.getLast())).isTrue();
   }
 
   @Test
   void duplicateNodeIdOrphansBothNodes() {
     AerospikeNodeHandle one = join("A1");
-    pass(3_000);
+    reconcileRun(3_000);
     AerospikeNodeHandle same = join("A1");
-    pass(2_000);
+    reconcileRun(2_000);
     assertThat(isMember(one)).isFalse();
     assertThat(ask(one, "statistics")).contains("cluster_duplicate_nodes=A1");
     same.close();
-    pass(5_000);
+    reconcileRun(5_000);
     assertThat(isMember(one)).isTrue();
   }
 
@@ -168,7 +168,7 @@ class SharedClusterModelTest {
   void nodeStoppedBeforeDiscoveryNeverJoins() {
     AerospikeNodeHandle one = join("A1");
     join("A2").close();
-    pass(6_000);
+    reconcileRun(6_000);
     assertThat(ask(one, "get-sl")).isEqualTo("A1");
   }
 

@@ -91,7 +91,7 @@ record Script(List<String> lines) {
   }
 
   /** Runs the script and returns each response with its command. */
-  List<String> playOn(ClusterDriver body) {
+  List<String> runOn(ClusterDriver body) {
     List<String> answers = new ArrayList<>();
     for (String line : lines) {
       List<String> words = List.of(line.split(" "));

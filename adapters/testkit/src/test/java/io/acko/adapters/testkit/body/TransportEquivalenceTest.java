@@ -17,13 +17,13 @@ class TransportEquivalenceTest {
 
   private static List<String> virtual(Script script) {
     try (ClusterDriver body = new VirtualClusterDriver(SEED)) {
-      return script.playOn(body);
+      return script.runOn(body);
     }
   }
 
   private static List<String> overTcp(Script script) {
     try (ClusterDriver body = new TcpClusterDriver(SEED)) {
-      return script.playOn(body);
+      return script.runOn(body);
     }
   }
 

@@ -177,7 +177,7 @@ class RequestTest {
   @Test
   void closesPlaintextConnection() throws IOException {
     try (Socket socket = new Socket("127.0.0.1", RIG.port())) {
-      socket.setSoTimeout(Math.toIntExact(WebhookFixture.PATIENCE.toMillis()));
+      socket.setSoTimeout(Math.toIntExact(WebhookFixture.TIMEOUT.toMillis()));
       socket
           .getOutputStream()
           .write("GET / HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII));

@@ -38,7 +38,7 @@ final class WebhookFixture implements AutoCloseable {
   static final String CLUSTERS = "/validate-acko-io-v1alpha1-aerospikecluster";
   static final String CLUSTER_DEFAULTS = "/mutate-acko-io-v1alpha1-aerospikecluster";
   static final String TEMPLATES = "/validate-acko-io-v1alpha1-aerospikeclustertemplate";
-  static final Duration PATIENCE = Duration.ofSeconds(30);
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   final SimulatedWebhookCertificateStore registry = new SimulatedWebhookCertificateStore();
   final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
@@ -126,21 +126,21 @@ final class WebhookFixture implements AutoCloseable {
     return HttpClient.newBuilder()
         .sslContext(trusting())
         .version(HttpClient.Version.HTTP_1_1)
-        .connectTimeout(PATIENCE)
+        .connectTimeout(TIMEOUT)
         .build();
   }
 
   /** Opens a TLS connection and completes the handshake. */
   SSLSocket connect() throws IOException {
     SSLSocket socket = (SSLSocket) trusting().getSocketFactory().createSocket("127.0.0.1", port());
-    socket.setSoTimeout(Math.toIntExact(PATIENCE.toMillis()));
+    socket.setSoTimeout(Math.toIntExact(TIMEOUT.toMillis()));
     socket.startHandshake();
     return socket;
   }
 
   HttpRequest.Builder request(String path) {
     return HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + port() + path))
-        .timeout(PATIENCE);
+        .timeout(TIMEOUT);
   }
 
   HttpResponse<String> post(HttpClient client, String path, byte[] body) {

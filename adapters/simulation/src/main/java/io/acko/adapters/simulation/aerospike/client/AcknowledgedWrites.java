@@ -63,16 +63,17 @@ public final class AcknowledgedWrites {
 
   /** Reads back every acknowledged key, in key order. */
   public List<AuditResult> audit(Function<String, Read> reading) {
-    List<AuditResult> verdicts = new ArrayList<>();
+    List<AuditResult> results = new ArrayList<>();
     accounts.forEach(
         (key, account) ->
             account
                 .acknowledged()
-                .ifPresent(value -> verdicts.add(judge(key, value, account, reading.apply(key)))));
-    return verdicts;
+                .ifPresent(
+                    value -> results.add(evaluate(key, value, account, reading.apply(key)))));
+    return results;
   }
 
-  private static AuditResult judge(String key, String acknowledged, Account account, Read read) {
+  private static AuditResult evaluate(String key, String acknowledged, Account account, Read read) {
     return switch (read) {
       case Read.Found(var value, _) -> found(key, acknowledged, account, Optional.of(value));
       case Read.NotFound _ -> found(key, acknowledged, account, Optional.empty());

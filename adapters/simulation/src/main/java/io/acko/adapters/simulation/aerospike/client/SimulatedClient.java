@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 /** A database client that uses any available node and tracks its acknowledged writes. */
 public final class SimulatedClient {
-  private final AcknowledgedWrites ledger = new AcknowledgedWrites();
+  private final AcknowledgedWrites writeLog = new AcknowledgedWrites();
   private final Supplier<Optional<DataPath>> connection;
 
   /** Creates a client that obtains a connection for each request. */
@@ -26,7 +26,7 @@ public final class SimulatedClient {
             .get()
             .map(path -> path.write(key, value, now))
             .orElseGet(() -> new Write.Refused(Write.UNAVAILABLE));
-    ledger.wrote(key, value, outcome);
+    writeLog.wrote(key, value, outcome);
     return outcome;
   }
 
@@ -39,7 +39,7 @@ public final class SimulatedClient {
 
   /** Returns the number of keys with an acknowledged write. */
   public long acknowledged() {
-    return ledger.acknowledged();
+    return writeLog.acknowledged();
   }
 
   /** Reads back every acknowledged write. */
@@ -49,7 +49,7 @@ public final class SimulatedClient {
 
   /** Checks every acknowledged write with the given reader. */
   public List<AuditResult> audit(Function<String, Read> reading) {
-    return ledger.audit(reading);
+    return writeLog.audit(reading);
   }
 
   /** Returns the acknowledged writes that are lost. */

@@ -41,8 +41,8 @@ public final class ConfBlock {
   }
 
   /** Returns the child blocks of a kind. */
-  public List<ConfBlock> all(String wanted) {
-    return inner.stream().filter(block -> block.kind().equals(wanted)).toList();
+  public List<ConfBlock> all(String desired) {
+    return inner.stream().filter(block -> block.kind().equals(desired)).toList();
   }
 
   public List<ConfBlock> blocks() {
@@ -50,13 +50,13 @@ public final class ConfBlock {
   }
 
   /** Returns the last child block of a kind, or an empty block. */
-  public ConfBlock block(String wanted) {
-    List<ConfBlock> all = all(wanted);
-    return all.isEmpty() ? new ConfBlock(wanted, "") : all.getLast();
+  public ConfBlock block(String desired) {
+    List<ConfBlock> all = all(desired);
+    return all.isEmpty() ? new ConfBlock(desired, "") : all.getLast();
   }
 
-  public boolean has(String wanted) {
-    return !all(wanted).isEmpty();
+  public boolean has(String desired) {
+    return !all(desired).isEmpty();
   }
 
   /** Returns the last value of a parameter. */

@@ -50,20 +50,20 @@ public final class Migrator {
 
   /** Starts more migrations if the node has free threads. */
   public void resume(NodeId sender) {
-    Sender desk = desk(sender);
-    while (!stopped && !desk.ready.isEmpty()) {
-      Migration next = desk.ready.first();
-      if (desk.sending >= next.from().node().migrateThreads()) {
+    Sender handler = handler(sender);
+    while (!stopped && !handler.ready.isEmpty()) {
+      Migration next = handler.ready.first();
+      if (handler.sending >= next.from().node().migrateThreads()) {
         return;
       }
-      desk.ready.pollFirst();
-      desk.sending++;
+      handler.ready.pollFirst();
+      handler.sending++;
       next.from().counters().sendActive++;
       offer(next);
     }
   }
 
-  private Sender desk(NodeId node) {
+  private Sender handler(NodeId node) {
     return desks.computeIfAbsent(node, _ -> new Sender());
   }
 
@@ -86,7 +86,7 @@ public final class Migrator {
 
   private void lead(Migration migration) {
     migration.from().counters().sendLead++;
-    desk(migration.from().node().id()).ready.add(migration);
+    handler(migration.from().node().id()).ready.add(migration);
   }
 
   /** If the receiver is at its limit, the sender waits. */
@@ -94,7 +94,7 @@ public final class Migrator {
     if (stopped || !migration.from().node().isRunning() || !migration.to().node().isRunning()) {
       return;
     }
-    Sender receiver = desk(migration.to().node().id());
+    Sender receiver = handler(migration.to().node().id());
     if (receiver.receiving >= migration.to().node().migrateMaxIncoming()) {
       time.at(time.now() + AGAIN, () -> offer(migration));
       return;
@@ -105,7 +105,7 @@ public final class Migrator {
   }
 
   private long duration(Migration migration) {
-    Sender sender = desk(migration.from().node().id());
+    Sender sender = handler(migration.from().node().id());
     long sleep = migration.from().node().setting(migration.from().namespace(), "migrate-sleep");
     int records = migration.partition().copyOf(migration.from()).size();
     long micros = pace.micros(records, sleep) + sender.carriedMicros;
@@ -123,8 +123,8 @@ public final class Migrator {
     partition.copyOf(to).takeOver(partition.copyOf(from), to.node().latestWins(to.namespace()));
     from.counters().sent(partition.copyOf(from).size());
     to.counters().received(partition.copyOf(from).size());
-    desk(from.node().id()).sending--;
-    desk(to.node().id()).receiving--;
+    handler(from.node().id()).sending--;
+    handler(to.node().id()).receiving--;
     if (to == partition.finalMaster()) {
       received(partition, from);
     } else {

@@ -29,9 +29,9 @@ public final class NodeNamespace {
 
   /** Loads the data of a previous process. Its partition versions are no longer trusted. */
   public static NodeNamespace reloaded(MigrationNode holder, NodeNamespace left) {
-    NodeNamespace shelf = new NodeNamespace(holder, left.namespace, left.copies);
-    shelf.distrust();
-    return shelf;
+    NodeNamespace nodeNamespace = new NodeNamespace(holder, left.namespace, left.copies);
+    nodeNamespace.distrust();
+    return nodeNamespace;
   }
 
   public MigrationNode node() {

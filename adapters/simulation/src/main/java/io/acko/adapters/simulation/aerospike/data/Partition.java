@@ -69,27 +69,28 @@ final class Partition {
     witnesses = count;
   }
 
-  boolean isReplica(NodeNamespace shelf) {
-    return places().contains(shelf);
+  boolean isReplica(NodeNamespace nodeNamespace) {
+    return places().contains(nodeNamespace);
   }
 
   boolean isDone() {
     return awaited.isEmpty() && filling.isEmpty();
   }
 
-  PartitionReplica copyOf(NodeNamespace shelf) {
-    return shelf.copy(id);
+  PartitionReplica copyOf(NodeNamespace nodeNamespace) {
+    return nodeNamespace.copy(id);
   }
 
   /** Returns whether the client partition map lists this node for this replica index. */
-  boolean isShown(NodeNamespace shelf, int copy) {
-    if (shelf == working) {
-      return copy == 0 || places().get(copy) == shelf || isReceiving(places().get(copy));
+  boolean isShown(NodeNamespace nodeNamespace, int copy) {
+    if (nodeNamespace == working) {
+      return copy == 0 || places().get(copy) == nodeNamespace || isReceiving(places().get(copy));
     }
-    return copy > 0 && places().get(copy) == shelf && !isReceiving(shelf);
+    return copy > 0 && places().get(copy) == nodeNamespace && !isReceiving(nodeNamespace);
   }
 
-  boolean isReceiving(NodeNamespace shelf) {
-    return filling.contains(shelf) || (shelf == finalMaster() && !awaited.isEmpty());
+  boolean isReceiving(NodeNamespace nodeNamespace) {
+    return filling.contains(nodeNamespace)
+        || (nodeNamespace == finalMaster() && !awaited.isEmpty());
   }
 }

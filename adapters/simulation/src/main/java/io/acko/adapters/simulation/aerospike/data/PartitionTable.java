@@ -48,7 +48,9 @@ public final class PartitionTable {
 
   /** Returns a partition's final nodes, master first. */
   public List<NodeId> places(int partition) {
-    return partition(partition).places().stream().map(shelf -> shelf.node().id()).toList();
+    return partition(partition).places().stream()
+        .map(nodeNamespace -> nodeNamespace.node().id())
+        .toList();
   }
 
   /** Returns a partition's acting master. */
@@ -57,10 +59,10 @@ public final class PartitionTable {
   }
 
   /** Returns a node's ownership bitmap for one replica index, most significant bit first. */
-  public String bitmap(NodeNamespace shelf, int copy) {
+  public String bitmap(NodeNamespace nodeNamespace, int copy) {
     byte[] bits = new byte[(partitions.size() + 7) / 8];
     for (Partition partition : partitions) {
-      if (partition.isShown(shelf, copy)) {
+      if (partition.isShown(nodeNamespace, copy)) {
         bits[partition.id() / 8] |= (byte) (0x80 >>> (partition.id() % 8));
       }
     }

@@ -17,7 +17,9 @@ final class Rebalance {
   private Rebalance(Partition partition, long key) {
     this.partition = partition;
     this.key = key;
-    partition.sequence().forEach(shelf -> before.add(partition.copyOf(shelf).version()));
+    partition
+        .sequence()
+        .forEach(nodeNamespace -> before.add(partition.copyOf(nodeNamespace).version()));
   }
 
   static Partition of(Partition partition, long key) {
@@ -42,9 +44,9 @@ final class Rebalance {
     duplicates.forEach(n -> partition.duplicates().add(partition.sequence().get(n)));
     nameFamilies(working, duplicates);
     for (int n = 0; n < before.size(); n++) {
-      NodeNamespace shelf = partition.sequence().get(n);
-      if (shelf.node().isRunning()) {
-        partition.copyOf(shelf).version(advanced(n, working, duplicates));
+      NodeNamespace nodeNamespace = partition.sequence().get(n);
+      if (nodeNamespace.node().isRunning()) {
+        partition.copyOf(nodeNamespace).version(advanced(n, working, duplicates));
       }
     }
     expect(working, duplicates, immigrators);
@@ -52,21 +54,21 @@ final class Rebalance {
 
   private void takeFresh() {
     settle(partition, key);
-    partition.sequence().forEach(shelf -> shelf.counters().fresh++);
+    partition.sequence().forEach(nodeNamespace -> nodeNamespace.counters().fresh++);
   }
 
   /** Sets the final version on the replicas and drops the partition elsewhere. */
   static void settle(Partition partition, long key) {
     partition.working(partition.finalMaster());
-    for (NodeNamespace shelf : partition.sequence()) {
-      if (!shelf.node().isRunning()) {
+    for (NodeNamespace nodeNamespace : partition.sequence()) {
+      if (!nodeNamespace.node().isRunning()) {
         continue; // Its stored data belongs to the next process.
       }
-      if (partition.isReplica(shelf)) {
-        boolean master = shelf == partition.finalMaster();
-        partition.copyOf(shelf).version(new PartitionVersion(key, 0, master, false, false));
+      if (partition.isReplica(nodeNamespace)) {
+        boolean master = nodeNamespace == partition.finalMaster();
+        partition.copyOf(nodeNamespace).version(new PartitionVersion(key, 0, master, false, false));
       } else {
-        partition.copyOf(shelf).drop();
+        partition.copyOf(nodeNamespace).drop();
       }
     }
   }

@@ -99,13 +99,13 @@ final class ClusterStateCommands {
     if (namespace.filter(String::isEmpty).isPresent()) {
       return Command.complaint(namespace);
     }
-    if (namespace.filter(name -> server.shelf(name).isEmpty()).isPresent()) {
+    if (namespace.filter(name -> server.nodeNamespace(name).isEmpty()).isPresent()) {
       return Optional.of(Commands.UNKNOWN_NAMESPACE);
     }
     boolean moving =
         server.namespaces().stream()
-            .filter(shelf -> namespace.map(shelf.namespace()::equals).orElse(true))
-            .anyMatch(shelf -> shelf.counters().remaining() > 0);
+            .filter(nodeNamespace -> namespace.map(nodeNamespace.namespace()::equals).orElse(true))
+            .anyMatch(nodeNamespace -> nodeNamespace.counters().remaining() > 0);
     return moving || server.clusterView().isAbandoned() ? Optional.of(UNSTABLE) : Optional.empty();
   }
 
@@ -115,30 +115,36 @@ final class ClusterStateCommands {
       return "ERROR:4:bad max";
     }
     return server.namespaces().stream()
-        .map(shelf -> shelf.namespace() + ":0," + bitmaps(shelf, Integer.parseInt(max)))
+        .map(
+            nodeNamespace ->
+                nodeNamespace.namespace() + ":0," + bitmaps(nodeNamespace, Integer.parseInt(max)))
         .collect(Collectors.joining(";"));
   }
 
   private String maps(boolean all) {
     return server.namespaces().stream()
-        .map(shelf -> shelf.namespace() + ":" + (all ? bitmaps(shelf, 8) : map(shelf, 0)))
+        .map(
+            nodeNamespace ->
+                nodeNamespace.namespace()
+                    + ":"
+                    + (all ? bitmaps(nodeNamespace, 8) : map(nodeNamespace, 0)))
         .collect(Collectors.joining(";"));
   }
 
-  private static String bitmaps(NodeNamespace shelf, int max) {
-    PartitionTable territory = shelf.partitionTable();
+  private static String bitmaps(NodeNamespace nodeNamespace, int max) {
+    PartitionTable territory = nodeNamespace.partitionTable();
     int copies = territory == null ? 1 : territory.replicas();
     StringBuilder text = new StringBuilder().append(copies);
     for (int copy = 0; copy < Math.min(max, copies); copy++) {
-      text.append(',').append(map(shelf, copy));
+      text.append(',').append(map(nodeNamespace, copy));
     }
     return text.toString();
   }
 
-  private static String map(NodeNamespace shelf, int copy) {
-    PartitionTable territory = shelf.partitionTable();
+  private static String map(NodeNamespace nodeNamespace, int copy) {
+    PartitionTable territory = nodeNamespace.partitionTable();
     return territory == null
-        ? Base64.getEncoder().encodeToString(new byte[(shelf.partitions() + 7) / 8])
-        : territory.bitmap(shelf, copy);
+        ? Base64.getEncoder().encodeToString(new byte[(nodeNamespace.partitions() + 7) / 8])
+        : territory.bitmap(nodeNamespace, copy);
   }
 }

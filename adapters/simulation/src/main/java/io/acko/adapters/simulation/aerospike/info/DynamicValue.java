@@ -38,7 +38,7 @@ record DynamicValue(Server server, Parameter parameter, KeyValues list) {
 
   private boolean measures() {
     return server.namespaces().stream()
-        .map(shelf -> server.settings().namespace(shelf.namespace()).orElseThrow())
+        .map(nodeNamespace -> server.settings().namespace(nodeNamespace.namespace()).orElseThrow())
         .anyMatch(
             settings ->
                 List.of("batch-sub", "ops-sub", "read", "udf", "udf-sub", "write").stream()

@@ -60,6 +60,8 @@ final class IdentityCommands {
   }
 
   private int objects() {
-    return server.namespaces().stream().mapToInt(shelf -> shelf.objects().all()).sum();
+    return server.namespaces().stream()
+        .mapToInt(nodeNamespace -> nodeNamespace.objects().all())
+        .sum();
   }
 }

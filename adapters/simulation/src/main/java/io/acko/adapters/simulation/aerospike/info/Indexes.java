@@ -50,7 +50,7 @@ final class Indexes {
 
   private String list(Command command) {
     Optional<String> namespace = command.parameter("namespace");
-    if (namespace.filter(name -> server.shelf(name).isEmpty()).isPresent()) {
+    if (namespace.filter(name -> server.nodeNamespace(name).isEmpty()).isPresent()) {
       return Commands.UNKNOWN_NAMESPACE + ";" + Commands.UNKNOWN_NAMESPACE;
     }
     return indexes.values().stream()
@@ -75,7 +75,7 @@ final class Indexes {
     String namespace = command.parameter("namespace").orElse("");
     String name = command.parameter("indexname").orElse("");
     String set = command.parameter("set").orElse("");
-    if (server.shelf(namespace).isPresent()) {
+    if (server.nodeNamespace(namespace).isPresent()) {
       indexes.put(
           key(command), new Index(namespace, set, name, command.parameter("bin").orElse(""), type));
     }
@@ -98,7 +98,7 @@ final class Indexes {
   }
 
   private String old(Command command) {
-    if (server.shelf(command.word(0)).isEmpty()) {
+    if (server.nodeNamespace(command.word(0)).isEmpty()) {
       return "ns_type=unknown";
     }
     String key = command.word(0) + "/" + command.word(1);
@@ -124,7 +124,7 @@ final class Indexes {
 
   private String pressure() {
     return server.namespaces().stream()
-        .map(shelf -> shelf.namespace() + ":0:0")
+        .map(nodeNamespace -> nodeNamespace.namespace() + ":0:0")
         .collect(Collectors.joining(";"));
   }
 

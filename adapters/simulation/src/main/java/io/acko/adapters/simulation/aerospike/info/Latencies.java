@@ -58,14 +58,14 @@ final class Latencies {
 
   private List<String> names() {
     List<String> names = new ArrayList<>(List.of("batch-index"));
-    for (NodeNamespace shelf : server.namespaces()) {
-      KINDS.forEach(kind -> names.add(name(shelf, kind)));
+    for (NodeNamespace nodeNamespace : server.namespaces()) {
+      KINDS.forEach(kind -> names.add(name(nodeNamespace, kind)));
     }
     return names;
   }
 
-  private static String name(NodeNamespace shelf, String kind) {
-    return "{" + shelf.namespace() + "}-" + kind;
+  private static String name(NodeNamespace nodeNamespace, String kind) {
+    return "{" + nodeNamespace.namespace() + "}-" + kind;
   }
 
   /** Returns the histograms that have data, by name. */
@@ -76,12 +76,13 @@ final class Latencies {
             ? "usec"
             : "msec";
     TreeMap<String, String> known = new TreeMap<>();
-    for (NodeNamespace shelf : server.namespaces()) {
+    for (NodeNamespace nodeNamespace : server.namespaces()) {
       for (RequestRates.Kind kind : RequestRates.Kind.values()) {
-        if (shelf.workload().isKnown(kind, tick)) {
-          double rate = shelf.workload().lastWhole(kind, tick) * MILLIS / server.tickMillis();
+        if (nodeNamespace.workload().isKnown(kind, tick)) {
+          double rate =
+              nodeNamespace.workload().lastWhole(kind, tick) * MILLIS / server.tickMillis();
           known.put(
-              name(shelf, kind.name().toLowerCase(Locale.ROOT)),
+              name(nodeNamespace, kind.name().toLowerCase(Locale.ROOT)),
               unit + "," + String.format(Locale.ROOT, "%.1f", rate) + SHARES);
         }
       }

@@ -50,14 +50,14 @@ final class NamespaceReport {
   private static final int A_RECORD = 64;
 
   private final Server server;
-  private final NodeNamespace shelf;
+  private final NodeNamespace nodeNamespace;
   private final KeyValues settings;
   private final StatisticsTemplate template;
 
-  NamespaceReport(Server server, NodeNamespace shelf) {
+  NamespaceReport(Server server, NodeNamespace nodeNamespace) {
     this.server = server;
-    this.shelf = shelf;
-    this.settings = server.settings().namespace(shelf.namespace()).orElseThrow();
+    this.nodeNamespace = nodeNamespace;
+    this.settings = server.settings().namespace(nodeNamespace.namespace()).orElseThrow();
     this.template = new StatisticsTemplate(new StorageStatistics(settings).in(SAMPLE), LIVE);
   }
 
@@ -68,7 +68,7 @@ final class NamespaceReport {
     objects(live);
     migrations(live);
     String budgeted =
-        server.setting(shelf.namespace(), "indexes-memory-budget") > 0
+        server.setting(nodeNamespace.namespace(), "indexes-memory-budget") > 0
             ? ";indexes_memory_used_pct=0;"
             : ";";
     return template.with(live.values(), budgeted, settings.toString());
@@ -84,8 +84,8 @@ final class NamespaceReport {
 
   private void cluster(Live live, long now) {
     ClusterView standing = server.clusterView();
-    PartitionTable territory = shelf.partitionTable();
-    live.set("ns_cluster_size", standing.namespaceSize(shelf.namespace()))
+    PartitionTable territory = nodeNamespace.partitionTable();
+    live.set("ns_cluster_size", standing.namespaceSize(nodeNamespace.namespace()))
         .set("effective_replication_factor", territory == null ? 0 : territory.replicas())
         .set("unavailable_partitions", standing.isAbandoned() ? REAL_PARTITIONS : 0)
         .set("current_time", now / 1_000 - EPOCH)
@@ -94,8 +94,8 @@ final class NamespaceReport {
   }
 
   private void objects(Live live) {
-    NodeNamespace.Objects objects = shelf.objects();
-    StorageUsage room = StorageUsage.of(server, shelf);
+    NodeNamespace.Objects objects = nodeNamespace.objects();
+    StorageUsage room = StorageUsage.of(server, nodeNamespace);
     live.set("objects", objects.all())
         .set("master_objects", objects.master())
         .set("prole_objects", objects.replica())
@@ -110,7 +110,7 @@ final class NamespaceReport {
 
   private void migrations(Live live) {
     boolean told = server.clusterView().migrateAllowed();
-    MigrationCounters counters = shelf.counters();
+    MigrationCounters counters = nodeNamespace.counters();
     live.set("migrate_tx_partitions_active", told ? counters.sendActive() : 0)
         .set("migrate_rx_partitions_active", told ? counters.receiveActive() : 0)
         .set("migrate_tx_instances", told ? counters.sendActive() : 0)

@@ -16,13 +16,13 @@ record PartitionInfo(Server server) {
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder(HEADER);
-    for (NodeNamespace shelf : server.namespaces()) {
-      PartitionTable territory = shelf.partitionTable();
-      for (int i = 0; territory != null && i < shelf.partitions(); i++) {
+    for (NodeNamespace nodeNamespace : server.namespaces()) {
+      PartitionTable territory = nodeNamespace.partitionTable();
+      for (int i = 0; territory != null && i < nodeNamespace.partitions(); i++) {
         List<NodeId> places = territory.places(i);
         int replica = places.indexOf(server.id());
-        String version = shelf.version(i);
-        text.append(shelf.namespace()).append(':').append(i);
+        String version = nodeNamespace.version(i);
+        text.append(nodeNamespace.namespace()).append(':').append(i);
         text.append(':').append(state(replica, version));
         text.append(':').append(places.size()).append(':').append(Math.max(0, replica));
         text.append(':').append(Math.max(0, replica)).append(":0:");

@@ -71,9 +71,9 @@ final class PeerCommands {
         : list(peer -> peer.generation() > known, kind);
   }
 
-  private String list(Predicate<PeerLog.Peer> wanted, String kind) {
+  private String list(Predicate<PeerLog.Peer> desired, String kind) {
     return server.peers().all().stream()
-        .filter(wanted)
+        .filter(desired)
         .filter(peer -> kind.isEmpty() || !hosts(peer.server(), kind).isEmpty())
         .map(peer -> entry(peer, kind))
         .collect(
@@ -93,9 +93,9 @@ final class PeerCommands {
         .collect(Collectors.joining(",", "[" + other.id() + ",,[", "]]"));
   }
 
-  private String flat(Predicate<PeerLog.Peer> wanted, String kind) {
+  private String flat(Predicate<PeerLog.Peer> desired, String kind) {
     return server.peers().all().stream()
-        .filter(wanted)
+        .filter(desired)
         .flatMap(peer -> endpoints(peer.server(), kind).stream())
         .collect(Collectors.joining(";"));
   }

@@ -46,7 +46,7 @@ final class SetConfig {
     return Command.complaint(name)
         .orElseGet(
             () ->
-                name.flatMap(server::shelf).isEmpty()
+                name.flatMap(server::nodeNamespace).isEmpty()
                     ? Commands.UNKNOWN_NAMESPACE
                     : apply(command, "namespace"));
   }

@@ -30,34 +30,46 @@ final class Sets {
       return server.namespaces().stream().map(this::all).collect(Collectors.joining());
     }
     return server
-        .shelf(namespace)
-        .map(shelf -> command.path().size() > 1 ? one(shelf, command.word(1)) : all(shelf))
+        .nodeNamespace(namespace)
+        .map(
+            nodeNamespace ->
+                command.path().size() > 1
+                    ? one(nodeNamespace, command.word(1))
+                    : all(nodeNamespace))
         .orElse("ns_type=unknown");
   }
 
-  private String all(NodeNamespace shelf) {
-    SortedMap<String, Integer> records = shelf.sets();
-    return names(shelf, records).stream()
+  private String all(NodeNamespace nodeNamespace) {
+    SortedMap<String, Integer> records = nodeNamespace.sets();
+    return names(nodeNamespace, records).stream()
         .map(
             set ->
-                "ns=" + shelf.namespace() + ":set=" + set + ":" + told(shelf, set, records) + ";")
+                "ns="
+                    + nodeNamespace.namespace()
+                    + ":set="
+                    + set
+                    + ":"
+                    + told(nodeNamespace, set, records)
+                    + ";")
         .collect(Collectors.joining());
   }
 
   /** Returns a set's statistics without its name, or an empty string if it does not exist. */
-  private String one(NodeNamespace shelf, String set) {
-    SortedMap<String, Integer> records = shelf.sets();
-    return names(shelf, records).contains(set) ? told(shelf, set, records) + ";" : "";
+  private String one(NodeNamespace nodeNamespace, String set) {
+    SortedMap<String, Integer> records = nodeNamespace.sets();
+    return names(nodeNamespace, records).contains(set)
+        ? told(nodeNamespace, set, records) + ";"
+        : "";
   }
 
-  private TreeSet<String> names(NodeNamespace shelf, SortedMap<String, Integer> records) {
+  private TreeSet<String> names(NodeNamespace nodeNamespace, SortedMap<String, Integer> records) {
     TreeSet<String> names = new TreeSet<>(records.keySet());
-    names.addAll(server.settings().sets(shelf.namespace()).keySet());
+    names.addAll(server.settings().sets(nodeNamespace.namespace()).keySet());
     return names;
   }
 
-  private String told(NodeNamespace shelf, String set, SortedMap<String, Integer> records) {
-    String namespace = shelf.namespace();
+  private String told(NodeNamespace nodeNamespace, String set, SortedMap<String, Integer> records) {
+    String namespace = nodeNamespace.namespace();
     int objects = records.getOrDefault(set, 0);
     return String.join(
         ":",

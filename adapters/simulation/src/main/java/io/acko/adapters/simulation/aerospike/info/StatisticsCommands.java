@@ -94,7 +94,9 @@ final class StatisticsCommands {
   }
 
   private int objects() {
-    return server.namespaces().stream().mapToInt(shelf -> shelf.objects().all()).sum();
+    return server.namespaces().stream()
+        .mapToInt(nodeNamespace -> nodeNamespace.objects().all())
+        .sum();
   }
 
   private long sinceRebalance(ClusterView standing) {
@@ -104,7 +106,9 @@ final class StatisticsCommands {
   /** Reports 0 while migrations are not allowed, even if some are due. */
   private int remaining(ClusterView standing) {
     return standing.migrateAllowed()
-        ? server.namespaces().stream().mapToInt(shelf -> shelf.counters().remaining()).sum()
+        ? server.namespaces().stream()
+            .mapToInt(nodeNamespace -> nodeNamespace.counters().remaining())
+            .sum()
         : 0;
   }
 
@@ -115,11 +119,11 @@ final class StatisticsCommands {
   /** An unknown namespace has its own error format. */
   private String namespace(String name) {
     return server
-        .shelf(name)
+        .nodeNamespace(name)
         .map(
-            (NodeNamespace shelf) ->
+            (NodeNamespace nodeNamespace) ->
                 namespaces
-                    .computeIfAbsent(name, _ -> new NamespaceReport(server, shelf))
+                    .computeIfAbsent(name, _ -> new NamespaceReport(server, nodeNamespace))
                     .text(now()))
         .orElse("type=unknown");
   }

@@ -83,15 +83,17 @@ final class ClusterMembership {
     return shelves.stream().map(ClusterMembership::replicationFactor).distinct().count() > 1;
   }
 
-  private static long replicationFactor(NodeNamespace shelf) {
-    return shelf.node().setting(shelf.namespace(), "replication-factor");
+  private static long replicationFactor(NodeNamespace nodeNamespace) {
+    return nodeNamespace.node().setting(nodeNamespace.namespace(), "replication-factor");
   }
 
   private Map<String, List<NodeNamespace>> shelves() {
     Map<String, List<NodeNamespace>> shelves = new TreeMap<>();
     for (Server member : members) {
-      for (NodeNamespace shelf : member.namespaces()) {
-        shelves.computeIfAbsent(shelf.namespace(), _ -> new ArrayList<>()).add(shelf);
+      for (NodeNamespace nodeNamespace : member.namespaces()) {
+        shelves
+            .computeIfAbsent(nodeNamespace.namespace(), _ -> new ArrayList<>())
+            .add(nodeNamespace);
       }
     }
     return shelves;

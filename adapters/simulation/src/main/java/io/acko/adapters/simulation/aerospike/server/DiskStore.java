@@ -46,12 +46,12 @@ final class DiskStore {
   int load(Server server) {
     int records = 0;
     for (ConfBlock namespace : server.startParameters().conf().namespaces()) {
-      NodeNamespace shelf =
+      NodeNamespace nodeNamespace =
           stored(server, namespace)
               .map(left -> NodeNamespace.reloaded(server, left))
               .orElseGet(() -> NodeNamespace.empty(server, namespace.name(), partitions));
-      records += shelf.objects().all();
-      server.namespaces().add(shelf);
+      records += nodeNamespace.objects().all();
+      server.namespaces().add(nodeNamespace);
     }
     return records;
   }
@@ -59,13 +59,13 @@ final class DiskStore {
   /** Stores a stopping server's data. An unclean stop loses unflushed writes. */
   void store(Server server, boolean cleanly, long now) {
     for (ConfBlock namespace : server.startParameters().conf().namespaces()) {
-      Optional<NodeNamespace> shelf = server.shelf(namespace.name());
-      if (shelf.isPresent() && ServerConf.isPersistent(namespace)) {
+      Optional<NodeNamespace> nodeNamespace = server.nodeNamespace(namespace.name());
+      if (nodeNamespace.isPresent() && ServerConf.isPersistent(namespace)) {
         if (!cleanly) {
           long unflushed = server.setting(namespace.name(), "storage-engine.flush-max-ms");
-          shelf.get().loseAfter(now - unflushed);
+          nodeNamespace.get().loseAfter(now - unflushed);
         }
-        stored.put(Place.of(server, namespace), shelf.get());
+        stored.put(Place.of(server, namespace), nodeNamespace.get());
       }
     }
   }

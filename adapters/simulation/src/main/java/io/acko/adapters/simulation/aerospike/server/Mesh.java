@@ -76,7 +76,9 @@ public final class Mesh {
             .flatMap(list -> list.get("write-commit-level-override"))
             .equals(Optional.of("master"));
     return server.isOpen() && server.clusterView().partitionGeneration() >= 0
-        ? server.shelf(namespace).map(shelf -> new DataPath(shelf, masterCommits, now))
+        ? server
+            .nodeNamespace(namespace)
+            .map(nodeNamespace -> new DataPath(nodeNamespace, masterCommits, now))
         : Optional.empty();
   }
 
@@ -225,6 +227,7 @@ public final class Mesh {
 
   private void checkRoom(Server server) {
     server.stopWrites(
-        server.namespaces().stream().anyMatch(shelf -> StorageUsage.of(server, shelf).stops()));
+        server.namespaces().stream()
+            .anyMatch(nodeNamespace -> StorageUsage.of(server, nodeNamespace).stops()));
   }
 }

@@ -72,8 +72,10 @@ public final class Server implements MigrationNode {
     return namespaces;
   }
 
-  public Optional<NodeNamespace> shelf(String namespace) {
-    return namespaces.stream().filter(shelf -> shelf.namespace().equals(namespace)).findFirst();
+  public Optional<NodeNamespace> nodeNamespace(String namespace) {
+    return namespaces.stream()
+        .filter(nodeNamespace -> nodeNamespace.namespace().equals(namespace))
+        .findFirst();
   }
 
   public String clusterName() {

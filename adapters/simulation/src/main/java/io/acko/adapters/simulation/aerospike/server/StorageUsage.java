@@ -19,10 +19,11 @@ public record StorageUsage(long total, long used, int available, boolean stops) 
   private static final int STRIPES = 8;
   private static final int HUNDRED = 100;
 
-  public static StorageUsage of(Server server, NodeNamespace shelf) {
-    KeyValues settings = server.settings().namespace(shelf.namespace()).orElseGet(KeyValues::new);
+  public static StorageUsage of(Server server, NodeNamespace nodeNamespace) {
+    KeyValues settings =
+        server.settings().namespace(nodeNamespace.namespace()).orElseGet(KeyValues::new);
     long total = total(settings);
-    long used = RECORD_BYTES * shelf.objects().all();
+    long used = RECORD_BYTES * nodeNamespace.objects().all();
     long blocks = Math.max(1, total / BLOCK);
     long taken = Math.min(blocks, used / BLOCK + STRIPES);
     int available = (int) (HUNDRED * (blocks - taken) / blocks);

@@ -68,15 +68,18 @@ public final class FaultScheduler {
    *
    * @param count the number of random actions
    * @param random draws one action
-   * @param play executes an action and marks it as started
+   * @param runScenario executes an action and marks it as started
    */
   public void plan(
-      String actor, int count, Supplier<PlannedAction> random, Consumer<ScheduledAction> play) {
+      String actor,
+      int count,
+      Supplier<PlannedAction> random,
+      Consumer<ScheduledAction> runScenario) {
     List<TimedAction> actions =
         given.map(list -> list.actions(actor)).orElseGet(() -> draw(actor, count, random));
     for (TimedAction action : actions) {
       ScheduledAction scheduled = new ScheduledAction(this, action);
-      world.after(action.after(), () -> play.accept(scheduled));
+      world.after(action.after(), () -> runScenario.accept(scheduled));
     }
   }
 

@@ -79,7 +79,7 @@ public final class FieldValues {
   /** Returns the variations of a field, or none if no alternative value is known. */
   public List<FieldVariation> variations(SpecLeafField leaf) {
     JsonObject special = specials.getOrDefault(rowOf(leaf), JsonObject.EMPTY);
-    String given = sceneOf(leaf, special);
+    String given = initialSpecOf(leaf, special);
     InitialSpec initialSpec =
         leaf.path().startsWith(OVERRIDES)
             ? initialSpecs.getOrDefault(given + OVERRIDDEN, initialSpec(given))
@@ -109,14 +109,14 @@ public final class FieldValues {
         : leaf.name();
   }
 
-  private static String sceneOf(SpecLeafField leaf, JsonObject special) {
+  private static String initialSpecOf(SpecLeafField leaf, JsonObject special) {
     if (leaf.path().startsWith(RACK_STORAGE)) {
       return "rack-storage";
     }
-    return special.text("scene").orElseGet(() -> usualScene(leaf));
+    return special.text("scene").orElseGet(() -> defaultInitialSpec(leaf));
   }
 
-  private static String usualScene(SpecLeafField leaf) {
+  private static String defaultInitialSpec(SpecLeafField leaf) {
     if (leaf.kind() == CustomResourceDefinitions.TEMPLATES || leaf.path().startsWith(OVERRIDES)) {
       return "templated";
     }

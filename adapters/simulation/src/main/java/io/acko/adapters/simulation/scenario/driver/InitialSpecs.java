@@ -28,12 +28,12 @@ final class InitialSpecs {
     SortedMap<String, InitialSpec> scenes = new TreeMap<>();
     JsonObject given = section("scenes");
     for (String name : given.entries().keySet()) {
-      scenes.put(name, scene(name, given.map(name), given));
+      scenes.put(name, initialSpec(name, given.map(name), given));
     }
     return scenes;
   }
 
-  private static InitialSpec scene(String name, JsonObject own, JsonObject all) {
+  private static InitialSpec initialSpec(String name, JsonObject own, JsonObject all) {
     JsonObject whole = own.text("like").map(like -> whole(all, like).overlaidBy(own)).orElse(own);
     JsonObject metadata =
         JsonObject.build().put("name", "demo").put("namespace", "default").build();

@@ -45,8 +45,8 @@ final class ScriptActionExecutor {
   }
 
   /** Executes an action. Returns an error message if that is not possible. */
-  Optional<String> perform(ScriptAction deed) {
-    return switch (deed) {
+  Optional<String> perform(ScriptAction scriptAction) {
+    return switch (scriptAction) {
       case ScriptAction.Apply apply -> done(() -> apply(apply));
       case ScriptAction.Drain(String reference) ->
           onNode(
@@ -134,9 +134,11 @@ final class ScriptActionExecutor {
     apiFaults.begin(trouble);
   }
 
-  private void slowDown(ScriptAction.Slow deed) {
-    fault(deed.pod() + " responds with a delay of " + deed.by().toMillis() + " ms");
-    slow.put(deed.pod(), new Slowness(deed.by(), env.engine().now().plus(deed.length())));
+  private void slowDown(ScriptAction.Slow scriptAction) {
+    fault(scriptAction.pod() + " responds with a delay of " + scriptAction.by().toMillis() + " ms");
+    slow.put(
+        scriptAction.pod(),
+        new Slowness(scriptAction.by(), env.engine().now().plus(scriptAction.length())));
   }
 
   private Duration delay(String pod) {

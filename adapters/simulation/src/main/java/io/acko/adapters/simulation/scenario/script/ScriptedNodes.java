@@ -75,7 +75,7 @@ public final class ScriptedNodes {
     }
     if (on(node).isEmpty()) {
       draining.remove(node);
-      tell("drain of " + node + " finished");
+      report("drain of " + node + " finished");
     } else {
       env.engine().after(RETRY_DELAY, () -> evictAll(node, rejected));
     }
@@ -86,13 +86,13 @@ public final class ScriptedNodes {
     env.engine().addTrace("drain", "evicts", name);
     if (evictions.evict(StoreWriter.USER, pod.key(), WriteCondition.ANY)
         instanceof WriteResponse.Accepted) {
-      tell("drain evicts " + name);
+      report("drain evicts " + name);
     } else if (rejected.add(name)) {
-      tell("drain is blocked: the PDB protects " + name);
+      report("drain is blocked: the PDB protects " + name);
     }
   }
 
-  private void tell(String text) {
+  private void report(String text) {
     recorder.add(EventLog.Actor.KUBERNETES, text);
   }
 

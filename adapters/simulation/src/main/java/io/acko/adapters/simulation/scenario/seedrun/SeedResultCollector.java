@@ -17,11 +17,11 @@ final class SeedResultCollector {
   private final TreeMap<Profile, SeedRunSummary.ProfileTotals> shares = new TreeMap<>();
   private final TreeMap<String, Integer> met = new TreeMap<>();
   private final PriorityQueue<SimulationResult> failed = new PriorityQueue<>(BY_SEED.reversed());
-  private long played;
+  private long executed;
   private long failures;
 
   void add(SimulationResult outcome, Duration took) {
-    played++;
+    executed++;
     shares.merge(
         outcome.profile(),
         new SeedRunSummary.ProfileTotals(1, outcome.elapsed(), took),
@@ -36,8 +36,8 @@ final class SeedResultCollector {
     }
   }
 
-  long played() {
-    return played;
+  long executed() {
+    return executed;
   }
 
   long failures() {
@@ -46,6 +46,6 @@ final class SeedResultCollector {
 
   SeedRunSummary summary(Duration took) {
     List<SimulationResult> first = failed.stream().sorted(BY_SEED).toList();
-    return new SeedRunSummary(played, failures, first, shares, met, took);
+    return new SeedRunSummary(executed, failures, first, shares, met, took);
   }
 }

@@ -27,10 +27,10 @@ public final class SeedRunner {
   /** Creates a runner with a custom function to run each scenario. */
   public SeedRunner(
       LongFunction<Scenario> scenarios,
-      Function<Scenario, SimulationResult> play,
+      Function<Scenario, SimulationResult> runScenario,
       Progress progress) {
     this.scenarios = scenarios;
-    this.run = play;
+    this.run = runScenario;
     this.progress = progress;
   }
 
@@ -58,7 +58,7 @@ public final class SeedRunner {
       SimulationResult outcome = run.apply(scenarios.apply(seed));
       synchronized (results) {
         results.add(outcome, since(start));
-        progress.onProgress(results.played(), all, results.failures(), since(began));
+        progress.onProgress(results.executed(), all, results.failures(), since(began));
       }
     }
   }

@@ -205,7 +205,9 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
 
   private static int migrating(Server server) {
     return server.isRunning()
-        ? server.namespaces().stream().mapToInt(shelf -> shelf.counters().remaining()).sum()
+        ? server.namespaces().stream()
+            .mapToInt(nodeNamespace -> nodeNamespace.counters().remaining())
+            .sum()
         : 0;
   }
 }

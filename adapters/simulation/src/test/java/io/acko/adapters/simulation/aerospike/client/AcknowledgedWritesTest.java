@@ -14,10 +14,10 @@ class AcknowledgedWritesTest {
   private static final Write IN_DOUBT = new Write.InDoubt("a replica does not answer");
   private static final Write REFUSED = new Write.Refused(Write.STOPPED);
 
-  private final AcknowledgedWrites ledger = new AcknowledgedWrites();
+  private final AcknowledgedWrites writeLog = new AcknowledgedWrites();
 
   private List<AuditResult> reading(Read read) {
-    return ledger.audit(_ -> read);
+    return writeLog.audit(_ -> read);
   }
 
   private static Read found(String value) {
@@ -26,7 +26,7 @@ class AcknowledgedWritesTest {
 
   @Test
   void reportsAcknowledgedWriteAsKeptOrLost() {
-    ledger.wrote("key", "one", ACKED);
+    writeLog.wrote("key", "one", ACKED);
 
     assertThat(reading(found("one"))).containsExactly(new AuditResult.Kept("key"));
     assertThat(reading(new Read.NotFound()))
@@ -35,8 +35,8 @@ class AcknowledgedWritesTest {
 
   @Test
   void checksLastAcknowledgedValue() {
-    ledger.wrote("key", "one", ACKED);
-    ledger.wrote("key", "two", ACKED);
+    writeLog.wrote("key", "one", ACKED);
+    writeLog.wrote("key", "two", ACKED);
 
     assertThat(reading(found("two"))).containsExactly(new AuditResult.Kept("key"));
     assertThat(reading(found("one")))
@@ -45,29 +45,29 @@ class AcknowledgedWritesTest {
 
   @Test
   void acceptsInDoubtValueUntilNextAcknowledgement() {
-    ledger.wrote("key", "one", ACKED);
-    ledger.wrote("key", "two", IN_DOUBT);
+    writeLog.wrote("key", "one", ACKED);
+    writeLog.wrote("key", "two", IN_DOUBT);
     assertThat(reading(found("one"))).containsExactly(new AuditResult.Kept("key"));
     assertThat(reading(found("two"))).containsExactly(new AuditResult.Kept("key"));
 
-    ledger.wrote("key", "three", ACKED);
+    writeLog.wrote("key", "three", ACKED);
     assertThat(reading(found("two")))
         .containsExactly(new AuditResult.Lost("key", "three", Optional.of("two")));
   }
 
   @Test
   void ignoresUnacknowledgedKeys() {
-    ledger.wrote("doubtful", "one", IN_DOUBT);
-    ledger.wrote("refused", "one", REFUSED);
+    writeLog.wrote("doubtful", "one", IN_DOUBT);
+    writeLog.wrote("refused", "one", REFUSED);
 
-    assertThat(ledger.acknowledged()).isZero();
+    assertThat(writeLog.acknowledged()).isZero();
     assertThat(reading(new Read.NotFound())).isEmpty();
   }
 
   @Test
   void ignoresRejectedWrite() {
-    ledger.wrote("key", "one", ACKED);
-    ledger.wrote("key", "two", REFUSED);
+    writeLog.wrote("key", "one", ACKED);
+    writeLog.wrote("key", "two", REFUSED);
 
     assertThat(reading(found("two")))
         .containsExactly(new AuditResult.Lost("key", "one", Optional.of("two")));
@@ -75,7 +75,7 @@ class AcknowledgedWritesTest {
 
   @Test
   void unavailableReadIsUnknown() {
-    ledger.wrote("key", "one", ACKED);
+    writeLog.wrote("key", "one", ACKED);
 
     assertThat(reading(new Read.Unavailable("no partition map")))
         .containsExactly(new AuditResult.Unknown("key", "no partition map"));

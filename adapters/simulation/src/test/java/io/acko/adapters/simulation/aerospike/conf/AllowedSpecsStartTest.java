@@ -18,8 +18,8 @@ class AllowedSpecsStartTest extends AcceptedSpecsContract {
 
   /** The simulated server models only 8.1, and 8.0 allows smaller sizes. */
   @Override
-  protected boolean runs(ServerVersion wanted) {
-    return wanted.compareTo(new ServerVersion(8, 1, 0)) >= 0;
+  protected boolean runs(ServerVersion desired) {
+    return desired.compareTo(new ServerVersion(8, 1, 0)) >= 0;
   }
 
   @Override

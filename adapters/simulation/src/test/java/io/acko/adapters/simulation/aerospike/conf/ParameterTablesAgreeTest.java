@@ -97,7 +97,7 @@ class ParameterTablesAgreeTest {
   }
 
   /** Required parameters, which have no default. */
-  private static final Set<String> SAID_BY_EVERY_FILE =
+  private static final Set<String> REPORTED_FOR_EVERY_FILE =
       Set.of(
           "service/cluster-name",
           "network.service/port",
@@ -139,7 +139,7 @@ class ParameterTablesAgreeTest {
         assertThat(reported)
             .as(place)
             .isEqualTo(Optional.ofNullable(FOUND_BY_THE_SERVER.get(place)));
-      } else if (!SAID_BY_EVERY_FILE.contains(place)) {
+      } else if (!REPORTED_FOR_EVERY_FILE.contains(place)) {
         operator.put(place, one.defaultValue().literal().orElse("null"));
         server.put(place, reported.orElse("null"));
       }

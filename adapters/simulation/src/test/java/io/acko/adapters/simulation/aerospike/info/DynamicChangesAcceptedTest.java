@@ -78,10 +78,10 @@ class DynamicChangesAcceptedTest {
       String what) {
     TestMesh lab = TestMesh.measured(7);
     Server server = lab.startWith("A1", before.conf().text());
-    lab.pass(3_500);
-    InfoHandler desk = new InfoHandler(lab.mesh(), server, Connections.NONE);
+    lab.reconcileRun(3_500);
+    InfoHandler handler = new InfoHandler(lab.mesh(), server, Connections.NONE);
     for (SetConfigCommand command : change.commands()) {
-      assertThat(desk.answer(command.text(), lab.now()))
+      assertThat(handler.answer(command.text(), lab.now()))
           .as("%s: %s", what, command)
           .isEqualTo("ok");
     }

@@ -53,10 +53,10 @@ record Examples(List<Example> all) {
 
   /** Sends the requests in order and returns the mismatches. */
   List<String> differences(TestMesh lab, String id) {
-    InfoHandler desk = new InfoHandler(lab.mesh(), lab.server(id), Connections.NONE);
+    InfoHandler handler = new InfoHandler(lab.mesh(), lab.server(id), Connections.NONE);
     List<String> differences = new ArrayList<>();
     for (Example example : all) {
-      String given = desk.answer(example.request(), lab.now());
+      String given = handler.answer(example.request(), lab.now());
       if (!example.isMetBy(given)) {
         differences.add(example + " but " + given.substring(0, Math.min(400, given.length())));
       }

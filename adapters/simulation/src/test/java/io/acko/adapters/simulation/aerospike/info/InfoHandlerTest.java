@@ -18,7 +18,7 @@ class InfoHandlerTest {
     for (String id : List.of("A1", "A2", "A3")) {
       lab.startWith(id, conf(id));
     }
-    lab.pass(3_000);
+    lab.reconcileRun(3_000);
   }
 
   private static String conf(String id) {
@@ -49,14 +49,14 @@ class InfoHandlerTest {
 
   @Test
   void setsOnlyAlphabeticallyFirstParameter() {
-    InfoHandler desk = new InfoHandler(lab.mesh(), lab.server("A1"), Connections.NONE);
+    InfoHandler handler = new InfoHandler(lab.mesh(), lab.server("A1"), Connections.NONE);
     assertThat(
-            desk.answer(
+            handler.answer(
                 "set-config:context=service;migrate-threads=2;info-threads=7;aaa=1", lab.now()))
         .isEqualTo("ok");
-    assertThat(desk.answer("get-config:context=service", lab.now()).split(";"))
+    assertThat(handler.answer("get-config:context=service", lab.now()).split(";"))
         .contains("info-threads=7", "migrate-threads=1");
-    assertThat(desk.answer("set-config:context=service;migrate-threads=", lab.now()))
+    assertThat(handler.answer("set-config:context=service;migrate-threads=", lab.now()))
         .isEqualTo("ok");
     assertThat(lab.server("A1").migrateThreads()).isZero();
   }
@@ -74,31 +74,32 @@ class InfoHandlerTest {
   @Test
   void newNodeReportsNoCluster() {
     TestMesh fresh = TestMesh.measured(6);
-    fresh.start("A1").pass(200);
-    InfoHandler desk = new InfoHandler(fresh.mesh(), fresh.server("A1"), Connections.NONE);
-    assertThat(desk.answer("statistics", fresh.now()))
+    fresh.start("A1").reconcileRun(200);
+    InfoHandler handler = new InfoHandler(fresh.mesh(), fresh.server("A1"), Connections.NONE);
+    assertThat(handler.answer("statistics", fresh.now()))
         .contains("cluster_size=0;cluster_key=0;cluster_generation=0;cluster_principal=0")
         .contains("cluster_integrity=false;cluster_is_member=false", "migrate_allowed=false");
-    assertThat(desk.answer("namespace/test", fresh.now()))
+    assertThat(handler.answer("namespace/test", fresh.now()))
         .startsWith("ns_cluster_size=0;effective_replication_factor=0;")
         .contains("unavailable_partitions=0;");
-    assertThat(desk.answer("status", fresh.now())).isEqualTo("ok");
-    assertThat(desk.answer("partition-generation", fresh.now())).isEqualTo("-1");
-    assertThat(desk.answer("cluster-stable:", fresh.now())).isEqualTo("ERROR:7:unstable cluster");
-    assertThat(desk.answer("get-sl", fresh.now())).isEmpty();
-    assertThat(desk.answer("peers-clear-std", fresh.now())).isEqualTo("0,3000,[]");
+    assertThat(handler.answer("status", fresh.now())).isEqualTo("ok");
+    assertThat(handler.answer("partition-generation", fresh.now())).isEqualTo("-1");
+    assertThat(handler.answer("cluster-stable:", fresh.now()))
+        .isEqualTo("ERROR:7:unstable cluster");
+    assertThat(handler.answer("get-sl", fresh.now())).isEmpty();
+    assertThat(handler.answer("peers-clear-std", fresh.now())).isEqualTo("0,3000,[]");
   }
 
   @Test
   void peersGenerationCountsArrivalsAndDepartures() {
-    lab.stop("A3").pass(3_500);
+    lab.stop("A3").reconcileRun(3_500);
     assertThat(ask("A1", "peers-clear-std")).isEqualTo("5,3000,[[A2,,[127.0.0.2]]]");
     assertThat(ask("A1", "peers-clear-std:generation=4")).isEqualTo("5,3000,[[A3,,]]");
     assertThat(ask("A1", "alumni-clear-std")).contains("[A3,,]");
     lab.startWith("A3", conf("A3"));
-    lab.pass(2_500);
+    lab.reconcileRun(2_500);
     assertThat(ask("A1", "peers-generation")).isEqualTo("7");
-    lab.stop("A3").pass(3_500);
+    lab.stop("A3").reconcileRun(3_500);
     assertThat(ask("A1", "services-alumni-reset")).isEqualTo("ok");
     assertThat(ask("A1", "alumni-clear-std")).doesNotContain("A3");
   }
@@ -108,7 +109,7 @@ class InfoHandlerTest {
     String before = ask("A3", "cluster-stable:size=3");
     assertThat(ask("A3", "recluster:")).isEqualTo("ok");
     assertThat(ask("A3", "cluster-stable:")).isEqualTo("ERROR:7:unstable cluster");
-    lab.pass(500);
+    lab.reconcileRun(500);
     assertThat(ask("A1", "cluster-stable:size=3"))
         .isNotEqualTo(before)
         .isEqualTo(ask("A2", "cluster-stable:size=3"));
@@ -118,10 +119,10 @@ class InfoHandlerTest {
   void stopWritesFollowsItsThresholdWithinTwelveSeconds() {
     String threshold = "set-config:context=namespace;id=test;stop-writes-avail-pct=";
     assertThat(ask("A1", threshold + "100")).isEqualTo("ok");
-    lab.pass(12_000);
+    lab.reconcileRun(12_000);
     assertThat(ask("A1", "namespace/test")).contains(";stop_writes=true;");
     assertThat(ask("A1", threshold + "5")).isEqualTo("ok");
-    lab.pass(12_000);
+    lab.reconcileRun(12_000);
     assertThat(ask("A1", "namespace/test")).contains(";stop_writes=false;");
     assertThat(ask("A1", "namespace/test")).contains(";data_avail_pct=87;");
   }
@@ -131,11 +132,11 @@ class InfoHandlerTest {
     TestMesh two = new TestMesh(MeshSettings.measured(), 8);
     two.startWith("A1", TestMesh.conf("A1", 2, "memory").replaceAll("mesh-seed.*", ""));
     two.startWith("A2", TestMesh.conf("A2", 2, "memory").replaceAll("mesh-seed.*", ""));
-    two.pass(4_000);
+    two.reconcileRun(4_000);
     assertThat(two.standing("A1").size()).isEqualTo(1);
-    InfoHandler desk = new InfoHandler(two.mesh(), two.server("A1"), Connections.NONE);
-    assertThat(desk.answer("tip:host=127.0.0.2;port=3002", two.now())).isEqualTo("ok");
-    two.pass(7_000);
+    InfoHandler handler = new InfoHandler(two.mesh(), two.server("A1"), Connections.NONE);
+    assertThat(handler.answer("tip:host=127.0.0.2;port=3002", two.now())).isEqualTo("ok");
+    two.reconcileRun(7_000);
     assertThat(two.standing("A1").size()).isEqualTo(2);
     assertThat(two.standing("A2").key()).isEqualTo(two.standing("A1").key());
   }
@@ -145,11 +146,11 @@ class InfoHandlerTest {
     TestMesh two = new TestMesh(MeshSettings.measured(), 9);
     two.startWith("A1", TestMesh.conf("A1", 2, "memory"));
     two.startWith("A2", TestMesh.conf("A2", 2, "memory").replace("name lab", "name other"));
-    two.pass(4_000);
+    two.reconcileRun(4_000);
     assertThat(two.standing("A2").size()).isEqualTo(1);
-    InfoHandler desk = new InfoHandler(two.mesh(), two.server("A2"), Connections.NONE);
-    desk.answer("set-config:context=service;cluster-name=lab", two.now());
-    two.pass(7_000);
+    InfoHandler handler = new InfoHandler(two.mesh(), two.server("A2"), Connections.NONE);
+    handler.answer("set-config:context=service;cluster-name=lab", two.now());
+    two.reconcileRun(7_000);
     assertThat(two.standing("A1").size()).isEqualTo(2);
   }
 }

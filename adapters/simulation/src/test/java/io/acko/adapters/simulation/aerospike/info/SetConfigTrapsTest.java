@@ -16,7 +16,7 @@ class SetConfigTrapsTest {
 
   @BeforeEach
   void begin() {
-    lab.start("A1", "A2").pass(3_500);
+    lab.start("A1", "A2").reconcileRun(3_500);
   }
 
   private String ask(String id, String command) {
@@ -89,7 +89,7 @@ class SetConfigTrapsTest {
   void changeIsLocalAndLostOnRestart() {
     assertThat(set("migrate-threads=4")).isEqualTo("ok");
     assertThat(ask("A2", "get-config:context=service")).contains("migrate-threads=1");
-    lab.stop("A1").pass(4_000).start("A1").pass(3_000);
+    lab.stop("A1").reconcileRun(4_000).start("A1").reconcileRun(3_000);
     assertThat(ask("A1", "get-config:context=service")).contains("migrate-threads=1");
   }
 
@@ -100,7 +100,7 @@ class SetConfigTrapsTest {
     assertThat(ask("A2", "set-config:context=namespace;id=test;replication-factor=1"))
         .isEqualTo("ok");
     assertThat(ask("A2", "recluster:")).isEqualTo("ok");
-    lab.pass(500);
+    lab.reconcileRun(500);
     assertThat(ask("A1", "namespace/test")).contains("effective_replication_factor=1");
   }
 
@@ -108,7 +108,7 @@ class SetConfigTrapsTest {
   void mismatchedReplicationFactorStallsRecluster() {
     assertThat(setOfNamespace("replication-factor=1")).isEqualTo("ok");
     assertThat(ask("A2", "recluster:")).isEqualTo("ok");
-    lab.pass(20_000);
+    lab.reconcileRun(20_000);
     assertThat(ask("A1", "cluster-stable:")).isEqualTo("ERROR:7:unstable cluster");
     assertThat(ask("A2", "recluster:")).isEqualTo("ERROR::unknown");
   }

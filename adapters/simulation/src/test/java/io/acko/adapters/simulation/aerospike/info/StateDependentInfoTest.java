@@ -17,11 +17,11 @@ class StateDependentInfoTest {
   private static final TreeMap<String, Function<TestMesh, String>> STATES = new TreeMap<>();
 
   static {
-    STATES.put("fresh", lab -> asked(lab.start("A1").pass(300), "A1"));
-    STATES.put("alone", lab -> asked(lab.start("A1").pass(3_000), "A1"));
+    STATES.put("fresh", lab -> asked(lab.start("A1").reconcileRun(300), "A1"));
+    STATES.put("alone", lab -> asked(lab.start("A1").reconcileRun(3_000), "A1"));
     STATES.put("principal", lab -> asked(three(lab), "A3"));
-    STATES.put("departed", lab -> asked(three(lab).stop("A3").pass(3_500), "A1"));
-    STATES.put("moving", lab -> asked(three(lab).stop("A1").pass(2_600), "A2"));
+    STATES.put("departed", lab -> asked(three(lab).stop("A3").reconcileRun(3_500), "A1"));
+    STATES.put("moving", lab -> asked(three(lab).stop("A1").reconcileRun(2_600), "A2"));
     STATES.put("conflict", StateDependentInfoTest::conflict);
     STATES.put("orphan", StateDependentInfoTest::orphan);
     STATES.put("twin", StateDependentInfoTest::twin);
@@ -34,13 +34,13 @@ class StateDependentInfoTest {
   }
 
   private static TestMesh three(TestMesh lab) {
-    return lab.start("A1", "A2", "A3").pass(3_000);
+    return lab.start("A1", "A2", "A3").reconcileRun(3_000);
   }
 
   private static String conflict(TestMesh lab) {
-    lab.start("A1", "A2").pass(3_000);
+    lab.start("A1", "A2").reconcileRun(3_000);
     lab.startWith("A3", TestMesh.conf("A3", 3, "memory"));
-    return asked(lab.pass(10_000), "A3");
+    return asked(lab.reconcileRun(10_000), "A3");
   }
 
   private static String orphan(TestMesh lab) {
@@ -48,13 +48,13 @@ class StateDependentInfoTest {
       String conf = TestMesh.conf(id, 2, "memory");
       lab.startWith(id, conf.replace("name lab", "name lab\n  min-cluster-size 2"));
     }
-    return asked(lab.pass(4_000).stop("A2").pass(12_000), "A1");
+    return asked(lab.reconcileRun(4_000).stop("A2").reconcileRun(12_000), "A1");
   }
 
   private static String twin(TestMesh lab) {
-    lab.start("A1").pass(3_000);
+    lab.start("A1").reconcileRun(3_000);
     lab.startAs("A2", TestMesh.conf("A1", 2, "memory"), "other");
-    return asked(lab.pass(1_000), "A1");
+    return asked(lab.reconcileRun(1_000), "A1");
   }
 
   private static String elsewhere(TestMesh lab) {
@@ -66,7 +66,7 @@ class StateDependentInfoTest {
           TestMesh.conf(id, 2, "device").replace("file /data/test.dat", "device /dev/sda");
       lab.startWith(id, conf.replace("port 3000", access).replaceAll("filesize .*", ""));
     }
-    return asked(lab.pass(4_000), "A1");
+    return asked(lab.reconcileRun(4_000), "A1");
   }
 
   static Stream<String> states() {

@@ -16,11 +16,11 @@ class DataLossTest {
 
   @Test
   void twoConsecutiveLossesSilentlyLoseOneThird() {
-    lab.start("A1", "A2", "A3").pass(3_000).fill("A2", RECORDS);
+    lab.start("A1", "A2", "A3").reconcileRun(3_000).fill("A2", RECORDS);
     hold();
-    lab.stop("A1").pass(5_000);
+    lab.stop("A1").reconcileRun(5_000);
     assertThat(lab.readable("A3", RECORDS)).isEqualTo(RECORDS);
-    lab.stop("A2").pass(5_000);
+    lab.stop("A2").reconcileRun(5_000);
 
     ClusterView last = lab.standing("A3");
     assertThat(last.size()).isEqualTo(1);
@@ -29,75 +29,75 @@ class DataLossTest {
     assertThat(lab.counters("A3").fresh()).isZero();
     assertThat(lab.counters("A3").remaining()).isZero();
     assertThat(RECORDS - lab.readable("A3", RECORDS)).isBetween(6_500L, 7_400L);
-    assertThat(lab.shelf("A3").objects().master()).isBetween(12_600, 13_500);
+    assertThat(lab.nodeNamespace("A3").objects().master()).isBetween(12_600, 13_500);
     assertThat(lab.through("A3").read("no such key")).isInstanceOf(DataPath.Read.NotFound.class);
   }
 
   @Test
   void twoOfThreeLostTogetherAreCountedAsFreshPartitions() {
-    lab.start("A1", "A2", "A3").pass(3_000).stop("A1", "A2").pass(5_000);
+    lab.start("A1", "A2", "A3").reconcileRun(3_000).stop("A1", "A2").reconcileRun(5_000);
     assertThat(lab.counters("A3").fresh()).isEqualTo(1421);
   }
 
   @Test
   void waitingForMigrationsBetweenLossesKeepsRecords() {
-    lab.start("A1", "A2", "A3").pass(3_000).fill("A2", 2_000);
-    lab.stop("A1").pass(3_000).settle();
-    lab.pass(100).stop("A2").pass(5_000);
+    lab.start("A1", "A2", "A3").reconcileRun(3_000).fill("A2", 2_000);
+    lab.stop("A1").reconcileRun(3_000).settle();
+    lab.reconcileRun(100).stop("A2").reconcileRun(5_000);
     assertThat(lab.readable("A3", 2_000)).isEqualTo(2_000);
   }
 
   @Test
   void fileStorageSurvivesRestartUnlessWiped() {
-    lab.startOnFiles("A1").pass(3_000).fill("A1", 100);
-    lab.stop("A1").pass(3_000).startOnFiles("A1").pass(3_000);
+    lab.startOnFiles("A1").reconcileRun(3_000).fill("A1", 100);
+    lab.stop("A1").reconcileRun(3_000).startOnFiles("A1").reconcileRun(3_000);
     assertThat(lab.readable("A1", 100)).isEqualTo(100);
     lab.stop("A1").mesh().wipe("A1");
-    lab.pass(3_000).startOnFiles("A1").pass(3_000);
+    lab.reconcileRun(3_000).startOnFiles("A1").reconcileRun(3_000);
     assertThat(lab.readable("A1", 100)).isZero();
   }
 
   @Test
   void memoryStorageIsLostOnRestart() {
-    lab.start("A1").pass(3_000).fill("A1", 100);
-    lab.stop("A1").pass(3_000).start("A1").pass(3_000);
+    lab.start("A1").reconcileRun(3_000).fill("A1", 100);
+    lab.stop("A1").reconcileRun(3_000).start("A1").reconcileRun(3_000);
     assertThat(lab.readable("A1", 100)).isZero();
   }
 
   @Test
   void killedProcessLosesUnflushedWrites() {
-    lab.startOnFiles("A1").pass(3_000).fill("A1", 100).pass(5_000);
+    lab.startOnFiles("A1").reconcileRun(3_000).fill("A1", 100).reconcileRun(5_000);
     lab.through("A1").write("late", "v", lab.now());
     lab.mesh().stop(lab.server("A1"), false, lab.now());
-    lab.pass(3_000).startOnFiles("A1").pass(3_000);
+    lab.reconcileRun(3_000).startOnFiles("A1").reconcileRun(3_000);
     assertThat(lab.readable("A1", 100)).isEqualTo(100);
     assertThat(lab.through("A1").read("late")).isInstanceOf(DataPath.Read.NotFound.class);
   }
 
   @Test
   void writesAreInDoubtUntilNodeLossIsDetected() {
-    lab.start("A1", "A2", "A3").pass(3_000).stop("A1").pass(500);
+    lab.start("A1", "A2", "A3").reconcileRun(3_000).stop("A1").reconcileRun(500);
     long doubtful = 0;
     for (int i = 0; i < 300; i++) {
       DataPath.Write written = lab.through("A3").write("key-" + i, "v", lab.now());
       doubtful += written instanceof DataPath.Write.InDoubt ? 1 : 0;
     }
     assertThat(doubtful).isBetween(150L, 250L);
-    lab.pass(2_500);
+    lab.reconcileRun(2_500);
     assertThat(lab.through("A3").write("key-0", "w", lab.now()))
         .isInstanceOf(DataPath.Write.Acked.class);
   }
 
   @Test
   void stopWritesRejectsWritesButServesReads() {
-    lab.start("A1").pass(3_000).fill("A1", 10);
+    lab.start("A1").reconcileRun(3_000).fill("A1", 10);
     lab.server("A1")
         .settings()
         .namespace("test")
         .orElseThrow()
         .set("storage-engine.stop-writes-avail-pct", 100);
     lab.mesh().settingChanged(lab.server("A1"), "stop-writes-avail-pct");
-    lab.pass(12_000);
+    lab.reconcileRun(12_000);
     assertThat(lab.through("A1").write("key-1", "w", lab.now()))
         .isEqualTo(new DataPath.Write.Refused(DataPath.Write.STOPPED));
     assertThat(lab.readable("A1", 10)).isEqualTo(10);
@@ -105,14 +105,14 @@ class DataLossTest {
 
   @Test
   void recordsStayReadableDuringMigrations() {
-    lab.startOnFiles("A1", "A2", "A3").pass(3_000).fill("A1", 1_000);
-    lab.stop("A1").pass(4_000);
+    lab.startOnFiles("A1", "A2", "A3").reconcileRun(3_000).fill("A1", 1_000);
+    lab.stop("A1").reconcileRun(4_000);
     for (int i = 0; i < 1_000; i += 2) {
       lab.through("A2").write("key-" + i, "second", lab.now());
     }
     lab.startOnFiles("A1");
     for (int step = 0; step < 40; step++) {
-      lab.pass(250);
+      lab.reconcileRun(250);
       for (int i = 0; i < 1_000; i++) {
         String latest = i % 2 == 0 ? "second" : "v";
         assertThat(lab.through("A3").read("key-" + i))

@@ -12,13 +12,13 @@ class MembershipTest {
   private final TestMesh lab = TestMesh.measured(3);
 
   private void three() {
-    lab.start("A1", "A2", "A3").pass(3_000);
+    lab.start("A1", "A2", "A3").reconcileRun(3_000);
   }
 
   /** Returns the time until the other nodes report size two. */
   private static long untilSizeTwo(long seed, String lost) {
     TestMesh one = TestMesh.measured(seed);
-    one.start("A1", "A2", "A3").pass(3_000 + seed);
+    one.start("A1", "A2", "A3").reconcileRun(3_000 + seed);
     String key = one.standing("A1").key();
     one.stop(lost);
     long passed = 0;
@@ -28,7 +28,7 @@ class MembershipTest {
             .allMatch(server -> server.clusterView().key().equals(key))
             .allMatch(server -> server.clusterView().migrateAllowed());
       }
-      one.pass(10);
+      one.reconcileRun(10);
       passed += 10;
     }
     return passed;
@@ -43,23 +43,23 @@ class MembershipTest {
 
   @Test
   void aSingleNodeIsAClusterAfterTwoSeconds() {
-    lab.start("A1").pass(1_900);
+    lab.start("A1").reconcileRun(1_900);
     assertThat(lab.standing("A1").size()).isZero();
     assertThat(lab.standing("A1").partitionGeneration()).isEqualTo(-1);
     assertThat(lab.server("A1").isOpen()).isTrue();
-    lab.pass(500);
+    lab.reconcileRun(500);
     assertThat(lab.standing("A1").size()).isEqualTo(1);
     assertThat(lab.standing("A1").partitionGeneration()).isZero();
   }
 
   @Test
   void joinTakesMeasuredTimeAndHighestIdIsPrincipal() {
-    lab.start("A1", "A2").pass(3_000);
+    lab.start("A1", "A2").reconcileRun(3_000);
     assertThat(lab.standing("A1").principal()).isEqualTo("A2");
     String key = lab.standing("A1").key();
-    lab.start("A3").pass(1_350);
+    lab.start("A3").reconcileRun(1_350);
     assertThat(lab.standing("A1").size()).isEqualTo(2);
-    lab.pass(500);
+    lab.reconcileRun(500);
     assertThat(lab.standing("A1").size()).isEqualTo(3);
     assertThat(lab.standing("A1").principal()).isEqualTo("A3");
     assertThat(lab.standing("A1").key()).isNotEqualTo(key);
@@ -68,10 +68,10 @@ class MembershipTest {
   @Test
   void principalLossBrieflyOrphansOtherNodes() {
     three();
-    lab.stop("A3").pass(1_700);
+    lab.stop("A3").reconcileRun(1_700);
     assertThat(lab.standing("A1").isMember()).isFalse();
     assertThat(lab.standing("A1").size()).isEqualTo(3);
-    lab.pass(1_500);
+    lab.reconcileRun(1_500);
     assertThat(lab.standing("A1").isMember()).isTrue();
     assertThat(lab.standing("A1").principal()).isEqualTo("A2");
   }
@@ -82,7 +82,7 @@ class MembershipTest {
     lab.stop("A1");
     boolean lied = false;
     for (int i = 0; i < 3_000; i++) {
-      ClusterView two = lab.pass(1).standing("A2");
+      ClusterView two = lab.reconcileRun(1).standing("A2");
       if (two.size() == 2 && !two.migrateAllowed()) {
         lied = true;
         assertThat(lab.remaining()).isZero();
@@ -94,45 +94,45 @@ class MembershipTest {
 
   @Test
   void ninthNodeIsOrphanUntilAnotherLeaves() {
-    lab.start("A1", "A2", "A3", "A4", "A5", "A6", "A7", "A8").pass(4_000).start("A9");
+    lab.start("A1", "A2", "A3", "A4", "A5", "A6", "A7", "A8").reconcileRun(4_000).start("A9");
     String key = lab.standing("A1").key();
-    lab.pass(30_000);
+    lab.reconcileRun(30_000);
     assertThat(lab.standing("A9").size()).isZero();
     assertThat(lab.standing("A9").isMember()).isFalse();
     assertThat(lab.server("A9").isOpen()).isTrue();
     assertThat(lab.standing("A1").key()).isEqualTo(key);
-    lab.stop("A2").pass(3_400);
+    lab.stop("A2").reconcileRun(3_400);
     assertThat(lab.standing("A9").isMember()).isTrue();
     assertThat(lab.standing("A9").size()).isEqualTo(8);
   }
 
   @Test
   void nineAtOnceMakeEightAndAnOrphan() {
-    lab.start("A1", "A2", "A3", "A4", "A5", "A6", "A7", "A8", "A9").pass(3_500);
+    lab.start("A1", "A2", "A3", "A4", "A5", "A6", "A7", "A8", "A9").reconcileRun(3_500);
     assertThat(lab.running().stream().filter(s -> s.clusterView().size() == 8)).hasSize(8);
     assertThat(lab.running().stream().filter(s -> s.clusterView().size() == 0)).hasSize(1);
   }
 
   @Test
   void duplicateNodeIdOrphansBothNodes() {
-    lab.start("A1").pass(3_000);
+    lab.start("A1").reconcileRun(3_000);
     lab.startAs("A2", TestMesh.conf("A1", 2, "memory"), "other");
-    lab.pass(1_000);
+    lab.reconcileRun(1_000);
     assertThat(lab.running())
         .hasSize(2)
         .allMatch(server -> !server.clusterView().isMember())
         .allMatch(server -> server.clusterView().duplicates().toString().equals("[A1]"));
-    lab.stop("A2").pass(5_000);
+    lab.stop("A2").reconcileRun(5_000);
     assertThat(lab.standing("A1").isMember()).isTrue();
     assertThat(lab.standing("A1").duplicates()).isEmpty();
   }
 
   @Test
   void mismatchedReplicationFactorsStallUntilMembershipChanges() {
-    lab.start("A1", "A2").pass(3_000);
+    lab.start("A1", "A2").reconcileRun(3_000);
     String key = lab.standing("A1").key();
     lab.startWith("A3", TestMesh.conf("A3", 3, "memory"));
-    lab.pass(60_000);
+    lab.reconcileRun(60_000);
     assertThat(lab.standing("A1").size()).isEqualTo(2);
     assertThat(lab.standing("A1").key()).isEqualTo(key);
     assertThat(lab.standing("A1").migrateAllowed()).isFalse();
@@ -142,9 +142,9 @@ class MembershipTest {
     assertThat(lab.standing("A3").isMember()).isTrue();
     assertThat(lab.mesh().recluster(lab.server("A3"))).isEqualTo("ERROR::unknown");
     lab.server("A3").settings().namespace("test").orElseThrow().set("replication-factor", 2);
-    lab.pass(60_000);
+    lab.reconcileRun(60_000);
     assertThat(lab.standing("A1").migrateAllowed()).isFalse();
-    lab.stop("A1").pass(4_000);
+    lab.stop("A1").reconcileRun(4_000);
     assertThat(lab.standing("A2").size()).isEqualTo(2);
     assertThat(lab.standing("A3").migrateAllowed()).isTrue();
   }
@@ -153,26 +153,26 @@ class MembershipTest {
   void nodeBelowMinClusterSizeDropsViewAfterTenSeconds() {
     String two = TestMesh.conf("A1", 2, "memory").replace("lab", "lab\n  min-cluster-size 2");
     lab.startWith("A1", two);
-    lab.pass(5_000);
+    lab.reconcileRun(5_000);
     assertThat(lab.standing("A1").isMember()).isFalse();
     lab.startWith("A2", two.replace("node-id a1", "node-id a2"));
-    lab.pass(4_000);
+    lab.reconcileRun(4_000);
     assertThat(lab.standing("A1").size()).isEqualTo(2);
-    lab.fill("A1", 50).stop("A2").pass(1_700);
+    lab.fill("A1", 50).stop("A2").reconcileRun(1_700);
     assertThat(lab.standing("A1").isMember()).isFalse();
-    lab.pass(8_300);
+    lab.reconcileRun(8_300);
     assertThat(lab.standing("A1").size()).isEqualTo(2);
-    lab.pass(1_000);
+    lab.reconcileRun(1_000);
     assertThat(lab.standing("A1").size()).isZero();
     assertThat(lab.standing("A1").isAbandoned()).isTrue();
-    assertThat(lab.shelf("A1").objects().other()).isEqualTo(50);
+    assertThat(lab.nodeNamespace("A1").objects().other()).isEqualTo(50);
   }
 
   @Test
   void theSameSeedGivesTheSameKeys() {
     three();
     TestMesh again = TestMesh.measured(3);
-    again.start("A1", "A2", "A3").pass(3_000);
+    again.start("A1", "A2", "A3").reconcileRun(3_000);
     assertThat(again.standing("A1").key()).isEqualTo(lab.standing("A1").key()).hasSizeLessThan(13);
   }
 
@@ -180,7 +180,7 @@ class MembershipTest {
   void aQuickRestartGivesANewKeyWithoutANewSize() {
     three();
     String key = lab.standing("A2").key();
-    lab.stop("A1").pass(300).start("A1").pass(2_500);
+    lab.stop("A1").reconcileRun(300).start("A1").reconcileRun(2_500);
     assertThat(lab.standing("A2").size()).isEqualTo(3);
     assertThat(lab.standing("A2").key()).isNotEqualTo(key);
   }

@@ -35,7 +35,7 @@ public final class TestMesh {
     return now;
   }
 
-  public TestMesh pass(long millis) {
+  public TestMesh reconcileRun(long millis) {
     now += millis;
     mesh.advance(now);
     return this;
@@ -149,12 +149,12 @@ public final class TestMesh {
         .formatted(id.toLowerCase(Locale.ROOT), seeds, replicationFactor, engine, storage);
   }
 
-  public NodeNamespace shelf(String id) {
-    return server(id).shelf("test").orElseThrow();
+  public NodeNamespace nodeNamespace(String id) {
+    return server(id).nodeNamespace("test").orElseThrow();
   }
 
   public MigrationCounters counters(String id) {
-    return shelf(id).counters();
+    return nodeNamespace(id).counters();
   }
 
   /** Returns the initial migration counts of the last rebalance. */
@@ -201,7 +201,7 @@ public final class TestMesh {
   public long settle() {
     long began = now;
     while (now - began < 120_000 && !isSettled()) {
-      pass(50);
+      reconcileRun(50);
     }
     return now - began;
   }

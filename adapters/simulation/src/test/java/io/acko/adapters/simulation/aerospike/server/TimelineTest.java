@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares clustering delays, in milliseconds, with measurements of server 8.1.2. */
 class TimelineTest {
-  private static final long PATIENCE = 60_000;
+  private static final long TIMEOUT = 60_000;
 
   static LongStream seeds() {
     return LongStream.rangeClosed(1, 25);
@@ -24,7 +24,7 @@ class TimelineTest {
 
     Watch(long seed, String... ids) {
       lab = TestMesh.measured(seed);
-      lab.start(ids).pass(ids.length == 0 ? seed : 5_000 + 7 * seed);
+      lab.start(ids).reconcileRun(ids.length == 0 ? seed : 5_000 + 7 * seed);
       began = lab.now();
     }
 
@@ -34,8 +34,8 @@ class TimelineTest {
     }
 
     long until(BooleanSupplier shows) {
-      while (!shows.getAsBoolean() && lab.now() - began < PATIENCE) {
-        lab.pass(1);
+      while (!shows.getAsBoolean() && lab.now() - began < TIMEOUT) {
+        lab.reconcileRun(1);
       }
       return lab.now() - began;
     }
@@ -122,7 +122,7 @@ class TimelineTest {
       String conf = TestMesh.conf(id, 2, "memory");
       watch.lab.startWith(id, conf.replace("name lab", "name lab\n  min-cluster-size 2"));
     }
-    watch.lab.pass(5_000 + 7 * seed);
+    watch.lab.reconcileRun(5_000 + 7 * seed);
     assertThat(watch.of("A1").size()).isEqualTo(2);
     watch.began().lab.stop("A2");
     assertThat(watch.until(() -> !watch.of("A1").isMember())).isBetween(1_350L, 1_650L);
@@ -145,10 +145,10 @@ class TimelineTest {
         String connect = "\n connect-timeout-ms " + Math.min(500, interval * timeout / 3);
         lab.startWith(id, TestMesh.conf(id, 2, "memory").replace("mode mesh", beat + connect));
       }
-      lab.pass(12_000 + 31 * seed).stop(seed % 2 == 0 ? "A1" : "A3");
+      lab.reconcileRun(12_000 + 31 * seed).stop(seed % 2 == 0 ? "A1" : "A3");
       long stopped = lab.now();
       while (lab.running().stream().anyMatch(server -> server.clusterView().size() == 3)) {
-        lab.pass(5);
+        lab.reconcileRun(5);
       }
       assertThat(lab.now() - stopped).isBetween(least - 500, most + 600);
     }
@@ -164,7 +164,7 @@ class TimelineTest {
       }
       long started = lab.now();
       while (lab.running().stream().anyMatch(server -> server.clusterView().size() < servers)) {
-        lab.pass(5);
+        lab.reconcileRun(5);
       }
       assertThat(lab.now() - started).isBetween(least - 100, most + 100);
     }

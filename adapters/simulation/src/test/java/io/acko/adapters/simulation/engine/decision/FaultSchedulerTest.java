@@ -22,7 +22,7 @@ class FaultSchedulerTest {
     private final RandomStream random = world.seed().stream("small");
     private final List<String> done = new ArrayList<>();
 
-    Small play() {
+    Small runScenario() {
       done.add("size " + scheduler.number("cluster", "size", 2 + random.nextInt(9), 2));
       scheduler.plan("user", 6, this::drawn, this::act);
       FaultPoint writes = scheduler.faultPoint("write");
@@ -54,12 +54,12 @@ class FaultSchedulerTest {
   private static Small following(List<RandomChoice> list) {
     Small small = new Small();
     small.scheduler.replay(new ChoiceScript(list));
-    return small.play();
+    return small.runScenario();
   }
 
   @Test
   void recordedScriptReplaysTheRun() {
-    Small byChance = new Small().play();
+    Small byChance = new Small().runScenario();
 
     Small again = following(ChoiceScript.of(byChance.scheduler.fired()).all());
 
@@ -70,7 +70,7 @@ class FaultSchedulerTest {
 
   @Test
   void removingOneChoiceKeepsTheOthers() {
-    List<RandomChoice> all = ChoiceScript.of(new Small().play().scheduler.fired()).all();
+    List<RandomChoice> all = ChoiceScript.of(new Small().runScenario().scheduler.fired()).all();
 
     for (int i = 0; i < all.size(); i++) {
       List<RandomChoice> fewer = new ArrayList<>(all);

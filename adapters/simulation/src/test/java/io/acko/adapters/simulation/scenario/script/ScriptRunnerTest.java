@@ -23,7 +23,7 @@ class ScriptRunnerTest {
   @Test
   void keepsAddingWriteOnceRecords() {
     RunRecording seen =
-        play(
+        runScenario(
             script(new SpecBuilder().size(2), 4),
             event(at(1_800), new ScriptAction.FailNode("demo-0-0")),
             event(at(1_800), new ScriptAction.FailNode("demo-0-1")));
@@ -36,7 +36,7 @@ class ScriptRunnerTest {
   @Test
   void drainDuringRollingRestartLosesNothing() {
     RunRecording seen =
-        play(
+        runScenario(
             script(new SpecBuilder().size(8), 9),
             event(at(10), image(8)),
             event(ROLLING, new ScriptAction.Drain("host-c")),
@@ -57,7 +57,8 @@ class ScriptRunnerTest {
   @Test
   void drainOfStableClusterEvictsImmediately() {
     RunRecording seen =
-        play(script(new SpecBuilder().size(3), 4), event(at(60), new ScriptAction.Drain("host-c")));
+        runScenario(
+            script(new SpecBuilder().size(3), 4), event(at(60), new ScriptAction.Drain("host-c")));
 
     assertThat(seen.problems()).isEmpty();
     assertThat(texts(seen))
@@ -82,7 +83,7 @@ class ScriptRunnerTest {
   @Test
   void recoversFromEveryFaultType() {
     RunRecording seen =
-        play(
+        runScenario(
             script(new SpecBuilder().size(4), 5),
             event(at(5), image(4)),
             event(ROLLING, new ScriptAction.LeaderChange()),
@@ -105,7 +106,7 @@ class ScriptRunnerTest {
   @Test
   void reportsDataLossFromTwoNodeFailures() {
     RunRecording seen =
-        play(
+        runScenario(
             script(new SpecBuilder().size(4), 6),
             event(at(60), new ScriptAction.FailNode("demo-0-1")),
             event(at(61), new ScriptAction.FailNode("demo-0-2")));
@@ -120,7 +121,7 @@ class ScriptRunnerTest {
   @Test
   void reportsWhyClusterIsNotStable() {
     RunRecording seen =
-        play(
+        runScenario(
             script(new SpecBuilder().size(3), 4),
             event(
                 at(5),
@@ -135,11 +136,11 @@ class ScriptRunnerTest {
 
   @Test
   void hibernatedRecordsAreNotReportedAsMissing() {
-    JsonObject asleep = new SpecBuilder().size(3).pvcs(true).hibernated(true).build();
+    JsonObject isHibernating = new SpecBuilder().size(3).pvcs(true).hibernated(true).build();
     RunRecording seen =
-        play(
+        runScenario(
             script(new SpecBuilder().size(3).pvcs(true), 4),
-            event(at(60), new ScriptAction.Apply(asleep, "sleeps")));
+            event(at(60), new ScriptAction.Apply(isHibernating, "sleeps")));
 
     assertThat(problems(seen))
         .anyMatch(text -> text.contains("cannot be read back"))
@@ -149,7 +150,7 @@ class ScriptRunnerTest {
   @Test
   void reportsUnknownPodAndNode() {
     RunRecording seen =
-        play(
+        runScenario(
             script(new SpecBuilder().size(3), 4),
             event(at(5), new ScriptAction.Crash("demo-0-7")),
             event(at(6), new ScriptAction.Drain("demo-7-7")));
@@ -162,7 +163,7 @@ class ScriptRunnerTest {
 
   @Test
   void reportsClusterThatNeverBecomesReady() {
-    RunRecording seen = play(script(new SpecBuilder().size(3).enterprise(true), 4));
+    RunRecording seen = runScenario(script(new SpecBuilder().size(3).enterprise(true), 4));
 
     assertThat(problems(seen))
         .singleElement()
@@ -194,7 +195,7 @@ class ScriptRunnerTest {
         KEY, spec, 1, nodes, 1, List.of(writer), Duration.ofHours(2), Arrays.asList(events));
   }
 
-  private static RunRecording play(Script script, ScriptEvent... events) {
+  private static RunRecording runScenario(Script script, ScriptEvent... events) {
     return ScriptRunner.run(
         new Script(
             script.cluster(),

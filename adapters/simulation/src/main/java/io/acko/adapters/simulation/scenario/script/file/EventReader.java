@@ -57,7 +57,7 @@ final class EventReader {
     known.addAll(ACTIONS);
     event.allowFields(known);
     Optional<Trigger> moment = moment(event);
-    Optional<ScriptAction> action = deed(event);
+    Optional<ScriptAction> action = scriptAction(event);
     return moment.isPresent() && action.isPresent()
         ? Optional.of(new ScriptEvent(event.location(), moment.get(), action.get()))
         : Optional.empty();
@@ -92,7 +92,7 @@ final class EventReader {
     return time.map(Trigger.At::new);
   }
 
-  private Optional<ScriptAction> deed(ScriptValue event) {
+  private Optional<ScriptAction> scriptAction(ScriptValue event) {
     List<String> there = ACTIONS.stream().filter(name -> event.child(name).isPresent()).toList();
     if (there.size() != 1) {
       event.error(

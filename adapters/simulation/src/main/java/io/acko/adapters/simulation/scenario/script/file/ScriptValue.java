@@ -24,8 +24,8 @@ record ScriptValue(ParsedResource file, String path, JsonValue value, List<Strin
 
   private static final String DURATION_HINT = "use a value such as 30s, 10m or 1h30m";
 
-  static ScriptValue of(ParsedResource file, List<String> mistakes) {
-    return new ScriptValue(file, "", file.object(), mistakes);
+  static ScriptValue of(ParsedResource file, List<String> problems) {
+    return new ScriptValue(file, "", file.object(), problems);
   }
 
   /** Returns a child field. */
@@ -50,8 +50,8 @@ record ScriptValue(ParsedResource file, String path, JsonValue value, List<Strin
   /** Records an error and its remedy. */
   void error(String why, String fix) {
     String named = path.isEmpty() ? "" : path + ": ";
-    String said = value.asText().map(text -> "'" + text + "' ").orElse("");
-    errors.add(file.location(path) + ": " + named + said + why + "; " + fix);
+    String output = value.asText().map(text -> "'" + text + "' ").orElse("");
+    errors.add(file.location(path) + ": " + named + output + why + "; " + fix);
   }
 
   /** Returns the location as {@code file:line}. */

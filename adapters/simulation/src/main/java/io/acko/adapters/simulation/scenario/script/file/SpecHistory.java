@@ -31,7 +31,7 @@ final class SpecHistory {
     this.errors = errors;
     String namespace = first.namespace().isEmpty() ? NAMESPACE : first.namespace();
     key = new ClusterKey(namespace, first.name());
-    judge(first, Optional.empty());
+    evaluate(first, Optional.empty());
     current = clusters.withDefaults(first, Optional.empty());
     refuse(
         first,
@@ -123,12 +123,12 @@ final class SpecHistory {
   }
 
   private Optional<ScriptAction> next(ParsedResource given, String words) {
-    judge(given, Optional.of(current));
+    evaluate(given, Optional.of(current));
     current = clusters.withDefaults(given, Optional.of(current));
     return Optional.of(new ScriptAction.Apply(spec(), words));
   }
 
-  private void judge(ParsedResource given, Optional<JsonObject> before) {
+  private void evaluate(ParsedResource given, Optional<JsonObject> before) {
     for (ValidationResult.Problem remark : clusters.validate(given, before).problems()) {
       if (remark.isError() && webhook) {
         errors.add(
