@@ -29,7 +29,7 @@ public record EventLog(List<Entry> entries, long writes, Duration took) {
    * One entry, with the cluster's state right after it.
    *
    * @param at the time since the start
-   * @param breaker {@code Closed}, {@code Open} or {@code HalfOpenState}
+   * @param breaker {@code Closed}, {@code Open} or {@code HalfOpen}
    * @param failures the consecutive reconcile failures
    * @param phase the status phase, or {@code -} if there is none
    */

@@ -11,6 +11,9 @@ import io.acko.adapters.simulation.scenario.timeline.EventLog.Actor;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
 import io.acko.application.reconcile.PortRequest;
 import io.acko.application.reconcile.PortResponse;
+import io.acko.domain.breaker.ClosedState;
+import io.acko.domain.breaker.HalfOpenState;
+import io.acko.domain.breaker.OpenState;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterStatus;
@@ -107,7 +110,11 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
             world.clock().elapsed(),
             actor,
             text,
-            status.breaker().state().getClass().getSimpleName(),
+            switch (status.breaker().state()) {
+              case ClosedState _ -> "Closed";
+              case OpenState _ -> "Open";
+              case HalfOpenState _ -> "HalfOpen";
+            },
             status.failedReconcileCount(),
             status.phase().map(phase -> phase.text()).orElse("-"),
             ready));
