@@ -44,7 +44,7 @@ class TypedSpecTest {
       return false;
     }
     return owner.isEquivalentTo(ClusterResource.class)
-        ? access.getName().equals("written")
+        ? access.getName().equals("rawSpec")
         : owner.getPackageName().equals(ClusterSpec.class.getPackageName())
             && access.getName().equals("document");
   }

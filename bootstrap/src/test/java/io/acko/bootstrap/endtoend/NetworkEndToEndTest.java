@@ -162,7 +162,7 @@ class NetworkEndToEndTest {
               "access-address MY_POD_IP",
               "alternate-access-address MY_ALTERNATE_ACCESS_ADDRESS",
               "alternate-access-port MY_ALTERNATE_ACCESS_PORT");
-      assertThat(rig.condition(NAME, "AddressesResolved")).isEqualTo("True/Told");
+      assertThat(rig.condition(NAME, "AddressesResolved")).isEqualTo("True/Resolved");
       assertIdle(rig);
 
       reach(rig, yaml(2, "disablePDB: false"));
