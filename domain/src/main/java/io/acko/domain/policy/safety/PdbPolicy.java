@@ -100,21 +100,20 @@ public final class PdbPolicy implements ReconcilePolicy {
   /** Limits maxUnavailable so that evictions cannot remove all replicas of a record. */
   private static Manifest open(ObservedCluster observed) {
     ClusterSpec spec = observed.resource().spec();
-    // A higher replication factor protects the data only after it has been applied.
-    int most =
-        Math.min(
-            evictable(spec),
-            evictable(
-                observed.resource().status().appliedSpec().map(ClusterSpec::read).orElse(spec)));
+    // A higher replication factor protects the data only after it has been applied. The nodes are
+    // asked as well, because appliedSpec is not updated by a rollout that did not complete.
+    Stream<ReplicationFactors> declared =
+        Stream.concat(Stream.of(spec), observed.resource().status().appliedSpec().map(ClusterSpec::read).stream())
+            .map(ReplicationFactors::of);
+    Stream<ReplicationFactors> running =
+        observed.servers().stream()
+            .flatMap(server -> observed.node(server.pod()).flatMap(ReplicationFactors::of).known().stream());
+    int most = Stream.concat(declared, running).mapToInt(ReplicationFactors::evictable).min().orElseThrow();
     return PdbManifest.of(
         observed.resource(),
         spec.maxUnavailable()
             .filter(_ -> spec.unavailablePods() <= most)
             .orElse(JsonValue.of(most)));
-  }
-
-  private static int evictable(ClusterSpec spec) {
-    return ReplicationFactors.of(spec).evictable();
   }
 
   private static Manifest closed(ObservedCluster observed) {

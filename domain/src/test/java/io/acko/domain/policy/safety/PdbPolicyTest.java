@@ -213,6 +213,18 @@ class PdbPolicyTest {
     assertThat(allowed(cluster)).contains("1");
   }
 
+  /** The factor was lowered and raised again before any rollout completed. */
+  @Test
+  void replicationFactorOfRunningNodesLimitsEvictions() {
+    ClusterSpec raised = TestCluster.withReplicationFactor(TestCluster.spec(4), 3);
+    TestCluster cluster = TestCluster.stable(TestCluster.withReplicationFactor(raised, 2));
+    cluster.withSpec(raised).status(cluster.status().withAppliedSpec(raised.document()));
+
+    cluster.reconcile();
+
+    assertThat(allowed(cluster)).contains("1");
+  }
+
   @Test
   @Tag("B193")
   void deletesOwnedRackPdbsAfterTheClusterPdbExists() {
