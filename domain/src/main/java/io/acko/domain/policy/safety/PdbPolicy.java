@@ -103,12 +103,20 @@ public final class PdbPolicy implements ReconcilePolicy {
     // A higher replication factor protects the data only after it has been applied. The nodes are
     // asked as well, because appliedSpec is not updated by a rollout that did not complete.
     Stream<ReplicationFactors> declared =
-        Stream.concat(Stream.of(spec), observed.resource().status().appliedSpec().map(ClusterSpec::read).stream())
+        Stream.concat(
+                Stream.of(spec),
+                observed.resource().status().appliedSpec().map(ClusterSpec::read).stream())
             .map(ReplicationFactors::of);
     Stream<ReplicationFactors> running =
         observed.servers().stream()
-            .flatMap(server -> observed.node(server.pod()).flatMap(ReplicationFactors::of).known().stream());
-    int most = Stream.concat(declared, running).mapToInt(ReplicationFactors::evictable).min().orElseThrow();
+            .flatMap(
+                server ->
+                    observed.node(server.pod()).flatMap(ReplicationFactors::of).known().stream());
+    int most =
+        Stream.concat(declared, running)
+            .mapToInt(ReplicationFactors::evictable)
+            .min()
+            .orElseThrow();
     return PdbManifest.of(
         observed.resource(),
         spec.maxUnavailable()

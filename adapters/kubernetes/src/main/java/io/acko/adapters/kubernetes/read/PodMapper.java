@@ -72,7 +72,7 @@ public final class PodMapper {
         ContainerStateMapper.of(pod),
         nonEmpty(PodProblemSummary.of(pod)),
         containerRunId(pod),
-        annotation(pod.getMetadata(), ObjectNames.DYNAMIC_CONFIG_RUN_ID));
+        ConfigHash.dynamicConfigRunId(name -> annotation(pod.getMetadata(), name)));
   }
 
   private static ObservedPod.Readiness readiness(Pod pod) {
