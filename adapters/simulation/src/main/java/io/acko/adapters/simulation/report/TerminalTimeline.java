@@ -13,7 +13,7 @@ import java.util.Locale;
 /** Prints one line for each timeline entry: its time, the state of the cluster and its text. */
 public final class TerminalTimeline {
   private static final Duration GAP = Duration.ofSeconds(30);
-  private static final int LEFT = 60;
+  private static final int LEFT = 62;
   private static final int LEAST_TEXT = 30;
   private static final String SERVERS = "%7s %6s  ";
 

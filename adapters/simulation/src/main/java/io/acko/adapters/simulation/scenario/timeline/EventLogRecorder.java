@@ -14,6 +14,7 @@ import io.acko.application.reconcile.PortResponse;
 import io.acko.domain.breaker.ClosedState;
 import io.acko.domain.breaker.HalfOpenState;
 import io.acko.domain.breaker.OpenState;
+import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterStatus;
@@ -62,7 +63,7 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
     if (call instanceof PortRequest.Write(var _, var step)
         && response instanceof PortResponse.Executed(StepOutcome outcome)) {
       switch (outcome) {
-        case StepOutcome.Done _ -> add(Actor.OPERATOR, "wrote " + step.target());
+        case StepOutcome.Done _ -> add(Actor.OPERATOR, verb(step) + " " + step.target());
         case StepOutcome.Failed(var failure) ->
             add(
                 Actor.OPERATOR,
@@ -118,5 +119,12 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
             status.failedReconcileCount(),
             status.phase().map(phase -> phase.text()).orElse("-"),
             ready));
+  }
+
+  private static String verb(Step step) {
+    if (step instanceof Step.RestartPod restart) {
+      return restart.method() == Step.RemovalMethod.EVICT ? "evicted" : "deleted";
+    }
+    return step instanceof Step.Delete ? "deleted" : "wrote";
   }
 }
