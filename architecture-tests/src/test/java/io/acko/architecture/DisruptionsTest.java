@@ -7,9 +7,9 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import io.acko.domain.plan.Step;
-import io.acko.domain.plan.WritePrecondition;
 import org.junit.jupiter.api.Test;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 
 /** Steps that change or delete an object carry a precondition. */
 class DisruptionsTest {
@@ -23,15 +23,15 @@ class DisruptionsTest {
         .that()
         .resideInAPackage(layout.domain())
         .and()
-        .areAssignableTo(layout.root() + ".domain.plan." + Step.class.getSimpleName())
+        .areAssignableTo(layout.root() + ".domain.plan." + WriteStep.class.getSimpleName())
         .and()
         .areNotInterfaces()
         .and()
-        .areNotAssignableTo(Step.Apply.class)
+        .areNotAssignableTo(WriteStep.Apply.class)
         .and()
-        .areNotAssignableTo(Step.SendInfoCommands.class)
+        .areNotAssignableTo(WriteStep.SendInfoCommands.class)
         .and()
-        .areNotAssignableTo(Step.SetReadinessGate.class)
+        .areNotAssignableTo(WriteStep.SetReadinessGate.class)
         .should(
             new ArchCondition<JavaClass>("have a mandatory precondition") {
               @Override

@@ -5,8 +5,13 @@ import static io.acko.domain.Clusters.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.application.port.kubernetes.LiveVersionReader.Read;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
 import io.acko.application.reconcile.ReconcileMemory;
 import io.acko.application.reconcile.ReconcileRun;
 import io.acko.domain.Clusters;
@@ -18,22 +23,17 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedResourceVersions;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterStatus;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
 
 /** A reconcile records events, then writes the status, then removes annotations. */
 class ReconcileOrderTest {
   private static final StepOutcome DONE = new StepOutcome.Done(new ResourceVersion("200"));
   private static final StepOutcome LOST = new StepOutcome.Conflict("modified concurrently");
 
-  private final Reconciler reconciliation = new Reconciler("1.0.0", CircuitBreakerConfig.DEFAULT);
+  private final ReconcilePlanner reconciliation = new ReconcilePlanner("1.0.0", CircuitBreakerConfig.DEFAULT);
 
   /** Returns a cluster with an invalid spec and a force-reconcile annotation. */
   private static ObservedCluster invalidAndForced() {
@@ -45,24 +45,24 @@ class ReconcileOrderTest {
   }
 
   /** Returns the requests of a reconcile in which all steps succeed. */
-  private List<PortRequest> calls(ObservedCluster view, StepOutcome published) {
+  private List<IoRequest> calls(ObservedCluster view, StepOutcome published) {
     ReconcileRun reconcileRun = new ReconcileRun(KEY, reconciliation, ReconcileMemory.EMPTY, NOON);
-    List<PortRequest> calls = new ArrayList<>();
-    for (PortRequest call = reconcileRun.next();
-        !(call instanceof PortRequest.Finish);
+    List<IoRequest> calls = new ArrayList<>();
+    for (IoRequest call = reconcileRun.next();
+        !(call instanceof IoRequest.Finish);
         call = reconcileRun.next()) {
       calls.add(call);
       reconcileRun.feed(
           switch (call) {
-            case PortRequest.Observe _ -> new PortResponse.Observed(new ReadResult.Found<>(view));
-            case PortRequest.ReadNodes _ -> new PortResponse.NodesRead(new TreeMap<>());
-            case PortRequest.RecordEvent _ -> new PortResponse.EventRecorded();
-            case PortRequest.DryRunApply _ -> new PortResponse.DryRunCompleted(List.of());
-            case PortRequest.VerifyVersions _ ->
-                new PortResponse.VersionsRead(new Read(ObservedResourceVersions.of(view)));
-            case PortRequest.UpdateStatus _ -> new PortResponse.Executed(published);
-            case PortRequest.Write _, PortRequest.SendCommands _ -> new PortResponse.Executed(DONE);
-            case PortRequest.Finish _, PortRequest.ReadConfig _ ->
+            case IoRequest.Observe _ -> new IoResponse.Observed(new ReadResult.Found<>(view));
+            case IoRequest.ReadNodes _ -> new IoResponse.NodesRead(new TreeMap<>());
+            case IoRequest.RecordEvent _ -> new IoResponse.EventRecorded();
+            case IoRequest.DryRunApply _ -> new IoResponse.DryRunCompleted(List.of());
+            case IoRequest.VerifyVersions _ ->
+                new IoResponse.VersionsRead(new Read(ObservedResourceVersions.of(view)));
+            case IoRequest.UpdateStatus _ -> new IoResponse.Executed(published);
+            case IoRequest.Write _, IoRequest.SendCommands _ -> new IoResponse.Executed(DONE);
+            case IoRequest.Finish _, IoRequest.ReadConfig _ ->
                 throw new IllegalStateException();
           },
           NOON);
@@ -70,14 +70,14 @@ class ReconcileOrderTest {
     return calls;
   }
 
-  private static List<Class<?>> kinds(List<PortRequest> calls) {
-    return calls.stream().<Class<?>>map(PortRequest::getClass).distinct().toList();
+  private static List<Class<?>> kinds(List<IoRequest> calls) {
+    return calls.stream().<Class<?>>map(IoRequest::getClass).distinct().toList();
   }
 
-  private static List<ClusterEvent> events(List<PortRequest> calls) {
+  private static List<ClusterEvent> events(List<IoRequest> calls) {
     return calls.stream()
-        .filter(PortRequest.RecordEvent.class::isInstance)
-        .map(call -> ((PortRequest.RecordEvent) call).event())
+        .filter(IoRequest.RecordEvent.class::isInstance)
+        .map(call -> ((IoRequest.RecordEvent) call).event())
         .toList();
   }
 
@@ -86,15 +86,15 @@ class ReconcileOrderTest {
     assertThat(kinds(calls(invalidAndForced(), DONE)))
         .isEqualTo(
             List.of(
-                PortRequest.Observe.class,
-                PortRequest.RecordEvent.class,
-                PortRequest.UpdateStatus.class,
-                PortRequest.Write.class));
+                IoRequest.Observe.class,
+                IoRequest.RecordEvent.class,
+                IoRequest.UpdateStatus.class,
+                IoRequest.Write.class));
   }
 
   @Test
   void keepsForceAnnotationUntilStatusIsWritten() {
-    assertThat(kinds(calls(invalidAndForced(), LOST))).doesNotContain(PortRequest.Write.class);
+    assertThat(kinds(calls(invalidAndForced(), LOST))).doesNotContain(IoRequest.Write.class);
   }
 
   /** After a crash before the status write, the next reconcile sees the same input. */

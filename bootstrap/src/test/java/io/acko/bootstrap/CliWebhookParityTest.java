@@ -2,18 +2,6 @@ package io.acko.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.crd.yaml.InvalidYamlException;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.domain.admission.AdmissionRequest;
-import io.acko.domain.admission.AdmissionResult;
-import io.acko.domain.admission.RuleExample;
-import io.acko.domain.admission.RuleExamples;
-import io.acko.domain.admission.SpecValidator;
-import io.acko.domain.admission.rules.ResourceKind;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.failure.ValidationFinding;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +14,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.domain.admission.AdmissionRequest;
+import io.acko.domain.admission.AdmissionResult;
+import io.acko.domain.admission.RuleExample;
+import io.acko.domain.admission.RuleExamples;
+import io.acko.domain.admission.SpecValidator;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 
 /**
  * Checks that {@code acko validate} and the webhook report the same findings for every rule
@@ -89,7 +89,7 @@ class CliWebhookParityTest {
                         template ->
                             text.append(
                                 document(
-                                    ResourceKind.TEMPLATE,
+                                    ValidatedResourceKind.TEMPLATE,
                                     template.with("metadata", metadata(name))))));
     List<String> words = new ArrayList<>(List.of("validate", "-o", "json", "-f"));
     words.add(Files.writeString(folder.resolve("after.yaml"), text).toString());
@@ -105,7 +105,7 @@ class CliWebhookParityTest {
     return JsonObject.build().put("name", name).build();
   }
 
-  private static String document(ResourceKind kind, JsonObject object) {
+  private static String document(ValidatedResourceKind kind, JsonObject object) {
     return YamlCodec.write(
         object
             .with("apiVersion", JsonValue.of("acko.io/v1alpha1"))

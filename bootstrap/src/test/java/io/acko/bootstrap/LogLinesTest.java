@@ -9,28 +9,9 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import com.google.inject.AbstractModule;
 import com.google.inject.Guice;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.adapters.observability.ObservabilityModule;
-import io.acko.adapters.observability.http.HealthCheck;
-import io.acko.adapters.observability.metrics.ApiRequests;
-import io.acko.adapters.observability.metrics.WatchAges;
-import io.acko.adapters.observability.metrics.WorkQueueStats;
-import io.acko.application.port.runtime.LeaderStatus;
-import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
-import io.acko.bootstrap.config.LogSetup;
 import io.acko.bootstrap.config.OperatorSettings.LogFormat;
-import io.acko.domain.Clusters;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.FailureReason;
-import io.acko.domain.json.JsonArray;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.plan.ReconcileDecision;
-import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.reconcile.Reconciler;
-import io.acko.domain.spec.ClusterSpec;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -42,6 +23,25 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.observability.ObservabilityModule;
+import io.acko.adapters.observability.http.HealthCheck;
+import io.acko.adapters.observability.metrics.ApiRequests;
+import io.acko.adapters.observability.metrics.WatchAges;
+import io.acko.adapters.observability.metrics.WorkQueueStats;
+import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.port.runtime.ReconcileListener;
+import io.acko.bootstrap.config.LogSetup;
+import io.acko.domain.Clusters;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterSpec;
 
 /** Tests the operator's JSON log format. */
 class LogLinesTest {
@@ -146,7 +146,7 @@ class LogLinesTest {
 
   /** Logs a reconcile of a new cluster whose writes all fail with a two-line message. */
   private JsonObject line(JsonObject spec) throws Exception {
-    Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+    ReconcilePlanner reconciliation = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
     ReconcileDecision decision =
         reconciliation.plan(
             Clusters.bare(Clusters.resource(ClusterSpec.read(spec))), Clusters.NOON);

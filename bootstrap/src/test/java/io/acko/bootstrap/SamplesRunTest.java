@@ -2,21 +2,6 @@ package io.acko.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.crd.schema.SchemaDefaults;
-import io.acko.adapters.crd.yaml.InvalidYamlException;
-import io.acko.adapters.crd.yaml.ParsedResource;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.adapters.simulation.scenario.demo.PlanSimulation;
-import io.acko.domain.ExternalTestFiles;
-import io.acko.domain.admission.AdmissionOperation;
-import io.acko.domain.admission.AdmissionRequest;
-import io.acko.domain.admission.SpecDefaulter;
-import io.acko.domain.admission.rules.ResourceKind;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ConditionType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +14,21 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.crd.schema.SchemaDefaults;
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.simulation.scenario.demo.PlanSimulation;
+import io.acko.domain.ExternalTestFiles;
+import io.acko.domain.admission.AdmissionOperation;
+import io.acko.domain.admission.AdmissionRequest;
+import io.acko.domain.admission.SpecDefaulter;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ConditionType;
 
 /**
  * Checks that every sample becomes ready.
@@ -64,7 +64,7 @@ class SamplesRunTest {
     Map<String, String> outcomes = new TreeMap<>();
     List<ParsedResource> all = read(directory);
     for (ParsedResource given : all) {
-      if (given.kind().equals(ResourceKind.CLUSTER.text())) {
+      if (given.kind().equals(ValidatedResourceKind.CLUSTER.text())) {
         outcomes.put(given.name(), end(given, all));
       }
     }
@@ -91,10 +91,10 @@ class SamplesRunTest {
     JsonObject stored =
         SpecDefaulter.applyDefaults(
             AdmissionRequest.of(
-                AdmissionOperation.CREATE, ResourceKind.CLUSTER, Optional.empty(), object));
+                AdmissionOperation.CREATE, ValidatedResourceKind.CLUSTER, Optional.empty(), object));
     PlanSimulation scenarioFile = new PlanSimulation(new ClusterKey("data", given.name()), 1);
     beside.stream()
-        .filter(one -> one.kind().equals(ResourceKind.TEMPLATE.text()))
+        .filter(one -> one.kind().equals(ValidatedResourceKind.TEMPLATE.text()))
         .forEach(one -> scenarioFile.template(one.name(), values(one)));
     scenarioFile.create(stored.map("spec"));
     return scenarioFile.isComplete()

@@ -1,5 +1,13 @@
 package io.acko.domain;
 
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonArray;
@@ -10,7 +18,7 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
@@ -21,14 +29,6 @@ import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.topology.PodSpecHash;
 import io.acko.domain.status.ClusterStatus;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** Builds typical clusters for tests. */
 public final class Clusters {
@@ -122,11 +122,11 @@ public final class Clusters {
   }
 
   /** Returns the observation after all apply steps have succeeded. */
-  public static ObservedCluster after(ObservedCluster before, List<Step> steps) {
+  public static ObservedCluster after(ObservedCluster before, List<WriteStep> steps) {
     TreeMap<ObjectRef, ObservedObject> objects = new TreeMap<>(before.objects());
     int version = 200;
-    for (Step step : steps) {
-      if (step instanceof Step.Apply apply) {
+    for (WriteStep step : steps) {
+      if (step instanceof WriteStep.Apply apply) {
         objects.put(
             apply.target(),
             new ObservedObject(
@@ -143,7 +143,7 @@ public final class Clusters {
         .withNodes(before.aerospike().nodes());
   }
 
-  private static JsonObject stored(Step.Apply apply) {
+  private static JsonObject stored(WriteStep.Apply apply) {
     JsonObject body = apply.manifest().body();
     return apply.target().kind() == ObjectKind.STATEFUL_SET
         ? body.with("status", JsonObject.build().put("updateRevision", "rev-1").build())

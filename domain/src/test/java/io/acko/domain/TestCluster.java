@@ -1,5 +1,16 @@
 package io.acko.domain;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Reading;
@@ -19,10 +30,10 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileResult;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ReconcileContext;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
@@ -34,19 +45,8 @@ import io.acko.domain.state.topology.PodSpecHash;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.OperatorState;
+import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.StableClusterSnapshot;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** A small mutable cluster in which a test controls every observed value. */
 public final class TestCluster {
@@ -260,7 +260,7 @@ public final class TestCluster {
     StableClusterSnapshot lastStable =
         new StableClusterSnapshot(KEY, names, Clusters.NOON.minus(Duration.ofHours(1)));
     return world.operatorState(
-        OperatorState.EMPTY.withDisruption(state -> state.withStable(lastStable)));
+        PersistedOperatorState.EMPTY.withDisruption(state -> state.withStable(lastStable)));
   }
 
   public static TestCluster stable(int size) {
@@ -430,16 +430,16 @@ public final class TestCluster {
   private void rebuild() {
     ObservedCluster bare =
         ObservedCluster.of(resource(), new TreeMap<>(objects), List.of(), Map.of());
-    List<Step> steps =
-        new Reconciler("test", CircuitBreakerConfig.DEFAULT)
+    List<WriteStep> steps =
+        new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT)
             .plan(bare, Clusters.NOON).plan().steps().stream()
                 .filter(step -> !isBudgetThatIsThere(step))
                 .toList();
     objects = Clusters.after(bare, steps).objects();
   }
 
-  private boolean isBudgetThatIsThere(Step step) {
-    return step instanceof Step.Apply
+  private boolean isBudgetThatIsThere(WriteStep step) {
+    return step instanceof WriteStep.Apply
         && step.target().kind() == ObjectKind.POD_DISRUPTION_BUDGET
         && objects.containsKey(step.target());
   }
@@ -454,7 +454,7 @@ public final class TestCluster {
     return this;
   }
 
-  public TestCluster operatorState(OperatorState storedState) {
+  public TestCluster operatorState(PersistedOperatorState storedState) {
     status = Statuses.withOperatorState(status, storedState);
     return this;
   }
@@ -468,7 +468,7 @@ public final class TestCluster {
     return status;
   }
 
-  public OperatorState operatorState() {
+  public PersistedOperatorState operatorState() {
     return status.operatorState();
   }
 
@@ -539,7 +539,7 @@ public final class TestCluster {
 
   /** Runs one reconcile in which every step has this outcome. */
   public ReconcileDecision reconcile(StepOutcome outcome) {
-    Reconciler operator = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+    ReconcilePlanner operator = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
     ReconcileDecision decision = operator.plan(observed(), now);
     List<StepOutcome> outcomes =
         decision.plan().steps().stream().limit(1).map(_ -> outcome).toList();
@@ -550,7 +550,7 @@ public final class TestCluster {
       objects = Clusters.after(observed(), decision.plan().steps()).objects();
       // Applying a StatefulSet also sets its replica count.
       decision.plan().steps().stream()
-          .filter(Step.Apply.class::isInstance)
+          .filter(WriteStep.Apply.class::isInstance)
           .forEach(step -> replicas.remove(step.target().name()));
     }
     lastResult = Optional.of(operator.complete(decision, outcomes, now));

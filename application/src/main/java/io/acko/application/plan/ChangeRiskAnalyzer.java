@@ -33,14 +33,14 @@ public final class ChangeRiskAnalyzer {
   public List<ChangeRisk> of(List<PodImpact> pods, List<ConfigChangeImpact> configuration) {
     configuration.forEach(
         impact -> impact.change().map(ConfigChangeSet::changes).ifPresent(this::changes));
-    List<NamespaceStorage> now = storageOf(before);
-    for (NamespaceStorage data : now) {
+    List<NamespaceDurability> now = storageOf(before);
+    for (NamespaceDurability data : now) {
       if (data.replicas() == 1) {
         removals(data, select(pods, PodImpact.Action.REMOVE));
         restarts(data, select(pods, PodImpact.Action.RESTART));
       }
     }
-    for (NamespaceStorage data : storageOf(desired)) {
+    for (NamespaceDurability data : storageOf(desired)) {
       if (data.replicas() == 1) {
         now.stream()
             .filter(data::hasFewerReplicasThan)
@@ -61,7 +61,7 @@ public final class ChangeRiskAnalyzer {
     }
   }
 
-  private void hibernation(List<NamespaceStorage> now, List<String> stopped) {
+  private void hibernation(List<NamespaceDurability> now, List<String> stopped) {
     if (!stopped.isEmpty()) {
       found.add(
           new ChangeRisk(
@@ -79,7 +79,7 @@ public final class ChangeRiskAnalyzer {
     }
   }
 
-  private void removals(NamespaceStorage data, List<String> removed) {
+  private void removals(NamespaceDurability data, List<String> removed) {
     if (!removed.isEmpty()) {
       addDataRisk(
           data,
@@ -87,7 +87,7 @@ public final class ChangeRiskAnalyzer {
     }
   }
 
-  private void restarts(NamespaceStorage data, List<String> restarted) {
+  private void restarts(NamespaceDurability data, List<String> restarted) {
     if (!restarted.isEmpty()) {
       addDataRisk(
           data,
@@ -98,7 +98,7 @@ public final class ChangeRiskAnalyzer {
     }
   }
 
-  private void lastReplica(NamespaceStorage data) {
+  private void lastReplica(NamespaceDurability data) {
     addDataRisk(
         data,
         "drops to replication factor 1: "
@@ -107,15 +107,15 @@ public final class ChangeRiskAnalyzer {
                 : "a pod that restarts or fails permanently loses its records"));
   }
 
-  private void addDataRisk(NamespaceStorage data, String what) {
+  private void addDataRisk(NamespaceDurability data, String what) {
     found.add(new ChangeRisk(ChangeRisk.Type.DATA_LOSS, "namespace " + data.namespace(), what));
   }
 
   /** Returns the distinct namespace storage settings of all racks. */
-  private List<NamespaceStorage> storageOf(ClusterSpec spec) {
-    List<NamespaceStorage> all = new ArrayList<>();
+  private List<NamespaceDurability> storageOf(ClusterSpec spec) {
+    List<NamespaceDurability> all = new ArrayList<>();
     for (Rack rack : spec.racks()) {
-      all.addAll(NamespaceStorage.of(ServerConfig.of(spec, rack), spec, rack, names));
+      all.addAll(NamespaceDurability.of(ServerConfig.of(spec, rack), spec, rack, names));
     }
     return all.stream().distinct().toList();
   }

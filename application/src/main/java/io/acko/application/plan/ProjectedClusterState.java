@@ -1,5 +1,10 @@
 package io.acko.application.plan;
 
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
@@ -7,15 +12,10 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.ReconcilePlan;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Predicts the observed state right after the API server has accepted a plan.
@@ -28,20 +28,20 @@ public final class ProjectedClusterState {
   /** Returns the state after the steps, or empty if a step affects pods or Aerospike nodes. */
   public static Optional<ObservedCluster> after(ObservedCluster before, ReconcilePlan plan) {
     ObservedCluster cluster = before;
-    for (Step step : plan.steps()) {
+    for (WriteStep step : plan.steps()) {
       switch (step) {
-        case Step.Apply(Manifest manifest, Optional<Uid> uid, var _) ->
+        case WriteStep.Apply(Manifest manifest, Optional<Uid> uid, var _) ->
             cluster = applied(cluster, manifest, uid);
-        case Step.PatchMetadata(_, MetadataPatch patch, _) ->
+        case WriteStep.PatchMetadata(_, MetadataPatch patch, _) ->
             cluster = cluster.withResource(patched(cluster.resource(), patch));
-        case Step.Delete(ObjectRef target, _, _) -> cluster = without(cluster, target);
-        case Step.Annotate note when note.isFence() -> {}
-        case Step.Scale _,
-            Step.RestartPod _,
-            Step.RecordConfigHash _,
-            Step.Annotate _,
-            Step.SetReadinessGate _,
-            Step.SendInfoCommands _ -> {
+        case WriteStep.Delete(ObjectRef target, _, _) -> cluster = without(cluster, target);
+        case WriteStep.Annotate note when note.isFence() -> {}
+        case WriteStep.Scale _,
+            WriteStep.RestartPod _,
+            WriteStep.RecordConfigHash _,
+            WriteStep.Annotate _,
+            WriteStep.SetReadinessGate _,
+            WriteStep.SendInfoCommands _ -> {
           return Optional.empty();
         }
       }

@@ -1,5 +1,10 @@
 package io.acko.application.plan;
 
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import io.acko.application.observer.TemplateResolvingObserver;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.TemplateRepository;
@@ -11,9 +16,9 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WaitReason;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
@@ -21,11 +26,6 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
-import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /**
  * The objects that the first reconcile of a cluster would apply, in order.
@@ -45,7 +45,7 @@ public record RenderedManifests(
 
   /** Renders a cluster that does not exist yet. */
   public static RenderedManifests of(
-      Reconciler reconciler,
+      ReconcilePlanner reconciler,
       ClusterKey key,
       ClusterSpec spec,
       TemplateRepository templates,
@@ -58,14 +58,14 @@ public record RenderedManifests(
   }
 
   /** Renders the resource as if it were new. Ignores {@code spec.paused}. */
-  public static RenderedManifests of(Reconciler reconciler, ClusterResource resource, Instant now) {
+  public static RenderedManifests of(ReconcilePlanner reconciler, ClusterResource resource, Instant now) {
     ClusterSpec spec = ClusterSpec.read(resource.rawSpec().without("paused"));
     ClusterResource running = fresh(resource.key(), resource.uid(), spec).with(resource.template());
     ReconcileDecision decision = reconciler.plan(withoutObjects(running), now);
     List<Manifest> objects =
         decision.plan().steps().stream()
-            .filter(Step.Apply.class::isInstance)
-            .map(step -> ((Step.Apply) step).manifest())
+            .filter(WriteStep.Apply.class::isInstance)
+            .map(step -> ((WriteStep.Apply) step).manifest())
             .toList();
     return switch (decision.mode()) {
       case ReconcileMode.Invalid(Failure failure) ->

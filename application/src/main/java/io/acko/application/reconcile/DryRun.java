@@ -1,11 +1,11 @@
 package io.acko.application.reconcile;
 
-import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.FailureKind;
-import io.acko.domain.plan.Step;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureKind;
+import io.acko.domain.plan.WriteStep;
 
 /**
  * Checks the objects of a plan with a server-side dry run before the first write, so that a
@@ -15,19 +15,19 @@ final class DryRun {
   private DryRun() {}
 
   /** Returns the steps to check. A single object needs no dry run, because its write is atomic. */
-  static List<Step.Apply> of(List<Step> plan) {
-    List<Step.Apply> objects =
+  static List<WriteStep.Apply> of(List<WriteStep> plan) {
+    List<WriteStep.Apply> objects =
         plan.stream()
             .filter(step -> !step.isBestEffort())
-            .filter(Step.Apply.class::isInstance)
-            .map(Step.Apply.class::cast)
+            .filter(WriteStep.Apply.class::isInstance)
+            .map(WriteStep.Apply.class::cast)
             .toList();
     return objects.size() > 1 ? objects : List.of();
   }
 
   /** Combines the permanent rejections. Transient ones are left for the real write to report. */
-  static Optional<Failure> permanent(List<PortResponse.Rejection> refusals) {
-    List<PortResponse.Rejection> permanent =
+  static Optional<Failure> permanent(List<IoResponse.Rejection> refusals) {
+    List<IoResponse.Rejection> permanent =
         refusals.stream()
             .filter(refusal -> refusal.failure().kind() == FailureKind.PERMANENT)
             .toList();

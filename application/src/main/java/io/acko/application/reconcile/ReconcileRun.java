@@ -6,6 +6,14 @@ import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.CallTime;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
 import io.acko.application.reconcile.RetryBackoff.Cause;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.ReadResult;
@@ -18,22 +26,14 @@ import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.Requeue;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterStatus;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * One reconcile of one cluster, in five phases:
@@ -47,18 +47,18 @@ import java.util.stream.Stream;
  * </ol>
  *
  * <p>This class does no I/O. The caller performs the request from {@link #next} and passes the
- * response to {@link #feed}, until the request is {@link PortRequest.Finish}. The simulator can
+ * response to {@link #feed}, until the request is {@link IoRequest.Finish}. The simulator can
  * therefore inject a fault between any two requests. Each method below ends by calling another one,
  * by sending a request together with the code that handles its response, or by finishing.
  */
 public final class ReconcileRun {
   private final ClusterKey key;
-  private final Reconciler reconciler;
+  private final ReconcilePlanner reconciler;
   private final Instant started;
   private Instant now;
 
-  private PortRequest request;
-  private Consumer<PortResponse> onResponse;
+  private IoRequest request;
+  private Consumer<IoResponse> onResponse;
 
   // Passed on to the next reconcile.
   private StaleCacheGuard guard;
@@ -77,7 +77,7 @@ public final class ReconcileRun {
 
   /** Starts a reconcile with the state that the previous one left. */
   public ReconcileRun(
-      ClusterKey key, Reconciler reconciler, ReconcileMemory memory, Instant started) {
+      ClusterKey key, ReconcilePlanner reconciler, ReconcileMemory memory, Instant started) {
     this.key = key;
     this.reconciler = reconciler;
     this.started = started;
@@ -85,17 +85,17 @@ public final class ReconcileRun {
     this.guard = memory.guard();
     this.backoff = memory.backoff();
     this.usedTokens = new ArrayList<>(memory.usedTokens());
-    this.request = new PortRequest.Observe();
-    this.onResponse = response -> observe((PortResponse.Observed) response);
+    this.request = new IoRequest.Observe();
+    this.onResponse = response -> observe((IoResponse.Observed) response);
   }
 
   /** Returns the pending request. It stays the same until {@link #feed} is called. */
-  public PortRequest next() {
+  public IoRequest next() {
     return request;
   }
 
   /** Handles the response to the pending request, received at {@code at}. */
-  public void feed(PortResponse response, Instant at) {
+  public void feed(IoResponse response, Instant at) {
     calls.add(new CallTime(request.callType(), now, at));
     now = at;
     onResponse.accept(response);
@@ -110,12 +110,12 @@ public final class ReconcileRun {
   public ReconcileRunResult abort(String error, Instant at) {
     now = at;
     backOff(Cause.BUG, ReconcileReport.INTERNAL_ERROR + error);
-    return new ReconcileRunResult((PortRequest.Finish) request, memory());
+    return new ReconcileRunResult((IoRequest.Finish) request, memory());
   }
 
   // Phase 1: observe.
 
-  private void observe(PortResponse.Observed response) {
+  private void observe(IoResponse.Observed response) {
     switch (response.result()) {
       case ReadResult.NotFound<ObservedCluster> _ ->
           finish(Requeue.ON_CHANGE, "the cluster was deleted or belongs to another shard");
@@ -154,8 +154,8 @@ public final class ReconcileRun {
     }
     Instant requested = now;
     send(
-        new PortRequest.ReadNodes(nodes, ReconcileTimeouts.NODE_REQUEST),
-        PortResponse.NodesRead.class,
+        new IoRequest.ReadNodes(nodes, ReconcileTimeouts.NODE_REQUEST),
+        IoResponse.NodesRead.class,
         response -> readRuntimeConfig(cluster.withNodes(response.nodes()), requested, now));
   }
 
@@ -165,8 +165,8 @@ public final class ReconcileRun {
         .ifPresentOrElse(
             inquiry ->
                 send(
-                    new PortRequest.ReadConfig(inquiry, ReconcileTimeouts.NODE_REQUEST),
-                    PortResponse.ConfigRead.class,
+                    new IoRequest.ReadConfig(inquiry, ReconcileTimeouts.NODE_REQUEST),
+                    IoResponse.ConfigRead.class,
                     response ->
                         plan(cluster.withSettings(response.settings()), requested, answered)),
             () -> plan(cluster, requested, answered));
@@ -188,14 +188,14 @@ public final class ReconcileRun {
   // Phase 3: verify.
 
   private void verify(ReconcileDecision decision) {
-    List<Step.Apply> objects = DryRun.of(decision.plan().steps());
+    List<WriteStep.Apply> objects = DryRun.of(decision.plan().steps());
     if (objects.isEmpty()) {
       verifyVersions(decision);
       return;
     }
     send(
-        new PortRequest.DryRunApply(resource(decision), objects),
-        PortResponse.DryRunCompleted.class,
+        new IoRequest.DryRunApply(resource(decision), objects),
+        IoResponse.DryRunCompleted.class,
         response ->
             DryRun.permanent(response.rejections())
                 .ifPresentOrElse(
@@ -209,8 +209,8 @@ public final class ReconcileRun {
     }
     ObservedResourceVersions cached = ObservedResourceVersions.of(decision.observed());
     send(
-        new PortRequest.VerifyVersions(cached),
-        PortResponse.VersionsRead.class,
+        new IoRequest.VerifyVersions(cached),
+        IoResponse.VersionsRead.class,
         response -> {
           switch (response.result()) {
             case Failed(Failure failure) -> reportFailure(decision, failure);
@@ -246,16 +246,16 @@ public final class ReconcileRun {
             () -> report(decision, outcomes()));
   }
 
-  private void runStep(ClusterResource owner, Step step, Consumer<StepOutcome> then) {
+  private void runStep(ClusterResource owner, WriteStep step, Consumer<StepOutcome> then) {
     send(
-        PortRequest.of(owner, step),
-        PortResponse.Executed.class,
+        IoRequest.of(owner, step),
+        IoResponse.Executed.class,
         response -> {
           StepOutcome outcome = step.effectiveOutcome(response.outcome());
           steps.add(new StepRun(step, outcome));
           if (outcome instanceof StepOutcome.Done(ResourceVersion version)) {
             guard = guard.afterWrite(step.target(), version);
-            if (step instanceof Step.PatchMetadata) {
+            if (step instanceof WriteStep.PatchMetadata) {
               writtenVersion = Optional.of(version);
             }
           }
@@ -279,8 +279,8 @@ public final class ReconcileRun {
       ClusterResource resource, ReconcileResult result, Iterator<ClusterEvent> events) {
     if (events.hasNext()) {
       send(
-          new PortRequest.RecordEvent(resource, events.next()),
-          PortResponse.EventRecorded.class,
+          new IoRequest.RecordEvent(resource, events.next()),
+          IoResponse.EventRecorded.class,
           _ -> recordEvents(resource, result, events));
     } else {
       updateStatus(resource, result);
@@ -301,11 +301,11 @@ public final class ReconcileRun {
       // The circuit breaker is not used during deletion, so it does not store a Retry-After.
       backoff = backoff.withRetryAfter(outcomes(), resource, now);
     }
-    List<Step.ApiWrite> removals = new ArrayList<>(result.postStatusSteps());
+    List<WriteStep.ApiWrite> removals = new ArrayList<>(result.postStatusSteps());
     usedTokens.forEach(
         token ->
             removals.add(
-                new Step.PatchMetadata(
+                new WriteStep.PatchMetadata(
                     resource.names().self(),
                     new MetadataPatch.RemoveAnnotation(token.annotation(), token.value()),
                     new WritePrecondition(resource.uid(), resource.version()))));
@@ -315,14 +315,14 @@ public final class ReconcileRun {
   /** Remembers a token that cannot be removed, or it would force a trial in every reconcile. */
   private void removeTokens(
       ClusterResource resource,
-      Iterator<Step.ApiWrite> removals,
+      Iterator<WriteStep.ApiWrite> removals,
       Requeue requeue,
       ReconcileReport summary) {
     if (!removals.hasNext()) {
-      request = new PortRequest.Finish(requeue, summary);
+      request = new IoRequest.Finish(requeue, summary);
       return;
     }
-    Step step = removals.next();
+    WriteStep step = removals.next();
     runStep(
         resource,
         step,
@@ -330,7 +330,7 @@ public final class ReconcileRun {
           boolean failed = outcome instanceof StepOutcome.Failed;
           if (step
               instanceof
-              Step.PatchMetadata(
+              WriteStep.PatchMetadata(
                   var _,
                   MetadataPatch.RemoveAnnotation(var name, var value),
                   var _)) {
@@ -354,8 +354,8 @@ public final class ReconcileRun {
   /** Writes the status conditionally. Ends the reconcile if the write does not succeed. */
   private void writeStatus(ClusterResource resource, ClusterStatus status, Runnable onSuccess) {
     send(
-        new PortRequest.UpdateStatus(resource, writtenVersion.orElse(resource.version()), status),
-        PortResponse.Executed.class,
+        new IoRequest.UpdateStatus(resource, writtenVersion.orElse(resource.version()), status),
+        IoResponse.Executed.class,
         response -> {
           StepOutcome outcome = response.outcome();
           if (!status.equals(resource.status())) {
@@ -391,14 +391,14 @@ public final class ReconcileRun {
     finish(Requeue.at(backoff.retryAt(cause, key, now)), remark);
   }
 
-  private <R extends PortResponse> void send(
-      PortRequest call, Class<R> responseType, Consumer<R> handler) {
+  private <R extends IoResponse> void send(
+      IoRequest call, Class<R> responseType, Consumer<R> handler) {
     request = call;
     onResponse = response -> handler.accept(responseType.cast(response));
   }
 
   private void finish(Requeue requeue, String remark) {
-    request = new PortRequest.Finish(requeue, summary(remark));
+    request = new IoRequest.Finish(requeue, summary(remark));
   }
 
   private ReconcileReport summary(String remark) {

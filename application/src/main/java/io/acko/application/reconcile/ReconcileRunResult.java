@@ -1,4 +1,4 @@
 package io.acko.application.reconcile;
 
 /** The result of a reconcile, and the state for the cluster's next one. */
-public record ReconcileRunResult(PortRequest.Finish finish, ReconcileMemory memory) {}
+public record ReconcileRunResult(IoRequest.Finish finish, ReconcileMemory memory) {}

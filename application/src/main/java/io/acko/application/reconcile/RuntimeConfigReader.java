@@ -1,17 +1,17 @@
 package io.acko.application.reconcile;
 
-import io.acko.application.port.runtime.AerospikeCommander;
-import io.acko.domain.aerospike.info.ConfigContext;
-import io.acko.domain.aerospike.info.InfoFields;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.observation.ObservedRuntimeConfig;
-import io.acko.domain.state.dynamicconfig.DynamicSetting;
-import io.acko.domain.state.dynamicconfig.GetConfigQuery;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import io.acko.application.port.runtime.AerospikeCommander;
+import io.acko.domain.aerospike.info.GetConfigContext;
+import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.ObservedRuntimeConfig;
+import io.acko.domain.state.dynamicconfig.DynamicSetting;
+import io.acko.domain.state.dynamicconfig.GetConfigQuery;
 
 /** Reads the current configuration of running Aerospike nodes with get-config. */
 public final class RuntimeConfigReader {
@@ -21,9 +21,9 @@ public final class RuntimeConfigReader {
   public static ObservedRuntimeConfig read(
       AerospikeCommander commander, GetConfigQuery query, Duration timeout) {
     SortedMap<String, SortedMap<String, Reading<String>>> all = new TreeMap<>();
-    List<ConfigContext> contexts =
+    List<GetConfigContext> contexts =
         query.settings().stream().map(DynamicSetting::context).distinct().toList();
-    for (ConfigContext context : contexts) {
+    for (GetConfigContext context : contexts) {
       List<DynamicSetting> settings =
           query.settings().stream().filter(setting -> setting.context().equals(context)).toList();
       Map<String, Reading<InfoFields>> responses =

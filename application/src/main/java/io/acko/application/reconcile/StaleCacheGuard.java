@@ -1,13 +1,5 @@
 package io.acko.application.reconcile;
 
-import io.acko.domain.json.ImmutableSortedMap;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.plan.Step;
-import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.spec.ResourceVersion;
-import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -15,6 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import io.acko.domain.json.ImmutableSortedMap;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.state.scaleup.ScaleUpCalculator;
 
 /**
  * Keeps a reconcile from acting on outdated input, which could take down two pods at once or delete
@@ -80,18 +80,18 @@ public record StaleCacheGuard(
   }
 
   /** Returns whether reading the nodes took too long for these steps to rely on the answers. */
-  static boolean isTooSlow(Duration readTime, List<Step> steps) {
+  static boolean isTooSlow(Duration readTime, List<WriteStep> steps) {
     return readTime.compareTo(MAX_READ_TIME) > 0
         && steps.stream().anyMatch(StaleCacheGuard::removesPod);
   }
 
-  boolean requiresLiveRead(ObservedCluster cluster, List<Step> steps) {
+  boolean requiresLiveRead(ObservedCluster cluster, List<WriteStep> steps) {
     return steps.stream()
         .anyMatch(
             step ->
                 hasRegressed(cluster)
                     || step.requiresFreshRead()
-                    || (step instanceof Step.Apply apply
+                    || (step instanceof WriteStep.Apply apply
                         && ScaleUpCalculator.scalesUpExistingCluster(
                             cluster, apply.target(), apply.manifest().body())));
   }
@@ -110,9 +110,9 @@ public record StaleCacheGuard(
   }
 
   /** Includes a pod whose server is not running, because the server may start at any moment. */
-  private static boolean removesPod(Step step) {
+  private static boolean removesPod(WriteStep step) {
     return step.disrupts()
-        || (step instanceof Step.Delete && step.target().kind() == ObjectKind.POD);
+        || (step instanceof WriteStep.Delete && step.target().kind() == ObjectKind.POD);
   }
 
   private static boolean shows(

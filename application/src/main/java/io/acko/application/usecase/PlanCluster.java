@@ -1,5 +1,10 @@
 package io.acko.application.usecase;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import io.acko.application.observer.TemplateResolvingObserver;
 import io.acko.application.plan.ChangePreview;
 import io.acko.application.plan.ChangeRiskAnalyzer;
@@ -21,21 +26,16 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
-import java.util.Optional;
 
 /** Use case: previews the effect of a spec on a cluster, without changing anything. */
 public final class PlanCluster {
   /** The timeout for all Aerospike nodes together. */
   private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
 
-  private final Reconciler reconciler;
+  private final ReconcilePlanner reconciler;
   private final TemplateResolvingObserver clusters;
   private final AerospikeInfoReader infoReader;
   private final AerospikeCommander commander;
@@ -47,7 +47,7 @@ public final class PlanCluster {
    * @param commander used only to read the runtime configuration
    */
   public PlanCluster(
-      Reconciler reconciler,
+      ReconcilePlanner reconciler,
       ClusterObserver observer,
       TemplateRepository templates,
       AerospikeInfoReader infoReader,

@@ -1,5 +1,11 @@
 package io.acko.application.usecase;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.EventRecorder;
 import io.acko.application.port.kubernetes.LiveVersionReader;
@@ -9,33 +15,27 @@ import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
 import io.acko.application.reconcile.ReconcileMemory;
 import io.acko.application.reconcile.ReconcileRun;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.application.reconcile.ReconcileTimeouts;
 import io.acko.application.reconcile.RuntimeConfigReader;
 import io.acko.domain.aerospike.info.AdminCommand;
-import io.acko.domain.aerospike.info.InfoCommandOutcome;
+import io.acko.domain.aerospike.info.AdminCommandOutcome;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Supplier;
 
 /** Use case: reconciles one cluster by performing the requests of a {@link ReconcileRun}. */
 public final class ReconcileCluster {
   private static final StepOutcome NOT_LEADER =
       new StepOutcome.Conflict("this replica is no longer the leader");
 
-  private final Reconciler reconciler;
+  private final ReconcilePlanner reconciler;
   private final ClusterObserver observer;
   private final LiveVersionReader versionReader;
   private final AerospikeInfoReader infoReader;
@@ -47,7 +47,7 @@ public final class ReconcileCluster {
   private final TimeSource time;
 
   public ReconcileCluster(
-      Reconciler reconciler,
+      ReconcilePlanner reconciler,
       ClusterObserver observer,
       LiveVersionReader versionReader,
       AerospikeInfoReader infoReader,
@@ -89,8 +89,8 @@ public final class ReconcileCluster {
 
   private ReconcileRunResult drive(ClusterKey key, ReconcileRun run) {
     while (true) {
-      PortRequest request = run.next();
-      if (request instanceof PortRequest.Finish finish) {
+      IoRequest request = run.next();
+      if (request instanceof IoRequest.Finish finish) {
         return new ReconcileRunResult(finish, run.memory());
       }
       run.feed(perform(key, request), time.now());
@@ -98,54 +98,54 @@ public final class ReconcileCluster {
   }
 
   /** Performs one request through the ports. */
-  public PortResponse perform(ClusterKey key, PortRequest request) {
+  public IoResponse perform(ClusterKey key, IoRequest request) {
     return switch (request) {
-      case PortRequest.Observe _ -> new PortResponse.Observed(observer.observe(key));
-      case PortRequest.ReadNodes(var nodes, var timeout) ->
-          new PortResponse.NodesRead(infoReader.read(nodes, timeout));
-      case PortRequest.ReadConfig(var query, var timeout) ->
-          new PortResponse.ConfigRead(RuntimeConfigReader.read(commander, query, timeout));
+      case IoRequest.Observe _ -> new IoResponse.Observed(observer.observe(key));
+      case IoRequest.ReadNodes(var nodes, var timeout) ->
+          new IoResponse.NodesRead(infoReader.read(nodes, timeout));
+      case IoRequest.ReadConfig(var query, var timeout) ->
+          new IoResponse.ConfigRead(RuntimeConfigReader.read(commander, query, timeout));
 
-      case PortRequest.DryRunApply(var owner, var steps) ->
-          new PortResponse.DryRunCompleted(rejections(owner, steps));
-      case PortRequest.VerifyVersions(var seen) ->
-          new PortResponse.VersionsRead(versionReader.read(key, seen));
-      case PortRequest.Write(var owner, var step) -> fenced(() -> writer.write(owner, step));
-      case PortRequest.SendCommands(var step, var timeout) ->
+      case IoRequest.DryRunApply(var owner, var steps) ->
+          new IoResponse.DryRunCompleted(rejections(owner, steps));
+      case IoRequest.VerifyVersions(var seen) ->
+          new IoResponse.VersionsRead(versionReader.read(key, seen));
+      case IoRequest.Write(var owner, var step) -> fenced(() -> writer.write(owner, step));
+      case IoRequest.SendCommands(var step, var timeout) ->
           fenced(() -> sendCommands(step, timeout));
-      case PortRequest.UpdateStatus(var resource, var version, var status) ->
+      case IoRequest.UpdateStatus(var resource, var version, var status) ->
           fenced(() -> statusWriter.update(resource, version, status));
-      case PortRequest.RecordEvent(var about, var event) -> {
+      case IoRequest.RecordEvent(var about, var event) -> {
         if (leader.isLeader()) {
           recorder.record(about, event);
         }
-        yield new PortResponse.EventRecorded();
+        yield new IoResponse.EventRecorded();
       }
-      case PortRequest.Finish _ -> throw new IllegalStateException("Finish is not a port call");
+      case IoRequest.Finish _ -> throw new IllegalStateException("Finish is not a port call");
     };
   }
 
-  private List<PortResponse.Rejection> rejections(ClusterResource owner, List<Step.Apply> steps) {
-    List<PortResponse.Rejection> rejections = new ArrayList<>();
+  private List<IoResponse.Rejection> rejections(ClusterResource owner, List<WriteStep.Apply> steps) {
+    List<IoResponse.Rejection> rejections = new ArrayList<>();
     Instant end = time.now().plus(ReconcileTimeouts.DRY_RUN);
-    for (Step.Apply step : steps) {
+    for (WriteStep.Apply step : steps) {
       if (time.now().isAfter(end)) {
         return rejections;
       }
       writer
           .dryRun(owner, step)
-          .ifPresent(failure -> rejections.add(new PortResponse.Rejection(step.target(), failure)));
+          .ifPresent(failure -> rejections.add(new IoResponse.Rejection(step.target(), failure)));
     }
     return rejections;
   }
 
   /** Skips the write if this replica may have lost the Lease. */
-  private PortResponse fenced(Supplier<StepOutcome> write) {
-    return new PortResponse.Executed(leader.isLeader() ? write.get() : NOT_LEADER);
+  private IoResponse fenced(Supplier<StepOutcome> write) {
+    return new IoResponse.Executed(leader.isLeader() ? write.get() : NOT_LEADER);
   }
 
   /** Sends the commands in order. Stops if a node fails or the Lease is lost. */
-  private StepOutcome sendCommands(Step.SendInfoCommands step, Duration timeout) {
+  private StepOutcome sendCommands(WriteStep.SendInfoCommands step, Duration timeout) {
     for (AdminCommand order : step.commands()) {
       if (!leader.isLeader()) {
         return NOT_LEADER;
@@ -162,14 +162,14 @@ public final class ReconcileCluster {
 
   /** Only a rejected set-config is a problem. Clearing an unknown seed is rejected harmlessly. */
   private static Optional<String> problem(
-      AdminCommand order, String pod, InfoCommandOutcome outcome) {
+      AdminCommand order, String pod, AdminCommandOutcome outcome) {
     return switch (outcome) {
-      case InfoCommandOutcome.Done _ -> Optional.empty();
-      case InfoCommandOutcome.Rejected(var _, String text) ->
+      case AdminCommandOutcome.Done _ -> Optional.empty();
+      case AdminCommandOutcome.Rejected(var _, String text) ->
           order instanceof AdminCommand.SetConfig(var change)
               ? Optional.of(pod + " rejected " + change.text() + ": " + text)
               : Optional.empty();
-      case InfoCommandOutcome.Unknown(String why) ->
+      case AdminCommandOutcome.Unknown(String why) ->
           Optional.of(pod + " did not respond to " + order.command().text() + ": " + why);
     };
   }

@@ -2,6 +2,14 @@ package io.acko.application.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.LiveVersionReader;
 import io.acko.application.port.kubernetes.ResourceWriter;
@@ -17,17 +25,9 @@ import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ObservedResourceVersions;
 import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ResourceVersion;
-import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
 
 /** Tests the loop with a manually driven executor. */
 class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener {
@@ -123,7 +123,7 @@ class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener
         };
     return new ReconcileLoop(
         new ReconcileCluster(
-            new Reconciler("test", CircuitBreakerConfig.DEFAULT),
+            new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT),
             key -> observer.observe(key),
             (_, _) -> new LiveVersionReader.Read(ObservedResourceVersions.NONE),
             (_, _) -> new TreeMap<>(),

@@ -2,6 +2,13 @@ package io.acko.application.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import io.acko.application.port.kubernetes.LiveVersionReader;
 import io.acko.application.port.runtime.ReconcileExecutor;
 import io.acko.application.port.runtime.ReconcileListener;
@@ -14,17 +21,10 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedResourceVersions;
 import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ResourceVersion;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
 
 /** Tests the loop with a manual clock and executor. */
 class ReconcileLoopTest {
@@ -139,7 +139,7 @@ class ReconcileLoopTest {
   private ReconcileCluster useCase() {
     StepOutcome done = new StepOutcome.Done(new ResourceVersion("200"));
     return new ReconcileCluster(
-        new Reconciler("test", CircuitBreakerConfig.DEFAULT),
+        new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT),
         _ ->
             new ReadResult.Found<>(
                 Clusters.withPods(Clusters.bare(Clusters.resource(spec())), 3, 3)),

@@ -1,22 +1,22 @@
 package io.acko.application.reconcile;
 
+import java.util.Optional;
+import java.util.function.Supplier;
 import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
-import java.util.Optional;
-import java.util.function.Supplier;
+import io.acko.domain.plan.WriteStep;
 
 /** A writer whose dry runs always succeed. */
 public record AcceptingWriter(Supplier<StepOutcome> writing) implements ResourceWriter {
   @Override
-  public StepOutcome write(ClusterResource owner, Step.ApiWrite step) {
+  public StepOutcome write(ClusterResource owner, WriteStep.ApiWrite step) {
     return writing.get();
   }
 
   @Override
-  public Optional<Failure> dryRun(ClusterResource owner, Step.Apply step) {
+  public Optional<Failure> dryRun(ClusterResource owner, WriteStep.Apply step) {
     return Optional.empty();
   }
 }

@@ -2,41 +2,41 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.FailureReason;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.plan.Manifest;
-import io.acko.domain.plan.Step;
-import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.spec.ResourceVersion;
-import io.acko.domain.spec.Uid;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
 
 /** A failed monitoring or reporting step must not block the other steps. */
 class BestEffortStepsTest {
   private static final StepOutcome FORBIDDEN =
       new StepOutcome.Failed(new Failure.Rejected(FailureReason.FORBIDDEN, "not for you"));
 
-  private static Step.Apply apply(ObjectKind kind) {
-    return new Step.Apply(
+  private static WriteStep.Apply apply(ObjectKind kind) {
+    return new WriteStep.Apply(
         new Manifest(new ObjectRef(kind, "demo"), JsonObject.EMPTY), Optional.empty());
   }
 
-  private static Step.SetReadinessGate vouch() {
-    return new Step.SetReadinessGate(
+  private static WriteStep.SetReadinessGate vouch() {
+    return new WriteStep.SetReadinessGate(
         "demo-0-0", true, "AerospikeReady", "", Instant.EPOCH, new Uid("u"));
   }
 
   @Test
   @Tag("F160")
   void failureIsDeferredAndNotCounted() {
-    for (Step step : List.of(vouch(), apply(ObjectKind.PROMETHEUS_RULE))) {
+    for (WriteStep step : List.of(vouch(), apply(ObjectKind.PROMETHEUS_RULE))) {
       assertThat(step.effectiveOutcome(FORBIDDEN))
           .isInstanceOfSatisfying(
               StepOutcome.Deferred.class,

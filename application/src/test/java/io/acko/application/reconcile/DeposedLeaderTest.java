@@ -2,6 +2,11 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.Clusters;
@@ -10,14 +15,9 @@ import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.reconcile.Reconciler;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.reconcile.ReconcilePlanner;
 
 /** The Lease can expire in the middle of a step. */
 class DeposedLeaderTest {
@@ -28,12 +28,12 @@ class DeposedLeaderTest {
     List<AdminCommand> orders =
         List.of(new AdminCommand.AlumniReset(), new AdminCommand.Recluster());
     var step =
-        new Step.SendInfoCommands(
+        new WriteStep.SendInfoCommands(
             Clusters.resource(Clusters.spec(1)).names().self(), List.of(), orders);
 
-    PortResponse answer =
+    IoResponse answer =
         leadingForOneOrder()
-            .perform(Clusters.KEY, new PortRequest.SendCommands(step, Duration.ofSeconds(1)));
+            .perform(Clusters.KEY, new IoRequest.SendCommands(step, Duration.ofSeconds(1)));
 
     assertThat(servers.sent()).containsExactly(orders.getFirst());
     assertThat(answer).asString().contains("no longer the leader");
@@ -41,19 +41,19 @@ class DeposedLeaderTest {
 
   private record Idle() implements ResourceWriter {
     @Override
-    public StepOutcome write(ClusterResource owner, Step.ApiWrite step) {
+    public StepOutcome write(ClusterResource owner, WriteStep.ApiWrite step) {
       return new StepOutcome.Unchanged();
     }
 
     @Override
-    public Optional<Failure> dryRun(ClusterResource owner, Step.Apply step) {
+    public Optional<Failure> dryRun(ClusterResource owner, WriteStep.Apply step) {
       return Optional.empty();
     }
   }
 
   private ReconcileCluster leadingForOneOrder() {
     return new ReconcileCluster(
-        new Reconciler("test", CircuitBreakerConfig.DEFAULT),
+        new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT),
         _ -> new ReadResult.NotFound<>(),
         (_, _) -> {
           throw new AssertionError("not asked for");

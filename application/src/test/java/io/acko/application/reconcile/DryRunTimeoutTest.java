@@ -2,6 +2,13 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import io.acko.application.port.kubernetes.LiveVersionReader;
 import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.application.usecase.ReconcileCluster;
@@ -12,16 +19,9 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedResourceVersions;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.reconcile.Reconciler;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.reconcile.ReconcilePlanner;
 
 class DryRunTimeoutTest {
   private static final Duration ONE_TRY = Duration.ofSeconds(10);
@@ -34,16 +34,16 @@ class DryRunTimeoutTest {
     ObservedCluster fresh = Clusters.bare(Clusters.resource(Clusters.spec(3)));
     ReconcileCluster useCase = useCase(fresh);
     ReconcileRun reconcileRun = useCase.begin(Clusters.KEY, ReconcileMemory.EMPTY);
-    while (!(reconcileRun.next() instanceof PortRequest.DryRunApply)) {
+    while (!(reconcileRun.next() instanceof IoRequest.DryRunApply)) {
       reconcileRun.feed(useCase.perform(Clusters.KEY, reconcileRun.next()), now);
     }
-    Step.Apply step = ((PortRequest.DryRunApply) reconcileRun.next()).steps().getFirst();
-    List<Step.Apply> many = Collections.nCopies(1000, step);
+    WriteStep.Apply step = ((IoRequest.DryRunApply) reconcileRun.next()).steps().getFirst();
+    List<WriteStep.Apply> many = Collections.nCopies(1000, step);
 
-    PortResponse answer =
-        useCase.perform(Clusters.KEY, new PortRequest.DryRunApply(fresh.resource(), many));
+    IoResponse answer =
+        useCase.perform(Clusters.KEY, new IoRequest.DryRunApply(fresh.resource(), many));
 
-    assertThat(answer).isEqualTo(new PortResponse.DryRunCompleted(List.of()));
+    assertThat(answer).isEqualTo(new IoResponse.DryRunCompleted(List.of()));
     assertThat(tries).isPositive();
     assertThat(Duration.between(Clusters.NOON, now))
         .isLessThan(ReconcileTimeouts.DRY_RUN.plus(ONE_TRY.multipliedBy(2)));
@@ -51,7 +51,7 @@ class DryRunTimeoutTest {
 
   private ReconcileCluster useCase(ObservedCluster cluster) {
     return new ReconcileCluster(
-        new Reconciler("test", CircuitBreakerConfig.DEFAULT),
+        new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT),
         _ -> new ReadResult.Found<>(cluster),
         (_, _) -> new LiveVersionReader.Read(ObservedResourceVersions.of(cluster)),
         (_, _) -> new TreeMap<>(),
@@ -66,12 +66,12 @@ class DryRunTimeoutTest {
   private ResourceWriter slowly() {
     return new ResourceWriter() {
       @Override
-      public StepOutcome write(ClusterResource owner, Step.ApiWrite step) {
+      public StepOutcome write(ClusterResource owner, WriteStep.ApiWrite step) {
         return new StepOutcome.Unchanged();
       }
 
       @Override
-      public Optional<Failure> dryRun(ClusterResource owner, Step.Apply step) {
+      public Optional<Failure> dryRun(ClusterResource owner, WriteStep.Apply step) {
         tries++;
         now = now.plus(ONE_TRY);
         return Optional.empty();

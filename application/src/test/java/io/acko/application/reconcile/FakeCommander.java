@@ -1,12 +1,5 @@
 package io.acko.application.reconcile;
 
-import io.acko.application.port.runtime.AerospikeCommander;
-import io.acko.domain.aerospike.info.AdminCommand;
-import io.acko.domain.aerospike.info.ConfigContext;
-import io.acko.domain.aerospike.info.InfoCommandOutcome;
-import io.acko.domain.aerospike.info.InfoFields;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.observation.AerospikeEndpoint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,10 +7,17 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import io.acko.application.port.runtime.AerospikeCommander;
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.aerospike.info.AdminCommandOutcome;
+import io.acko.domain.aerospike.info.GetConfigContext;
+import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeEndpoint;
 
 /** Accepts every command, unless the test specifies another outcome. */
 public final class FakeCommander implements AerospikeCommander {
-  private final Map<String, InfoCommandOutcome> otherwise;
+  private final Map<String, AdminCommandOutcome> otherwise;
   private final List<AdminCommand> sent = new ArrayList<>();
 
   public FakeCommander() {
@@ -25,7 +25,7 @@ public final class FakeCommander implements AerospikeCommander {
   }
 
   /** Overrides the outcome for some pods. */
-  FakeCommander(Map<String, InfoCommandOutcome> otherwise) {
+  FakeCommander(Map<String, AdminCommandOutcome> otherwise) {
     this.otherwise = otherwise;
   }
 
@@ -35,15 +35,15 @@ public final class FakeCommander implements AerospikeCommander {
   }
 
   @Override
-  public SortedMap<String, InfoCommandOutcome> execute(
+  public SortedMap<String, AdminCommandOutcome> execute(
       List<AerospikeEndpoint> nodes, AdminCommand order, Duration within) {
     sent.add(order);
-    return of(nodes, pod -> otherwise.getOrDefault(pod, new InfoCommandOutcome.Done()));
+    return of(nodes, pod -> otherwise.getOrDefault(pod, new AdminCommandOutcome.Done()));
   }
 
   @Override
   public SortedMap<String, Reading<InfoFields>> getConfig(
-      List<AerospikeEndpoint> nodes, ConfigContext context, Duration within) {
+      List<AerospikeEndpoint> nodes, GetConfigContext context, Duration within) {
     return of(nodes, _ -> new Reading.Unknown<>("not asked for"));
   }
 

@@ -3,26 +3,6 @@ package io.acko.application.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.application.port.kubernetes.LiveVersionReader.Read;
-import io.acko.domain.Clusters;
-import io.acko.domain.TestCluster;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.breaker.ForceRetryAnnotation;
-import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.FailureReason;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.observation.AerospikeNodeInfo;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedResourceVersions;
-import io.acko.domain.plan.Step;
-import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.reconcile.Reconciler;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.spec.ResourceVersion;
-import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,55 +15,75 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import io.acko.domain.Clusters;
+import io.acko.domain.TestCluster;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.breaker.ForceRetryAnnotation;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedResourceVersions;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.status.ClusterStatus;
 
 /** Tests the order of a reconcile's port requests. */
 class ReconcileRunTest {
   private static final Instant NOON = Clusters.NOON;
-  private final Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
-  private final List<PortRequest> asked = new ArrayList<>();
+  private final ReconcilePlanner reconciliation = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
+  private final List<IoRequest> asked = new ArrayList<>();
   private Instant at = NOON;
   private SortedMap<String, Reading<AerospikeNodeInfo>> nodes = new TreeMap<>();
   private ReconcileMemory memory = ReconcileMemory.EMPTY;
-  private Function<Step.Apply, Optional<Failure>> refusals = _ -> Optional.empty();
+  private Function<WriteStep.Apply, Optional<Failure>> refusals = _ -> Optional.empty();
 
   @Test
   void observesWritesRecordsEventsAndUpdatesStatus() {
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
     assertThat(requestTypes())
         .containsExactly(
-            PortRequest.Observe.class,
-            PortRequest.DryRunApply.class,
-            PortRequest.Write.class,
-            PortRequest.Write.class,
-            PortRequest.Write.class,
-            PortRequest.Write.class,
-            PortRequest.RecordEvent.class,
-            PortRequest.UpdateStatus.class,
-            PortRequest.Finish.class);
+            IoRequest.Observe.class,
+            IoRequest.DryRunApply.class,
+            IoRequest.Write.class,
+            IoRequest.Write.class,
+            IoRequest.Write.class,
+            IoRequest.Write.class,
+            IoRequest.RecordEvent.class,
+            IoRequest.UpdateStatus.class,
+            IoRequest.Finish.class);
   }
 
   @Test
   void stopsAtFailedStepAndStillReports() {
-    PortRequest.Finish end =
+    IoRequest.Finish end =
         run(
             fresh(),
             _ -> new StepOutcome.Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "slow")));
     assertThat(requestTypes())
         .containsExactly(
-            PortRequest.Observe.class,
-            PortRequest.DryRunApply.class,
-            PortRequest.Write.class,
-            PortRequest.RecordEvent.class,
-            PortRequest.UpdateStatus.class,
-            PortRequest.Finish.class);
+            IoRequest.Observe.class,
+            IoRequest.DryRunApply.class,
+            IoRequest.Write.class,
+            IoRequest.RecordEvent.class,
+            IoRequest.UpdateStatus.class,
+            IoRequest.Finish.class);
     assertThat(end.requeue().at()).isPresent();
   }
 
   @Test
   void finishesWhenResourceIsDeleted() {
     ReconcileRun reconcileRun = reconcileRun();
-    reconcileRun.feed(new PortResponse.Observed(new ReadResult.NotFound<>()), NOON);
-    PortRequest.Finish end = (PortRequest.Finish) reconcileRun.next();
+    reconcileRun.feed(new IoResponse.Observed(new ReadResult.NotFound<>()), NOON);
+    IoRequest.Finish end = (IoRequest.Finish) reconcileRun.next();
     assertThat(end.requeue().at()).isEmpty();
   }
 
@@ -91,8 +91,8 @@ class ReconcileRunTest {
   void waitsUntilCacheShowsLastWrite() {
     ObjectRef set = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
     memory = withGuard(StaleCacheGuard.NONE.afterWrite(set, new ResourceVersion("999")));
-    PortRequest.Finish end = run(fresh(), _ -> new StepOutcome.Unchanged());
-    assertThat(requestTypes()).containsExactly(PortRequest.Observe.class, PortRequest.Finish.class);
+    IoRequest.Finish end = run(fresh(), _ -> new StepOutcome.Unchanged());
+    assertThat(requestTypes()).containsExactly(IoRequest.Observe.class, IoRequest.Finish.class);
     assertThat(end.requeue().at()).contains(NOON.plus(ReconcileTimeouts.CACHE_LAG));
   }
 
@@ -111,13 +111,13 @@ class ReconcileRunTest {
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
     assertThat(requestTypes())
         .containsExactly(
-            PortRequest.Observe.class,
-            PortRequest.DryRunApply.class,
-            PortRequest.RecordEvent.class,
-            PortRequest.UpdateStatus.class,
-            PortRequest.Finish.class);
+            IoRequest.Observe.class,
+            IoRequest.DryRunApply.class,
+            IoRequest.RecordEvent.class,
+            IoRequest.UpdateStatus.class,
+            IoRequest.Finish.class);
     assertThat(published().breaker().openCount()).isEqualTo(1);
-    List<Step.Apply> steps = ((PortRequest.DryRunApply) asked.get(1)).steps();
+    List<WriteStep.Apply> steps = ((IoRequest.DryRunApply) asked.get(1)).steps();
     assertThat(published().lastReconcileError())
         .contains("odd " + steps.get(0).target(), "odd " + steps.get(1).target());
   }
@@ -126,14 +126,14 @@ class ReconcileRunTest {
   void ignoresTransientDryRunRejection() {
     refusals = _ -> Optional.of(new Failure.Throttled("busy", Optional.empty()));
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
-    assertThat(requestTypes()).contains(PortRequest.DryRunApply.class, PortRequest.Write.class);
+    assertThat(requestTypes()).contains(IoRequest.DryRunApply.class, IoRequest.Write.class);
     assertThat(memory.guard().written()).hasSize(5);
   }
 
   @Test
   void skipsDryRunForSingleObject() {
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
-    List<Step.Apply> several = ((PortRequest.DryRunApply) asked.get(1)).steps();
+    List<WriteStep.Apply> several = ((IoRequest.DryRunApply) asked.get(1)).steps();
     assertThat(several).hasSizeGreaterThan(1);
     assertThat(DryRun.of(List.of(several.getFirst()))).isEmpty();
   }
@@ -151,39 +151,39 @@ class ReconcileRunTest {
     run(restarting, _ -> new StepOutcome.Conflict("another version"));
     assertThat(requestTypes())
         .containsExactly(
-            PortRequest.Observe.class,
-            PortRequest.ReadNodes.class,
-            PortRequest.VerifyVersions.class,
-            PortRequest.UpdateStatus.class,
-            PortRequest.Finish.class);
-    assertThat(((PortRequest.UpdateStatus) asked.get(3)).status())
+            IoRequest.Observe.class,
+            IoRequest.ReadNodes.class,
+            IoRequest.VerifyVersions.class,
+            IoRequest.UpdateStatus.class,
+            IoRequest.Finish.class);
+    assertThat(((IoRequest.UpdateStatus) asked.get(3)).status())
         .isEqualTo(restarting.resource().status());
 
     run(restarting, _ -> new StepOutcome.Done(new ResourceVersion("200")));
     assertThat(requestTypes())
         .startsWith(
-            PortRequest.Observe.class,
-            PortRequest.ReadNodes.class,
-            PortRequest.VerifyVersions.class,
-            PortRequest.UpdateStatus.class,
-            PortRequest.Write.class);
-    assertThat(((PortRequest.Write) asked.get(4)).step().disrupts()).isTrue();
+            IoRequest.Observe.class,
+            IoRequest.ReadNodes.class,
+            IoRequest.VerifyVersions.class,
+            IoRequest.UpdateStatus.class,
+            IoRequest.Write.class);
+    assertThat(((IoRequest.Write) asked.get(4)).step().disrupts()).isTrue();
     assertThat(memory.guard().statusUncertain()).isFalse();
 
     memory = withGuard(StaleCacheGuard.NONE.withStatusUncertain(memory.guard().statusUncertain()));
     run(restarting, _ -> new StepOutcome.Done(new ResourceVersion("300")));
     assertThat(requestTypes())
         .startsWith(
-            PortRequest.Observe.class,
-            PortRequest.ReadNodes.class,
-            PortRequest.VerifyVersions.class,
-            PortRequest.Write.class);
+            IoRequest.Observe.class,
+            IoRequest.ReadNodes.class,
+            IoRequest.VerifyVersions.class,
+            IoRequest.Write.class);
   }
 
   /** A client that resends an applied write after a broken connection gets a conflict. */
   @Test
   void statusConflictMakesStatusUncertain() {
-    run(fresh(), step -> step instanceof Step.Delete ? superseded() : done());
+    run(fresh(), step -> step instanceof WriteStep.Delete ? superseded() : done());
     assertThat(memory.guard().statusUncertain()).isTrue();
     run(fresh(), _ -> new StepOutcome.Unchanged());
     assertThat(memory.guard().statusUncertain()).as("until one was accepted").isTrue();
@@ -200,11 +200,11 @@ class ReconcileRunTest {
 
     assertThat(requestTypes())
         .containsExactly(
-            PortRequest.Observe.class,
-            PortRequest.DryRunApply.class,
-            PortRequest.VerifyVersions.class,
-            PortRequest.UpdateStatus.class,
-            PortRequest.Finish.class);
+            IoRequest.Observe.class,
+            IoRequest.DryRunApply.class,
+            IoRequest.VerifyVersions.class,
+            IoRequest.UpdateStatus.class,
+            IoRequest.Finish.class);
   }
 
   private ReconcileMemory withGuard(StaleCacheGuard guard) {
@@ -228,12 +228,12 @@ class ReconcileRunTest {
     run(forced, _ -> new StepOutcome.Done(new ResourceVersion("200")));
     assertThat(requestTypes())
         .containsExactly(
-            PortRequest.Observe.class,
-            PortRequest.RecordEvent.class,
-            PortRequest.UpdateStatus.class,
-            PortRequest.Write.class,
-            PortRequest.Finish.class);
-    assertThat(((PortRequest.Write) asked.get(3)).step()).isInstanceOf(Step.PatchMetadata.class);
+            IoRequest.Observe.class,
+            IoRequest.RecordEvent.class,
+            IoRequest.UpdateStatus.class,
+            IoRequest.Write.class,
+            IoRequest.Finish.class);
+    assertThat(((IoRequest.Write) asked.get(3)).step()).isInstanceOf(WriteStep.PatchMetadata.class);
   }
 
   @Test
@@ -245,16 +245,16 @@ class ReconcileRunTest {
     run(forced, _ -> new StepOutcome.Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "slow")));
     assertThat(requestTypes())
         .containsExactly(
-            PortRequest.Observe.class,
-            PortRequest.RecordEvent.class,
-            PortRequest.UpdateStatus.class,
-            PortRequest.Finish.class);
+            IoRequest.Observe.class,
+            IoRequest.RecordEvent.class,
+            IoRequest.UpdateStatus.class,
+            IoRequest.Finish.class);
   }
 
   @Test
   void forcesOnceIfAnnotationCannotBeRemoved() {
     ObservedCluster forced = forcedWithXdr(ClusterStatus.NONE);
-    PortRequest.Finish first = run(forced, ReconcileRunTest::refusingToTakeAway);
+    IoRequest.Finish first = run(forced, ReconcileRunTest::refusingToTakeAway);
     ClusterStatus told = published();
     assertThat(told.breaker().openCount()).isEqualTo(1);
     assertThat(first.requeue().at()).contains(NOON.plus(ReconcileTimeouts.ANNOTATION_RETRY));
@@ -263,7 +263,7 @@ class ReconcileRunTest {
     run(forcedWithXdr(told), ReconcileRunTest::refusingToTakeAway);
     assertThat(requestTypes())
         .containsExactly(
-            PortRequest.Observe.class, PortRequest.Write.class, PortRequest.Finish.class);
+            IoRequest.Observe.class, IoRequest.Write.class, IoRequest.Finish.class);
     run(forcedWithXdr(told), _ -> new StepOutcome.Done(new ResourceVersion("300")));
     assertThat(memory.usedTokens()).isEmpty();
   }
@@ -282,11 +282,11 @@ class ReconcileRunTest {
     run(forced, ReconcileRunTest::refusingToTakeAway);
 
     assertThat(requestTypes())
-        .containsOnlyOnce(PortRequest.ReadNodes.class, PortRequest.Write.class);
+        .containsOnlyOnce(IoRequest.ReadNodes.class, IoRequest.Write.class);
   }
 
-  private static StepOutcome refusingToTakeAway(Step step) {
-    return step instanceof Step.PatchMetadata
+  private static StepOutcome refusingToTakeAway(WriteStep step) {
+    return step instanceof WriteStep.PatchMetadata
         ? new StepOutcome.Failed(new Failure.Unexpected("no"))
         : new StepOutcome.Done(new ResourceVersion("200"));
   }
@@ -298,8 +298,8 @@ class ReconcileRunTest {
 
   private ClusterStatus published() {
     return asked.stream()
-        .filter(PortRequest.UpdateStatus.class::isInstance)
-        .map(call -> ((PortRequest.UpdateStatus) call).status())
+        .filter(IoRequest.UpdateStatus.class::isInstance)
+        .map(call -> ((IoRequest.UpdateStatus) call).status())
         .findFirst()
         .orElseThrow();
   }
@@ -310,7 +310,7 @@ class ReconcileRunTest {
   void backsOffWhileStatusWritesFail() {
     Duration before = Duration.ZERO;
     for (int i = 0; i < 6; i++) {
-      PortRequest.Finish end =
+      IoRequest.Finish end =
           run(
               Clusters.bare(Clusters.resource(withXdr())),
               _ ->
@@ -352,11 +352,11 @@ class ReconcileRunTest {
         unmarked,
         step ->
             new StepOutcome.Done(
-                new ResourceVersion(step instanceof Step.PatchMetadata ? "777" : "200")));
-    PortRequest.UpdateStatus publish =
-        (PortRequest.UpdateStatus)
+                new ResourceVersion(step instanceof WriteStep.PatchMetadata ? "777" : "200")));
+    IoRequest.UpdateStatus publish =
+        (IoRequest.UpdateStatus)
             asked.stream()
-                .filter(PortRequest.UpdateStatus.class::isInstance)
+                .filter(IoRequest.UpdateStatus.class::isInstance)
                 .findFirst()
                 .orElseThrow();
     assertThat(publish.version()).isEqualTo(new ResourceVersion("777"));
@@ -368,11 +368,11 @@ class ReconcileRunTest {
   @Tag("F007")
   void retriesStatusConflictSoon() {
     for (int edit = 0; edit < 15; edit++) {
-      PortRequest.Finish end =
+      IoRequest.Finish end =
           run(
               fresh(),
               step ->
-                  step instanceof Step.Delete
+                  step instanceof WriteStep.Delete
                       ? new StepOutcome.Conflict("409")
                       : new StepOutcome.Unchanged());
       assertThat(end.report().result().orElseThrow().status().orElseThrow())
@@ -394,32 +394,32 @@ class ReconcileRunTest {
     return new ReconcileRun(Clusters.KEY, reconciliation, memory, at);
   }
 
-  private PortRequest.Finish run(ObservedCluster view, Function<Step, StepOutcome> world) {
+  private IoRequest.Finish run(ObservedCluster view, Function<WriteStep, StepOutcome> world) {
     asked.clear();
     ReconcileRun reconcileRun = reconcileRun();
     while (true) {
-      PortRequest call = reconcileRun.next();
+      IoRequest call = reconcileRun.next();
       asked.add(call);
       switch (call) {
-        case PortRequest.Observe _ ->
-            reconcileRun.feed(new PortResponse.Observed(new ReadResult.Found<>(view)), at);
-        case PortRequest.ReadNodes _ -> reconcileRun.feed(new PortResponse.NodesRead(nodes), at);
-        case PortRequest.ReadConfig _ -> throw new IllegalStateException();
-        case PortRequest.VerifyVersions _ ->
+        case IoRequest.Observe _ ->
+            reconcileRun.feed(new IoResponse.Observed(new ReadResult.Found<>(view)), at);
+        case IoRequest.ReadNodes _ -> reconcileRun.feed(new IoResponse.NodesRead(nodes), at);
+        case IoRequest.ReadConfig _ -> throw new IllegalStateException();
+        case IoRequest.VerifyVersions _ ->
             reconcileRun.feed(
-                new PortResponse.VersionsRead(new Read(ObservedResourceVersions.of(view))), at);
-        case PortRequest.DryRunApply(var _, var steps) ->
+                new IoResponse.VersionsRead(new Read(ObservedResourceVersions.of(view))), at);
+        case IoRequest.DryRunApply(var _, var steps) ->
             reconcileRun.feed(
-                new PortResponse.DryRunCompleted(steps.stream().flatMap(this::refusal).toList()),
+                new IoResponse.DryRunCompleted(steps.stream().flatMap(this::refusal).toList()),
                 at);
-        case PortRequest.Write(var _, Step step) ->
-            reconcileRun.feed(new PortResponse.Executed(world.apply(step)), at);
-        case PortRequest.SendCommands(Step step, var _) ->
-            reconcileRun.feed(new PortResponse.Executed(world.apply(step)), at);
-        case PortRequest.RecordEvent _ -> reconcileRun.feed(new PortResponse.EventRecorded(), at);
-        case PortRequest.UpdateStatus publish ->
-            reconcileRun.feed(new PortResponse.Executed(answer(publish, world)), at);
-        case PortRequest.Finish end -> {
+        case IoRequest.Write(var _, WriteStep step) ->
+            reconcileRun.feed(new IoResponse.Executed(world.apply(step)), at);
+        case IoRequest.SendCommands(WriteStep step, var _) ->
+            reconcileRun.feed(new IoResponse.Executed(world.apply(step)), at);
+        case IoRequest.RecordEvent _ -> reconcileRun.feed(new IoResponse.EventRecorded(), at);
+        case IoRequest.UpdateStatus publish ->
+            reconcileRun.feed(new IoResponse.Executed(answer(publish, world)), at);
+        case IoRequest.Finish end -> {
           memory = reconcileRun.memory();
           return end;
         }
@@ -427,15 +427,15 @@ class ReconcileRunTest {
     }
   }
 
-  private Stream<PortResponse.Rejection> refusal(Step.Apply step) {
-    return refusals.apply(step).map(why -> new PortResponse.Rejection(step.target(), why)).stream();
+  private Stream<IoResponse.Rejection> refusal(WriteStep.Apply step) {
+    return refusals.apply(step).map(why -> new IoResponse.Rejection(step.target(), why)).stream();
   }
 
   private static StepOutcome answer(
-      PortRequest.UpdateStatus publish, Function<Step, StepOutcome> world) {
+      IoRequest.UpdateStatus publish, Function<WriteStep, StepOutcome> world) {
     StepOutcome outcome =
         world.apply(
-            new Step.Delete(
+            new WriteStep.Delete(
                 publish.resource().names().self(),
                 new io.acko.domain.plan.WritePrecondition(
                     publish.resource().uid(), publish.version()),
@@ -444,6 +444,6 @@ class ReconcileRunTest {
   }
 
   private List<Class<?>> requestTypes() {
-    return asked.stream().<Class<?>>map(PortRequest::getClass).toList();
+    return asked.stream().<Class<?>>map(IoRequest::getClass).toList();
   }
 }

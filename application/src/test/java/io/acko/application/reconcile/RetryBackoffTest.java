@@ -3,19 +3,6 @@ package io.acko.application.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.application.port.kubernetes.LiveVersionReader.Read;
-import io.acko.domain.Clusters;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.breaker.ForceRetryAnnotation;
-import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.FailureReason;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedResourceVersions;
-import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.reconcile.Reconciler;
-import io.acko.domain.spec.ResourceVersion;
-import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,11 +13,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import io.acko.domain.Clusters;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.breaker.ForceRetryAnnotation;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedResourceVersions;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.status.ClusterStatus;
 
 /** Retry-After is honoured even if it cannot be stored in the status. */
 class RetryBackoffTest {
   private static final Duration ASKED = Duration.ofMinutes(7);
-  private final Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+  private final ReconcilePlanner reconciliation = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
   private final List<Class<?>> asked = new ArrayList<>();
   private final ObservedCluster view = Clusters.bare(Clusters.resource(Clusters.spec(3)));
   private StepOutcome written = throttled(ASKED);
@@ -45,7 +45,7 @@ class RetryBackoffTest {
     at = until.minusMillis(1);
 
     assertThat(reconcileRun(view)).contains(until);
-    assertThat(asked).containsExactly(PortRequest.Observe.class, PortRequest.Finish.class);
+    assertThat(asked).containsExactly(IoRequest.Observe.class, IoRequest.Finish.class);
   }
 
   @Test
@@ -56,7 +56,7 @@ class RetryBackoffTest {
     published = done();
     reconcileRun(view);
 
-    assertThat(asked).contains(PortRequest.Write.class, PortRequest.UpdateStatus.class);
+    assertThat(asked).contains(IoRequest.Write.class, IoRequest.UpdateStatus.class);
     assertThat(memory.backoff().retryAfter()).isEmpty();
   }
 
@@ -67,7 +67,7 @@ class RetryBackoffTest {
     at = at.minus(Duration.ofDays(1));
     reconcileRun(view);
 
-    assertThat(asked).contains(PortRequest.Write.class);
+    assertThat(asked).contains(IoRequest.Write.class);
   }
 
   @Test
@@ -76,7 +76,7 @@ class RetryBackoffTest {
     at = at.plusSeconds(1);
     reconcileRun(view.withResource(as(2, "101")));
 
-    assertThat(asked).contains(PortRequest.Write.class);
+    assertThat(asked).contains(IoRequest.Write.class);
   }
 
   @Test
@@ -85,7 +85,7 @@ class RetryBackoffTest {
     at = at.plusSeconds(10);
     reconcileRun(view.withResource(as(1, "101")));
 
-    assertThat(asked).containsExactly(PortRequest.Observe.class, PortRequest.Finish.class);
+    assertThat(asked).containsExactly(IoRequest.Observe.class, IoRequest.Finish.class);
   }
 
   @Test
@@ -95,7 +95,7 @@ class RetryBackoffTest {
     at = at.plusSeconds(10);
     reconcileRun(view);
 
-    assertThat(asked).containsExactly(PortRequest.Observe.class, PortRequest.Finish.class);
+    assertThat(asked).containsExactly(IoRequest.Observe.class, IoRequest.Finish.class);
   }
 
   @Test
@@ -125,13 +125,13 @@ class RetryBackoffTest {
     Instant until = at.plus(ASKED);
     reconcileRun(forced);
     assertThat(asked)
-        .containsOnlyOnce(PortRequest.Write.class)
+        .containsOnlyOnce(IoRequest.Write.class)
         .endsWith(
-            PortRequest.UpdateStatus.class, PortRequest.Write.class, PortRequest.Finish.class);
+            IoRequest.UpdateStatus.class, IoRequest.Write.class, IoRequest.Finish.class);
     at = until.minusMillis(1);
 
     assertThat(reconcileRun(cameOff ? there : forced)).contains(until);
-    assertThat(asked).containsExactly(PortRequest.Observe.class, PortRequest.Finish.class);
+    assertThat(asked).containsExactly(IoRequest.Observe.class, IoRequest.Finish.class);
   }
 
   @ParameterizedTest
@@ -173,23 +173,23 @@ class RetryBackoffTest {
     asked.clear();
     ReconcileRun reconcileRun = new ReconcileRun(Clusters.KEY, reconciliation, memory, at);
     while (true) {
-      PortRequest call = reconcileRun.next();
+      IoRequest call = reconcileRun.next();
       asked.add(call.getClass());
       switch (call) {
-        case PortRequest.Observe _ ->
-            reconcileRun.feed(new PortResponse.Observed(new ReadResult.Found<>(seen)), at);
-        case PortRequest.DryRunApply _ ->
-            reconcileRun.feed(new PortResponse.DryRunCompleted(List.of()), at);
-        case PortRequest.VerifyVersions _ ->
+        case IoRequest.Observe _ ->
+            reconcileRun.feed(new IoResponse.Observed(new ReadResult.Found<>(seen)), at);
+        case IoRequest.DryRunApply _ ->
+            reconcileRun.feed(new IoResponse.DryRunCompleted(List.of()), at);
+        case IoRequest.VerifyVersions _ ->
             reconcileRun.feed(
-                new PortResponse.VersionsRead(new Read(ObservedResourceVersions.of(seen))), at);
-        case PortRequest.Write _ -> reconcileRun.feed(new PortResponse.Executed(written), at);
-        case PortRequest.RecordEvent _ -> reconcileRun.feed(new PortResponse.EventRecorded(), at);
-        case PortRequest.UpdateStatus _ ->
-            reconcileRun.feed(new PortResponse.Executed(published), at);
-        case PortRequest.ReadNodes _, PortRequest.ReadConfig _, PortRequest.SendCommands _ ->
+                new IoResponse.VersionsRead(new Read(ObservedResourceVersions.of(seen))), at);
+        case IoRequest.Write _ -> reconcileRun.feed(new IoResponse.Executed(written), at);
+        case IoRequest.RecordEvent _ -> reconcileRun.feed(new IoResponse.EventRecorded(), at);
+        case IoRequest.UpdateStatus _ ->
+            reconcileRun.feed(new IoResponse.Executed(published), at);
+        case IoRequest.ReadNodes _, IoRequest.ReadConfig _, IoRequest.SendCommands _ ->
             throw new IllegalStateException(call.toString());
-        case PortRequest.Finish end -> {
+        case IoRequest.Finish end -> {
           memory = reconcileRun.memory();
           return end.requeue().at();
         }

@@ -5,6 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
 import io.acko.application.port.kubernetes.LiveVersionReader.Read;
 import io.acko.application.port.kubernetes.LiveVersionReader.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
@@ -17,30 +27,20 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedResourceVersions;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Function;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 class StaleCacheGuardTest {
   private static final ObjectRef SET = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
 
   private final TestCluster world = TestCluster.stable(3);
-  private final Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
-  private final List<PortRequest> asked = new ArrayList<>();
+  private final ReconcilePlanner reconciliation = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
+  private final List<IoRequest> asked = new ArrayList<>();
   private Duration observing = Duration.ZERO;
   private Duration answering = Duration.ZERO;
   private String remark = "";
@@ -77,7 +77,7 @@ class StaleCacheGuardTest {
     reconcileRun(announced(Duration.ofSeconds(6)));
 
     assertThat(taken()).isFalse();
-    assertThat(asked).noneMatch(PortRequest.UpdateStatus.class::isInstance);
+    assertThat(asked).noneMatch(IoRequest.UpdateStatus.class::isInstance);
     assertThat(remark).contains("the cached", "is outdated");
   }
 
@@ -88,8 +88,8 @@ class StaleCacheGuardTest {
 
     assertThat(taken()).isFalse();
     assertThat(asked)
-        .filteredOn(PortRequest.UpdateStatus.class::isInstance)
-        .map(call -> ((PortRequest.UpdateStatus) call).status().lastReconcileError())
+        .filteredOn(IoRequest.UpdateStatus.class::isInstance)
+        .map(call -> ((IoRequest.UpdateStatus) call).status().lastReconcileError())
         .containsExactly("no answer in 10 s");
   }
 
@@ -98,7 +98,7 @@ class StaleCacheGuardTest {
     latest = _ -> new Read(new ObservedResourceVersions(new TreeMap<>()));
     reconcileRun(world.withUnappliedSpec(TestCluster.changed(world.spec())).observed());
 
-    assertThat(asked).noneMatch(PortRequest.Write.class::isInstance);
+    assertThat(asked).noneMatch(IoRequest.Write.class::isInstance);
     assertThat(remark).contains("is outdated");
   }
 
@@ -113,15 +113,15 @@ class StaleCacheGuardTest {
     ClusterSpec spec = ClusterSpec.read(TestCluster.spec(8).document().with("rackConfig", racks));
     ObservedCluster view =
         TestCluster.stable(spec).replicas("demo-2", 3).without("demo-2-3").observed();
-    List<Step> steps = reconciliation.plan(view, world.now()).plan().steps();
+    List<WriteStep> steps = reconciliation.plan(view, world.now()).plan().steps();
     assertThat(steps)
-        .noneMatch(Step::requiresFreshRead)
+        .noneMatch(WriteStep::requiresFreshRead)
         .anyMatch(step -> step.target().name().equals("demo-2"));
     latest = _ -> new Read(ObservedResourceVersions.NONE);
 
     reconcileRun(view);
 
-    assertThat(asked).noneMatch(PortRequest.Write.class::isInstance);
+    assertThat(asked).noneMatch(IoRequest.Write.class::isInstance);
   }
 
   @Test
@@ -140,7 +140,7 @@ class StaleCacheGuardTest {
     latest = _ -> new Read(ObservedResourceVersions.of(stored));
     reconcileRun(view);
 
-    assertThat(asked).noneMatch(PortRequest.Write.class::isInstance);
+    assertThat(asked).noneMatch(IoRequest.Write.class::isInstance);
     assertThat(remark).contains("PersistentVolumeClaim", "is outdated");
   }
 
@@ -148,7 +148,7 @@ class StaleCacheGuardTest {
   void skipsLiveReadWithoutDisruption() {
     reconcileRun(world.observed());
 
-    assertThat(asked).noneMatch(PortRequest.VerifyVersions.class::isInstance);
+    assertThat(asked).noneMatch(IoRequest.VerifyVersions.class::isInstance);
   }
 
   @Test
@@ -168,10 +168,10 @@ class StaleCacheGuardTest {
     reconcileRun(view);
 
     assertThat(asked)
-        .filteredOn(PortRequest.UpdateStatus.class::isInstance)
+        .filteredOn(IoRequest.UpdateStatus.class::isInstance)
         .map(
             call ->
-                ((PortRequest.UpdateStatus) call)
+                ((IoRequest.UpdateStatus) call)
                     .status()
                     .operatorState()
                     .disruption()
@@ -188,7 +188,7 @@ class StaleCacheGuardTest {
     observing = Duration.ofSeconds(6);
     reconcileRun(announced(Duration.ZERO));
 
-    assertThat(asked).noneMatch(PortRequest.ReadNodes.class::isInstance);
+    assertThat(asked).noneMatch(IoRequest.ReadNodes.class::isInstance);
     assertThat(taken()).isFalse();
     assertThat(remark).contains("too slowly");
   }
@@ -201,34 +201,34 @@ class StaleCacheGuardTest {
 
   private boolean taken() {
     return asked.stream()
-        .anyMatch(call -> call instanceof PortRequest.Write(var _, var step) && step.disrupts());
+        .anyMatch(call -> call instanceof IoRequest.Write(var _, var step) && step.disrupts());
   }
 
   private void reconcileRun(ObservedCluster view) {
     Instant at = world.now();
     ReconcileRun reconcileRun =
         new ReconcileRun(view.resource().key(), reconciliation, ReconcileMemory.EMPTY, at);
-    for (PortRequest call = reconcileRun.next();
-        !(call instanceof PortRequest.Finish);
+    for (IoRequest call = reconcileRun.next();
+        !(call instanceof IoRequest.Finish);
         call = reconcileRun.next()) {
       asked.add(call);
-      at = at.plus(call instanceof PortRequest.ReadNodes ? answering : Duration.ZERO);
-      at = at.plus(call instanceof PortRequest.Observe ? observing : Duration.ZERO);
+      at = at.plus(call instanceof IoRequest.ReadNodes ? answering : Duration.ZERO);
+      at = at.plus(call instanceof IoRequest.Observe ? observing : Duration.ZERO);
       reconcileRun.feed(answer(call, view), at);
     }
-    remark = ((PortRequest.Finish) reconcileRun.next()).report().remark();
+    remark = ((IoRequest.Finish) reconcileRun.next()).report().remark();
   }
 
-  private PortResponse answer(PortRequest call, ObservedCluster view) {
+  private IoResponse answer(IoRequest call, ObservedCluster view) {
     return switch (call) {
-      case PortRequest.Observe _ -> new PortResponse.Observed(new ReadResult.Found<>(view));
-      case PortRequest.ReadNodes _ -> new PortResponse.NodesRead(view.aerospike().nodes());
-      case PortRequest.DryRunApply _ -> new PortResponse.DryRunCompleted(List.of());
-      case PortRequest.VerifyVersions _ -> new PortResponse.VersionsRead(latest.apply(view));
-      case PortRequest.Write _, PortRequest.SendCommands _, PortRequest.UpdateStatus _ ->
-          new PortResponse.Executed(new StepOutcome.Done(new ResourceVersion("200")));
-      case PortRequest.RecordEvent _ -> new PortResponse.EventRecorded();
-      case PortRequest.ReadConfig _, PortRequest.Finish _ ->
+      case IoRequest.Observe _ -> new IoResponse.Observed(new ReadResult.Found<>(view));
+      case IoRequest.ReadNodes _ -> new IoResponse.NodesRead(view.aerospike().nodes());
+      case IoRequest.DryRunApply _ -> new IoResponse.DryRunCompleted(List.of());
+      case IoRequest.VerifyVersions _ -> new IoResponse.VersionsRead(latest.apply(view));
+      case IoRequest.Write _, IoRequest.SendCommands _, IoRequest.UpdateStatus _ ->
+          new IoResponse.Executed(new StepOutcome.Done(new ResourceVersion("200")));
+      case IoRequest.RecordEvent _ -> new IoResponse.EventRecorded();
+      case IoRequest.ReadConfig _, IoRequest.Finish _ ->
           throw new IllegalStateException(call.toString());
     };
   }

@@ -2,6 +2,11 @@ package io.acko.application.usecase;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.TemplateRepository;
 import io.acko.domain.Clusters;
@@ -9,16 +14,11 @@ import io.acko.domain.Doc;
 import io.acko.domain.admission.AdmissionOperation;
 import io.acko.domain.admission.AdmissionRequest;
 import io.acko.domain.admission.AdmissionResult;
-import io.acko.domain.admission.rules.ResourceKind;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 class AdmitResourceTest {
   private final List<String> asked = new ArrayList<>();
@@ -40,7 +40,7 @@ class AdmitResourceTest {
   private static AdmissionRequest create(JsonObject spec) {
     return AdmissionRequest.of(
         AdmissionOperation.CREATE,
-        ResourceKind.CLUSTER,
+        ValidatedResourceKind.CLUSTER,
         Optional.empty(),
         JsonObject.build()
             .put("metadata", Doc.of("{name: demo, namespace: data}"))

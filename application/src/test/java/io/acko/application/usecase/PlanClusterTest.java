@@ -3,10 +3,14 @@ package io.acko.application.usecase;
 import static io.acko.domain.Clusters.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.application.plan.PodImpact.Action;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
 import io.acko.application.plan.ChangePreview;
 import io.acko.application.plan.ChangeRisk;
 import io.acko.application.plan.PodImpact;
-import io.acko.application.plan.PodImpact.Action;
 import io.acko.application.plan.PreviewResult;
 import io.acko.application.plan.RenderedManifests;
 import io.acko.application.port.kubernetes.ClusterObserver;
@@ -27,17 +31,13 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
-import io.acko.domain.plan.Step;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
-import java.util.List;
-import java.util.TreeMap;
-import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.Test;
 
 class PlanClusterTest {
-  private static final Reconciler RECONCILIATION =
-      new Reconciler("tested", CircuitBreakerConfig.DEFAULT);
+  private static final ReconcilePlanner RECONCILIATION =
+      new ReconcilePlanner("tested", CircuitBreakerConfig.DEFAULT);
   private static final TemplateRepository NO_TEMPLATES = _ -> new ReadResult.NotFound<>();
   private static final AerospikeInfoReader MUTE = (_, _) -> new TreeMap<>();
 
@@ -266,7 +266,7 @@ class PlanClusterTest {
     assertThat(preview.next().plan().steps()).isNotEmpty();
     assertThat(preview.then().orElseThrow().plan().steps())
         .as("nothing is written twice")
-        .noneMatch(Step.Apply.class::isInstance);
+        .noneMatch(WriteStep.Apply.class::isInstance);
   }
 
   @Test

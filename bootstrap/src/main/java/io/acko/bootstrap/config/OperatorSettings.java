@@ -1,15 +1,15 @@
 package io.acko.bootstrap.config;
 
-import io.acko.domain.breaker.Backoff;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.disruption.ReconcileDelays;
-import io.acko.domain.spec.ClusterSelector;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import io.acko.domain.breaker.Backoff;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.disruption.ReconcileDelays;
+import io.acko.domain.spec.ManagedClusterSelector;
 
 /**
  * The operator's validated settings.
@@ -22,7 +22,7 @@ import java.util.Optional;
 public record OperatorSettings(
     Optional<Path> kubeconfig,
     List<String> namespaces,
-    ClusterSelector selector,
+    ManagedClusterSelector selector,
     LeaseConfig lease,
     Duration requestTimeout,
     int requestsInFlight,

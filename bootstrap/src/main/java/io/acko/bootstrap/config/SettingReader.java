@@ -1,7 +1,5 @@
 package io.acko.bootstrap.config;
 
-import io.acko.adapters.ui.text.SpellingSuggestions;
-import io.acko.domain.spec.ClusterSelector;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -14,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import io.acko.adapters.ui.text.SpellingSuggestions;
+import io.acko.domain.spec.ManagedClusterSelector;
 
 /** Parses setting values. Throws {@link InvalidSettingException} for an invalid one. */
 final class SettingReader {
@@ -140,9 +140,9 @@ final class SettingReader {
     throw invalid(setting, value, "a name of lowercase letters, digits, dashes and dots");
   }
 
-  ClusterSelector selector(Setting setting) {
+  ManagedClusterSelector selector(Setting setting) {
     String value = text(setting).orElse("");
-    return ClusterSelector.parse(value)
+    return ManagedClusterSelector.parse(value)
         .orElseThrow(
             () ->
                 invalid(

@@ -3,9 +3,10 @@ package io.acko.bootstrap.wiring;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
-import io.acko.application.observer.EnrichingObserver;
+import java.util.function.Predicate;
 import io.acko.application.observer.ShardFilteringObserver;
 import io.acko.application.observer.TemplateResolvingObserver;
+import io.acko.application.observer.UnwatchedResourceObserver;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.EventRecorder;
 import io.acko.application.port.kubernetes.LiveVersionReader;
@@ -18,9 +19,8 @@ import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.application.usecase.ReconcileCluster;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
-import java.util.function.Predicate;
 
 /**
  * Wires the reconcile use case to its ports. {@code acko run} combines it with the modules of the
@@ -30,9 +30,9 @@ import java.util.function.Predicate;
  * this operator's shard.
  */
 final class CoreModule extends AbstractModule {
-  private final Reconciler reconciliation;
+  private final ReconcilePlanner reconciliation;
 
-  CoreModule(Reconciler reconciliation) {
+  CoreModule(ReconcilePlanner reconciliation) {
     this.reconciliation = reconciliation;
   }
 
@@ -53,7 +53,7 @@ final class CoreModule extends AbstractModule {
       TimeSource time) {
     return new ReconcileCluster(
         reconciliation,
-        new EnrichingObserver(
+        new UnwatchedResourceObserver(
             new TemplateResolvingObserver(
                 new ShardFilteringObserver(observer, shard), templates, time),
             surveyor),

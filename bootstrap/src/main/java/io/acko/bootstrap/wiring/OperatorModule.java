@@ -3,6 +3,9 @@ package io.acko.bootstrap.wiring;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import io.acko.adapters.aerospike.AerospikeModule;
 import io.acko.adapters.kubernetes.KubernetesModule;
 import io.acko.adapters.kubernetes.client.KubernetesSession;
@@ -36,11 +39,8 @@ import io.acko.bootstrap.lifecycle.LeaderGatedQueue;
 import io.acko.bootstrap.lifecycle.Operator;
 import io.acko.bootstrap.lifecycle.ProcessHealth;
 import io.acko.bootstrap.lifecycle.VirtualThreadReconcileExecutor;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /** Wires the operator to a real API server and real Aerospike nodes. */
 public final class OperatorModule extends AbstractModule {
@@ -62,7 +62,7 @@ public final class OperatorModule extends AbstractModule {
 
   @Override
   protected void configure() {
-    install(new CoreModule(new Reconciler(VERSION, settings.breaker(), settings.delays())));
+    install(new CoreModule(new ReconcilePlanner(VERSION, settings.breaker(), settings.delays())));
     install(new KubernetesModule());
     install(new AerospikeModule());
     install(new ObservabilityModule(settings.telemetryPort(), VERSION));

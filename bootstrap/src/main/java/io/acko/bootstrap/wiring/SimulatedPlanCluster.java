@@ -1,5 +1,7 @@
 package io.acko.bootstrap.wiring;
 
+import java.util.Map;
+import java.util.Optional;
 import io.acko.adapters.cli.command.PlanSimulator;
 import io.acko.adapters.cli.output.SimulatedChange;
 import io.acko.adapters.simulation.operator.OperatorProcess;
@@ -9,11 +11,9 @@ import io.acko.application.plan.PreviewResult;
 import io.acko.application.usecase.PlanCluster;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
-import java.util.Map;
-import java.util.Optional;
 
 /** The simulated cluster behind {@code acko plan}. */
 final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
@@ -55,7 +55,7 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
     }
     OperatorProcess ports = simulation.readOnlyPorts();
     return new PlanCluster(
-            new Reconciler(OperatorModule.VERSION, CircuitBreakerConfig.DEFAULT),
+            new ReconcilePlanner(OperatorModule.VERSION, CircuitBreakerConfig.DEFAULT),
             ports.observer(),
             ports.templates(),
             ports.infoReader(),

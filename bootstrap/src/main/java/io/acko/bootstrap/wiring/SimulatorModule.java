@@ -6,18 +6,18 @@ import com.google.inject.Provides;
 import com.google.inject.TypeLiteral;
 import com.google.inject.name.Named;
 import com.google.inject.util.Modules;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import io.acko.adapters.cli.CliModule;
 import io.acko.adapters.cli.command.PlanSimulator;
 import io.acko.adapters.simulation.SimulationModule;
 import io.acko.adapters.simulation.command.SimulateCommand;
 import io.acko.adapters.simulation.operator.OperatorPorts;
 import io.acko.application.usecase.ReconcileCluster;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
-import java.io.InputStream;
-import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 
 /** Connects the simulation adapter to the CLI. It cannot be loaded in the operator image. */
 final class SimulatorModule extends AbstractModule {
@@ -32,7 +32,7 @@ final class SimulatorModule extends AbstractModule {
   }
 
   /** Wires the same core as {@code acko run}, with simulated adapters in place of the real ones. */
-  static ReconcileCluster wire(Reconciler reconciliation, OperatorPorts ports) {
+  static ReconcileCluster wire(ReconcilePlanner reconciliation, OperatorPorts ports) {
     Module allClusters = binder -> binder.bind(SHARD).toInstance(_ -> true);
     return Injectors.wire(
         Modules.combine(new CoreModule(reconciliation), new SimulationModule(ports), allClusters),

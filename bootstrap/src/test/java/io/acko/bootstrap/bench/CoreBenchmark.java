@@ -1,20 +1,5 @@
 package io.acko.bootstrap.bench;
 
-import io.acko.domain.Clusters;
-import io.acko.domain.admission.AdmissionOperation;
-import io.acko.domain.admission.AdmissionRequest;
-import io.acko.domain.admission.AdmissionResult;
-import io.acko.domain.admission.SpecValidator;
-import io.acko.domain.admission.rules.ResourceKind;
-import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.plan.ReconcileDecision;
-import io.acko.domain.plan.ReconcileResult;
-import io.acko.domain.reconcile.Reconciler;
-import io.acko.domain.spec.ClusterSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,13 +12,28 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import io.acko.domain.Clusters;
+import io.acko.domain.admission.AdmissionOperation;
+import io.acko.domain.admission.AdmissionRequest;
+import io.acko.domain.admission.AdmissionResult;
+import io.acko.domain.admission.SpecValidator;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterSpec;
 
 /** JMH benchmarks of the most frequent domain operations, run by {@link CoreBenchmarkTest}. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 public class CoreBenchmark {
-  private final Reconciler reconciliation = new Reconciler("bench", CircuitBreakerConfig.DEFAULT);
+  private final ReconcilePlanner reconciliation = new ReconcilePlanner("bench", CircuitBreakerConfig.DEFAULT);
 
   @Param({"3", "8"})
   private int nodes;
@@ -56,7 +56,7 @@ public class CoreBenchmark {
     edit =
         AdmissionRequest.of(
             AdmissionOperation.UPDATE,
-            ResourceKind.CLUSTER,
+            ValidatedResourceKind.CLUSTER,
             Optional.of(before),
             object(nodes - 1));
   }

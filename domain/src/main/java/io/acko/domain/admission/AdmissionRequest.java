@@ -1,15 +1,15 @@
 package io.acko.domain.admission;
 
-import io.acko.domain.admission.rules.ResourceKind;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.observation.ClusterResource;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ClusterResource;
 
 /**
  * A requested change to a resource, with the templates that validation needs.
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public record AdmissionRequest(
     AdmissionOperation operation,
-    ResourceKind kind,
+    ValidatedResourceKind kind,
     Optional<JsonObject> before,
     JsonObject after,
     Map<String, ReadResult<JsonObject>> templates) {
@@ -32,7 +32,7 @@ public record AdmissionRequest(
   /** Creates a request without template lookups. */
   public static AdmissionRequest of(
       AdmissionOperation operation,
-      ResourceKind kind,
+      ValidatedResourceKind kind,
       Optional<JsonObject> before,
       JsonObject after) {
     return new AdmissionRequest(operation, kind, before, after, Map.of());
@@ -48,7 +48,7 @@ public record AdmissionRequest(
     JsonObject before =
         JsonObject.build().put("metadata", metadata).put("spec", stored.spec().document()).build();
     JsonObject after = before.with("spec", before.map("spec").with("size", JsonValue.of(size)));
-    return of(AdmissionOperation.SCALE, ResourceKind.CLUSTER, Optional.of(before), after);
+    return of(AdmissionOperation.SCALE, ValidatedResourceKind.CLUSTER, Optional.of(before), after);
   }
 
   /** Returns the names of the templates that must be looked up before validation. */

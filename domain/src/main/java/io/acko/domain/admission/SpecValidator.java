@@ -1,17 +1,17 @@
 package io.acko.domain.admission;
 
-import io.acko.domain.admission.rules.ResourceKind;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import io.acko.domain.admission.rules.RuleCatalog;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.admission.rules.ValidationInput;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Severity;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.LifecycleSettings;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Validates an admission request against all rules. It is a pure function that accepts any
@@ -60,7 +60,7 @@ public final class SpecValidator {
   /** A repeated delete request for a terminating resource is always allowed. */
   private static AdmissionResult deletion(AdmissionRequest request) {
     boolean isProtected =
-        request.kind() == ResourceKind.CLUSTER
+        request.kind() == ValidatedResourceKind.CLUSTER
             && LifecycleSettings.in(request.after().map("spec")).isProtected()
             && !isTerminating(request);
     return isProtected

@@ -1,6 +1,8 @@
 package io.acko.domain.admission;
 
-import io.acko.domain.admission.rules.ResourceKind;
+import java.util.List;
+import java.util.Optional;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.admission.rules.ValidationInput;
 import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.failure.ReadResult;
@@ -10,8 +12,6 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.EffectiveSpec;
 import io.acko.domain.spec.ObjectNames;
-import java.util.List;
-import java.util.Optional;
 
 /** Creates the validation input for any document, however malformed. */
 public final class ValidationInputFactory {
@@ -31,7 +31,7 @@ public final class ValidationInputFactory {
     ClusterSpec cluster = ClusterSpec.read(effective);
     ConfigValidator configuration = ConfigValidator.of(cluster, names);
     return new ValidationInput(
-        ResourceKind.CLUSTER,
+        ValidatedResourceKind.CLUSTER,
         object,
         object.with("spec", effective),
         cluster,
@@ -72,7 +72,7 @@ public final class ValidationInputFactory {
   /** Creates the input for a template in an admission request. */
   public static ValidationInput ofTemplate(JsonObject object, Optional<ValidationInput> before) {
     return new ValidationInput(
-        ResourceKind.TEMPLATE,
+        ValidatedResourceKind.TEMPLATE,
         object,
         object,
         NO_CLUSTER,

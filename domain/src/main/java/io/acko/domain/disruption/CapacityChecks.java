@@ -1,11 +1,11 @@
 package io.acko.domain.disruption;
 
-import io.acko.domain.failure.Reading;
-import io.acko.domain.observation.ObservedNamespace;
-import io.acko.domain.observation.ObservedStorage;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedStorageUsage;
 
 /** Checks that the remaining Aerospike nodes have capacity for the data of a removed node. */
 final class CapacityChecks {
@@ -56,7 +56,7 @@ final class CapacityChecks {
     return Optional.of(sum);
   }
 
-  private static Optional<ObservedStorage> storage(
+  private static Optional<ObservedStorageUsage> storage(
       SafetyContext context, String member, String namespace) {
     return context
         .node(member)
@@ -67,11 +67,11 @@ final class CapacityChecks {
   }
 
   private static boolean hasRoom(
-      Optional<ObservedStorage> storage, Optional<Long> used, int staying) {
+      Optional<ObservedStorageUsage> storage, Optional<Long> used, int staying) {
     if (storage.isEmpty() || used.isEmpty() || staying < 1) {
       return false;
     }
-    ObservedStorage one = storage.get();
+    ObservedStorageUsage one = storage.get();
     double share = used.get() * UNEVENNESS / staying;
     return isBelowUsedLimit(one.totalBytes(), share, one.usedPercentLimit())
         && isAboveAvailableLimit(one, share)
@@ -89,7 +89,7 @@ final class CapacityChecks {
   /**
    * Checks stop-writes-avail-pct, assuming that added data takes the same amount of free blocks.
    */
-  private static boolean isAboveAvailableLimit(ObservedStorage one, double share) {
+  private static boolean isAboveAvailableLimit(ObservedStorageUsage one, double share) {
     return one.availablePercentLimit()
         .flatMap(
             least ->
@@ -109,7 +109,7 @@ final class CapacityChecks {
   }
 
   /** An unknown memory limit could trigger stop-writes. */
-  private static boolean isMemoryLimitKnown(ObservedStorage one) {
+  private static boolean isMemoryLimitKnown(ObservedStorageUsage one) {
     return one.systemMemoryPercentLimit().known().isPresent();
   }
 }

@@ -1,16 +1,16 @@
 package io.acko.domain.disruption;
 
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.status.OperatorState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.status.PersistedOperatorState;
 
 /**
  * Runs the safety checks against one observation and the stored disruption state.
  *
- * <p>One observation is not enough to act on: {@link DisruptionApproval} requires two, some seconds
+ * <p>One observation is not enough to act on: {@link DisruptionCheckResult} requires two, some seconds
  * apart.
  */
 public final class DisruptionGuard {
@@ -18,7 +18,7 @@ public final class DisruptionGuard {
 
   /** Checks whether the requested disruption is safe. */
   public static SafetyResult check(
-      ObservedCluster observed, OperatorState state, DisruptionRequest request, Instant now) {
+      ObservedCluster observed, PersistedOperatorState state, DisruptionRequest request, Instant now) {
     SafetyContext context = SafetyContext.of(observed, state, request, now);
     return runChecks(context, SafetyCheckProfile.of(request, context));
   }
@@ -27,7 +27,7 @@ public final class DisruptionGuard {
    * Checks that the cluster is stable and that the Aerospike nodes have noticed every node loss.
    */
   public static SafetyResult checkStable(
-      ObservedCluster observed, OperatorState state, Instant now) {
+      ObservedCluster observed, PersistedOperatorState state, Instant now) {
     return runChecks(
         SafetyContext.withoutTarget(observed, state, now), SafetyCheckProfile.STABILITY);
   }
@@ -47,12 +47,12 @@ public final class DisruptionGuard {
 
   /** Returns whether the user accepts data loss in every namespace. */
   public static boolean allowsTotalDataLoss(
-      ObservedCluster observed, OperatorState state, Instant now) {
+      ObservedCluster observed, PersistedOperatorState state, Instant now) {
     return SafetyContext.withoutTarget(observed, state, now).allowsTotalDataLoss();
   }
 
   static SafetyResult runChecks(SafetyContext context, SafetyCheckProfile profile) {
-    List<DisruptionBlocker> blockers = new ArrayList<>();
+    List<FailedSafetyCheck> blockers = new ArrayList<>();
     for (SafetyCheck rule : SafetyCheck.values()) {
       blockers.addAll(rule.run(context, profile));
     }

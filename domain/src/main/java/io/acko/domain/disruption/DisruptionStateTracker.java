@@ -1,26 +1,26 @@
 package io.acko.domain.disruption;
 
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.spec.Uid;
-import io.acko.domain.status.DisruptionState;
-import io.acko.domain.status.DisruptionType;
-import io.acko.domain.status.OperatorState;
-import io.acko.domain.status.PendingDisruption;
-import io.acko.domain.status.ScaleDownProgress;
-import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.ScaleDownProgress;
+import io.acko.domain.status.StableClusterSnapshot;
 
 /** Updates the {@link DisruptionState} from each observation of the cluster. */
 public final class DisruptionStateTracker {
   private DisruptionStateTracker() {}
 
   /** Returns the stored state, updated with what this observation shows. */
-  public static OperatorState update(ObservedCluster observed, Instant time) {
-    OperatorState stored = observed.resource().status().operatorState();
+  public static PersistedOperatorState update(ObservedCluster observed, Instant time) {
+    PersistedOperatorState stored = observed.resource().status().operatorState();
     SafetyContext context =
         SafetyContext.withoutTarget(observed, stored, time.truncatedTo(ChronoUnit.MILLIS));
     return stored
@@ -125,8 +125,8 @@ public final class DisruptionStateTracker {
   }
 
   /** Drops the current disruption unless it has started. */
-  public static OperatorState withoutUnstartedDisruption(
-      OperatorState storedState, ObservedCluster observed) {
+  public static PersistedOperatorState withoutUnstartedDisruption(
+      PersistedOperatorState storedState, ObservedCluster observed) {
     return storedState
             .disruption()
             .current()
@@ -137,8 +137,8 @@ public final class DisruptionStateTracker {
   }
 
   /** Lists the stored disruption as cancelled if {@code next} drops it before it has completed. */
-  public static OperatorState withCancelledDisruption(
-      OperatorState next, ObservedCluster observed) {
+  public static PersistedOperatorState withCancelledDisruption(
+      PersistedOperatorState next, ObservedCluster observed) {
     DisruptionState state = next.disruption();
     return observed
         .resource()

@@ -1,17 +1,17 @@
 package io.acko.domain.disruption;
 
-import io.acko.domain.observation.AerospikeNodeInfo;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedMembership;
-import io.acko.domain.status.LostNode;
-import io.acko.domain.status.OperatorState;
-import io.acko.domain.status.PendingDisruption;
-import io.acko.domain.status.ScaleDownProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedMembership;
+import io.acko.domain.status.LostNode;
+import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.ScaleDownProgress;
 
 /**
  * Detects Aerospike nodes that interfere with the cluster but are not its pods.
@@ -32,7 +32,7 @@ public final class ForeignNodes {
 
   /** Returns a message if there is evidence of a foreign node. */
   public static Optional<String> detect(
-      ObservedCluster observed, OperatorState state, Instant now) {
+      ObservedCluster observed, PersistedOperatorState state, Instant now) {
     List<AerospikeNodeInfo> nodes =
         observed.servers().stream()
             .flatMap(server -> observed.node(server.pod()).known().stream())
@@ -45,7 +45,7 @@ public final class ForeignNodes {
         .or(() -> hasJustLeft(state, now) ? Optional.empty() : joined(observed, nodes));
   }
 
-  private static boolean hasJustLeft(OperatorState state, Instant now) {
+  private static boolean hasJustLeft(PersistedOperatorState state, Instant now) {
     return Stream.of(
             state.disruption().current().map(PendingDisruption::startTime).stream(),
             state.disruption().scaleDown().map(ScaleDownProgress::startTime).stream(),

@@ -1,10 +1,5 @@
 package io.acko.domain.disruption;
 
-import io.acko.domain.failure.Reading;
-import io.acko.domain.observation.AerospikeNodeInfo;
-import io.acko.domain.observation.AerospikeProcessInfo;
-import io.acko.domain.observation.ClusterStability;
-import io.acko.domain.observation.ObservedMembership;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +10,11 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.AerospikeProcessInfo;
+import io.acko.domain.observation.ClusterStableResponse;
+import io.acko.domain.observation.ObservedMembership;
 
 /** Checks the cluster membership and migration state that each Aerospike node reports. */
 final class MembershipChecks {
@@ -130,7 +130,7 @@ final class MembershipChecks {
             context,
             node -> node.migrations().partitionGeneration(),
             generation -> generation >= 0,
-            "is not accepting client requests yet"));
+            "has no partition map yet and rejects clients; if this lasts, check its log"));
     return failures;
   }
 
@@ -183,11 +183,11 @@ final class MembershipChecks {
    * because the other checks cover everything that cluster-stable would have verified.
    */
   private static boolean isStable(
-      ClusterStability stability, SafetyContext context, Optional<String> key) {
+      ClusterStableResponse stability, SafetyContext context, Optional<String> key) {
     return switch (stability) {
-      case ClusterStability.Stable(int size, String stable) ->
+      case ClusterStableResponse.Stable(int size, String stable) ->
           size == context.members().size() && key.equals(Optional.of(stable));
-      case ClusterStability.Unstable(String why) ->
+      case ClusterStableResponse.Unstable(String why) ->
           context.targetIsDown() && why.contains(OTHER_SIZE) && wasQueriedWithOtherSize(context);
     };
   }

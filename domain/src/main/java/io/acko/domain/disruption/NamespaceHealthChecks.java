@@ -214,7 +214,7 @@ final class NamespaceHealthChecks {
         .findFirst()
         .ifPresent(
             least ->
-                failures.add("fewer Aerospike nodes would remain than min-cluster-size " + least));
+                failures.add("only " + remaining + " Aerospike nodes would remain, but min-cluster-size is " + least + "; lower it or raise spec.size"));
     return failures;
   }
 

@@ -1,14 +1,14 @@
 package io.acko.domain.disruption;
 
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.spec.Uid;
-import io.acko.domain.status.OperatorState;
-import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.StableClusterSnapshot;
 
 /**
  * Decides whether the PDB allows evictions.
@@ -29,7 +29,7 @@ public enum PdbMode {
 
   /** Returns the mode for the observed cluster and its stored state. */
   public static PdbMode of(
-      ObservedCluster observed, OperatorState state, Instant now, ReconcileDelays delays) {
+      ObservedCluster observed, PersistedOperatorState state, Instant now, ReconcileDelays delays) {
     SafetyContext context = SafetyContext.withoutTarget(observed, state, now);
     if (context.neverFormed()) {
       return ALLOWED;
@@ -68,7 +68,7 @@ public enum PdbMode {
 
   /** Returns the time until stability can be confirmed; empty once that time has passed. */
   public static Optional<Duration> untilConfirmation(
-      OperatorState state, Instant now, ReconcileDelays delays) {
+      PersistedOperatorState state, Instant now, ReconcileDelays delays) {
     return state
         .disruption()
         .lastStable()

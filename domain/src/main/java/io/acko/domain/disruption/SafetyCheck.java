@@ -138,9 +138,9 @@ public enum SafetyCheck {
     return group.appliesTo(profile);
   }
 
-  List<DisruptionBlocker> run(SafetyContext context, SafetyCheckProfile profile) {
+  List<FailedSafetyCheck> run(SafetyContext context, SafetyCheckProfile profile) {
     return appliesTo(profile)
-        ? blockers.apply(context).stream().map(text -> new DisruptionBlocker(this, text)).toList()
+        ? blockers.apply(context).stream().map(text -> new FailedSafetyCheck(this, text)).toList()
         : List.of();
   }
 }

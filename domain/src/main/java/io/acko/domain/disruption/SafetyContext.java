@@ -1,5 +1,12 @@
 package io.acko.domain.disruption;
 
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -8,18 +15,11 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.storage.LostLocalPvcs;
-import io.acko.domain.state.topology.PodRevisions;
+import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.DisruptionType;
-import io.acko.domain.status.OperatorState;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import io.acko.domain.status.PersistedOperatorState;
 
 /**
  * The input of the safety checks.
@@ -32,9 +32,9 @@ import java.util.TreeSet;
  */
 record SafetyContext(
     ObservedCluster observed,
-    OperatorState operatorState,
+    PersistedOperatorState operatorState,
     RackTopology topology,
-    PodRevisions revisions,
+    PodRevisionComparison revisions,
     Map<String, ObservedPod> pods,
     List<String> targets,
     boolean targetIsDown,
@@ -44,12 +44,12 @@ record SafetyContext(
     Instant now) {
 
   static SafetyContext withoutTarget(
-      ObservedCluster observed, OperatorState storedState, Instant now) {
+      ObservedCluster observed, PersistedOperatorState storedState, Instant now) {
     return of(observed, storedState, List.of(), false, false, now);
   }
 
   static SafetyContext of(
-      ObservedCluster observed, OperatorState storedState, DisruptionRequest request, Instant now) {
+      ObservedCluster observed, PersistedOperatorState storedState, DisruptionRequest request, Instant now) {
     DisruptionType type = request.type();
     boolean apart =
         switch (type) {
@@ -72,7 +72,7 @@ record SafetyContext(
 
   private static SafetyContext of(
       ObservedCluster observed,
-      OperatorState storedState,
+      PersistedOperatorState storedState,
       List<String> subjects,
       boolean apart,
       boolean isScaleDown,
@@ -80,7 +80,7 @@ record SafetyContext(
     Map<String, ObservedPod> pods = new TreeMap<>();
     observed.pods().forEach(pod -> pods.put(pod.name(), pod));
     RackTopology formation = RackTopology.of(observed);
-    PodRevisions revisions = PodRevisions.of(observed);
+    PodRevisionComparison revisions = PodRevisionComparison.of(observed);
     List<String> expected = formation.pods();
     SafetyContext whole =
         new SafetyContext(

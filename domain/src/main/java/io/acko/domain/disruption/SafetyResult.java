@@ -13,7 +13,7 @@ public sealed interface SafetyResult {
   record Safe(String clusterKey) implements SafetyResult {}
 
   /** At least one check failed or lacked a value. */
-  record Unsafe(List<DisruptionBlocker> blockers) implements SafetyResult {
+  record Unsafe(List<FailedSafetyCheck> blockers) implements SafetyResult {
     public Unsafe {
       blockers = List.copyOf(blockers);
     }

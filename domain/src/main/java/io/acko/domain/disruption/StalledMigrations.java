@@ -1,17 +1,17 @@
 package io.acko.domain.disruption;
 
-import io.acko.domain.observation.AerospikeNodeInfo;
-import io.acko.domain.observation.ClusterStability;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.spec.Uid;
-import io.acko.domain.status.OperatorState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ClusterStableResponse;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.PersistedOperatorState;
 
 /**
  * Detects a cluster whose nodes joined with different replication factors.
@@ -42,7 +42,7 @@ public final class StalledMigrations {
    * cluster.
    */
   public static boolean isStalledWithAllReplicas(
-      ObservedCluster observed, OperatorState state, Instant now) {
+      ObservedCluster observed, PersistedOperatorState state, Instant now) {
     return isStalledWithAllReplicas(SafetyContext.withoutTarget(observed, state, now));
   }
 
@@ -61,8 +61,8 @@ public final class StalledMigrations {
         && matchesLastStable(context);
   }
 
-  private static boolean isUnstable(ClusterStability stability) {
-    return stability instanceof ClusterStability.Unstable;
+  private static boolean isUnstable(ClusterStableResponse stability) {
+    return stability instanceof ClusterStableResponse.Unstable;
   }
 
   private static boolean matchesLastStable(SafetyContext context) {

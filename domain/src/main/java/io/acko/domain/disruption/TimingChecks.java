@@ -21,7 +21,7 @@ final class TimingChecks {
   static List<String> paused(SafetyContext context) {
     List<String> failures = new ArrayList<>();
     if (context.spec().paused()) {
-      failures.add("the cluster is paused");
+      failures.add("reconciliation is paused; set spec.paused to false to continue");
     }
     if (context.observed().resource().deleting()) {
       failures.add("the cluster is being deleted");

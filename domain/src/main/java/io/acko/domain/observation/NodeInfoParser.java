@@ -62,8 +62,8 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
             count("migrate_fresh_partitions")));
   }
 
-  private ObservedStorage storage() {
-    return new ObservedStorage(
+  private ObservedStorageUsage storage() {
+    return new ObservedStorageUsage(
         count("data_total_bytes"),
         count("data_used_bytes"),
         percent("data_used_pct"),

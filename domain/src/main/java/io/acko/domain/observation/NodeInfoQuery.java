@@ -94,13 +94,13 @@ public record NodeInfoQuery(int size) {
         stability(first));
   }
 
-  private Reading<ClusterStability> stability(InfoResponses answers) {
+  private Reading<ClusterStableResponse> stability(InfoResponses answers) {
     return switch (answers.to(stable())) {
       case InfoResponse.Value<String>(String key) ->
-          new Reading.Known<>(new ClusterStability.Stable(size, key));
+          new Reading.Known<>(new ClusterStableResponse.Stable(size, key));
       case InfoResponse.Rejected<String>(InfoErrorCode code, String text)
           when code.equals(InfoErrorCode.CLUSTER_KEY_MISMATCH) ->
-          new Reading.Known<>(new ClusterStability.Unstable(text));
+          new Reading.Known<>(new ClusterStableResponse.Unstable(text));
       case InfoResponse.Rejected<String> _, InfoResponse.Unparsable<String> _ ->
           new Reading.Unknown<>(answers.reading(stable()).unknownReason().orElse(""));
     };

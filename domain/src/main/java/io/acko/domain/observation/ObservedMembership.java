@@ -25,7 +25,7 @@ public record ObservedMembership(
     Reading<Boolean> integrity,
     Reading<Boolean> member,
     Reading<String> twins,
-    Reading<ClusterStability> stability) {
+    Reading<ClusterStableResponse> stability) {
   /** The value of {@code cluster_duplicate_nodes} if there are no duplicates. */
   public static final String NO_DUPLICATES = "null";
 

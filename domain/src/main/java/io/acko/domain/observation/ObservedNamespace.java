@@ -18,7 +18,7 @@ public record ObservedNamespace(
     Reading<Integer> configuredReplicationFactor,
     Reading<Long> objects,
     Reading<Long> masterObjects,
-    ObservedStorage storage,
+    ObservedStorageUsage storage,
     Reading<Boolean> stopWrites,
     Reading<Boolean> clockSkewStopWrites,
     ObservedPartitions partitions) {}

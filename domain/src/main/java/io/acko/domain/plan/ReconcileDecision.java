@@ -1,12 +1,12 @@
 package io.acko.domain.plan;
 
+import java.time.Instant;
+import java.util.List;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerEvent;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.status.OperatorState;
-import java.time.Instant;
-import java.util.List;
+import io.acko.domain.status.PersistedOperatorState;
 
 /**
  * The result of planning a reconcile, before its steps run.
@@ -24,8 +24,8 @@ public record ReconcileDecision(
     ReconcilePlan plan,
     CircuitBreaker breaker,
     List<CircuitBreakerEvent> events,
-    OperatorState stateAlways,
-    OperatorState stateOnSuccess,
+    PersistedOperatorState stateAlways,
+    PersistedOperatorState stateOnSuccess,
     List<ValidationFinding> warnings,
     Instant at) {
   public ReconcileDecision {

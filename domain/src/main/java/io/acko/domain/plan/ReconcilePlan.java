@@ -14,13 +14,13 @@ import java.util.stream.IntStream;
  *
  * @param independent the steps that still run after an earlier step did not succeed
  */
-public record ReconcilePlan(List<Step> steps, List<Step> independent) {
+public record ReconcilePlan(List<WriteStep> steps, List<WriteStep> independent) {
 
   public ReconcilePlan {
     steps = List.copyOf(steps);
     independent = List.copyOf(independent);
     boolean disrupted = false;
-    for (Step step : steps) {
+    for (WriteStep step : steps) {
       if (disrupted && !step.disrupts() && !deletesPvc(step)) {
         throw new IllegalArgumentException("Disruptive steps must come last in a plan: " + steps);
       }
@@ -29,7 +29,7 @@ public record ReconcilePlan(List<Step> steps, List<Step> independent) {
   }
 
   /** Returns the step to run next, given the outcomes so far. Empty if the plan has ended. */
-  public Optional<Step> next(List<StepOutcome> outcomes) {
+  public Optional<WriteStep> next(List<StepOutcome> outcomes) {
     boolean blocked = !succeeded(outcomes);
     return inRunOrder(outcomes).stream()
         .skip(outcomes.size())
@@ -38,8 +38,8 @@ public record ReconcilePlan(List<Step> steps, List<Step> independent) {
   }
 
   /** Returns all steps, ordered so that each outcome has the index of its step. */
-  public List<Step> inRunOrder(List<StepOutcome> outcomes) {
-    List<Step> ordered = new ArrayList<>(steps);
+  public List<WriteStep> inRunOrder(List<StepOutcome> outcomes) {
+    List<WriteStep> ordered = new ArrayList<>(steps);
     firstBlocking(outcomes)
         .ifPresent(
             i ->
@@ -62,8 +62,8 @@ public record ReconcilePlan(List<Step> steps, List<Step> independent) {
         .findFirst();
   }
 
-  private static boolean deletesPvc(Step step) {
-    return step instanceof Step.Delete
+  private static boolean deletesPvc(WriteStep step) {
+    return step instanceof WriteStep.Delete
         && step.target().kind() == ObjectKind.PERSISTENT_VOLUME_CLAIM;
   }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
 public record ReconcileResult(
     List<ClusterEvent> events,
     Optional<ClusterStatus> status,
-    List<Step.ApiWrite> postStatusSteps,
+    List<WriteStep.ApiWrite> postStatusSteps,
     Requeue requeue) {
   public ReconcileResult {
     events = List.copyOf(events);

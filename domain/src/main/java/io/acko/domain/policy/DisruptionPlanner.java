@@ -1,21 +1,21 @@
 package io.acko.domain.policy;
 
-import io.acko.domain.disruption.DisruptionApproval;
-import io.acko.domain.disruption.DisruptionBlocker;
-import io.acko.domain.disruption.DisruptionRequest;
-import io.acko.domain.disruption.SafetyCheck;
-import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.plan.Step;
-import io.acko.domain.plan.WaitReason;
-import io.acko.domain.plan.WritePrecondition;
-import io.acko.domain.state.storage.LocalPvcs;
-import io.acko.domain.status.DisruptionType;
-import io.acko.domain.status.OperatorState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import io.acko.domain.disruption.DisruptionCheckResult;
+import io.acko.domain.disruption.DisruptionRequest;
+import io.acko.domain.disruption.FailedSafetyCheck;
+import io.acko.domain.disruption.SafetyCheck;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.WaitReason;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.state.storage.LocalPvcs;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.PersistedOperatorState;
 
 /**
  * Plans every restart, repair, scale-down and hibernation. A policy calls {@link #plan} in each
@@ -51,19 +51,19 @@ public final class DisruptionPlanner {
    * @param steps the writes that start the disruption
    */
   public static PolicyResult plan(
-      ReconcileContext context, DisruptionRequest request, String description, List<Step> steps) {
-    return switch (DisruptionApproval.of(
+      ReconcileContext context, DisruptionRequest request, String description, List<WriteStep> steps) {
+    return switch (DisruptionCheckResult.of(
         context.observed(), context.operatorState(), request, context.now(), context.delays())) {
-      case DisruptionApproval.Granted _ -> start(context, request, steps);
-      case DisruptionApproval.AwaitingConfirmation(OperatorState recorded, Duration remaining) ->
+      case DisruptionCheckResult.Granted _ -> start(context, request, steps);
+      case DisruptionCheckResult.AwaitingConfirmation(PersistedOperatorState recorded, Duration remaining) ->
           new PolicyResult.Wait(
               new WaitReason(
                   "ConfirmingStability",
                   description
-                      + " passed the safety checks and starts after they pass a second time",
+                      + " passed the safety checks and starts if they still pass after a short wait",
                   Optional.of(remaining)),
               Optional.of(recorded));
-      case DisruptionApproval.Denied(List<DisruptionBlocker> blockers) ->
+      case DisruptionCheckResult.Denied(List<FailedSafetyCheck> blockers) ->
           blocked(description, blockers);
     };
   }
@@ -73,19 +73,19 @@ public final class DisruptionPlanner {
    * pod is deleted, because the operator's own PDB would block an eviction. With {@code disablePDB}
    * it is evicted, so that a PDB of the user is respected.
    */
-  public static Step restartStep(ReconcileContext context, ObservedPod pod, String reason) {
-    return new Step.RestartPod(
+  public static WriteStep restartStep(ReconcileContext context, ObservedPod pod, String reason) {
+    return new WriteStep.RestartPod(
         pod.name(),
         new WritePrecondition(pod.uid(), pod.version()),
         reason,
         context.spec().disruptionBudgetDisabled()
-            ? Step.RemovalMethod.EVICT
-            : Step.RemovalMethod.DELETE);
+            ? WriteStep.RemovalMethod.EVICT
+            : WriteStep.RemovalMethod.DELETE);
   }
 
   private static PolicyResult start(
-      ReconcileContext context, DisruptionRequest request, List<Step> steps) {
-    List<Step> all = new ArrayList<>(steps);
+      ReconcileContext context, DisruptionRequest request, List<WriteStep> steps) {
+    List<WriteStep> all = new ArrayList<>(steps);
     if (request.type() instanceof DisruptionType.Restart) {
       // After the pods: if a pod cannot be deleted, it must not keep running on a terminating PVC.
       all.addAll(LocalPvcs.release(context.observed(), request.pods()));
@@ -96,12 +96,12 @@ public final class DisruptionPlanner {
         Optional.of(context.operatorState()));
   }
 
-  private static PolicyResult blocked(String description, List<DisruptionBlocker> blockers) {
+  private static PolicyResult blocked(String description, List<FailedSafetyCheck> blockers) {
     SafetyCheck first = blockers.getFirst().check();
     String text =
         blockers.stream()
             .limit(MAX_REPORTED_BLOCKERS)
-            .map(DisruptionBlocker::message)
+            .map(FailedSafetyCheck::message)
             .collect(Collectors.joining("; "));
     int more = blockers.size() - MAX_REPORTED_BLOCKERS;
     // This reconcile's status write satisfies the generation check but may not trigger a reconcile.

@@ -1,12 +1,12 @@
 package io.acko.domain.policy;
 
-import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.ValidationFinding;
-import io.acko.domain.plan.Step;
-import io.acko.domain.plan.WaitReason;
-import io.acko.domain.status.OperatorState;
 import java.util.List;
 import java.util.Optional;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.plan.WaitReason;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.status.PersistedOperatorState;
 
 /** The result of evaluating a {@link ReconcilePolicy}. */
 public sealed interface PolicyResult {
@@ -23,13 +23,13 @@ public sealed interface PolicyResult {
    *     observed one
    */
   record Apply(
-      List<Step> steps, Optional<OperatorState> stateAlways, Optional<OperatorState> stateOnSuccess)
+      List<WriteStep> steps, Optional<PersistedOperatorState> stateAlways, Optional<PersistedOperatorState> stateOnSuccess)
       implements PolicyResult {
     public Apply {
       steps = List.copyOf(steps);
     }
 
-    public Apply(List<Step> steps) {
+    public Apply(List<WriteStep> steps) {
       this(steps, Optional.empty(), Optional.empty());
     }
   }
@@ -40,7 +40,7 @@ public sealed interface PolicyResult {
    *
    * @param state the operator state to store before the policy can continue
    */
-  record Wait(WaitReason reason, Optional<OperatorState> state) implements PolicyResult {
+  record Wait(WaitReason reason, Optional<PersistedOperatorState> state) implements PolicyResult {
     public Wait(WaitReason awaited) {
       this(awaited, Optional.empty());
     }
@@ -50,7 +50,7 @@ public sealed interface PolicyResult {
   record Fail(Failure failure) implements PolicyResult {}
 
   /** Returns {@link Apply}, or {@link InSync} if there are no steps. */
-  static PolicyResult of(List<Step> steps) {
+  static PolicyResult of(List<WriteStep> steps) {
     return steps.isEmpty() ? new InSync() : new Apply(steps);
   }
 

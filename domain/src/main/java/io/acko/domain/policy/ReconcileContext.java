@@ -1,5 +1,8 @@
 package io.acko.domain.policy;
 
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import io.acko.domain.admission.ValidatedSpec;
 import io.acko.domain.disruption.DisruptionStateTracker;
 import io.acko.domain.disruption.ReconcileDelays;
@@ -7,7 +10,7 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Manifest;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -16,10 +19,7 @@ import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.topology.HibernationProgress;
 import io.acko.domain.state.topology.OperationProgress;
-import io.acko.domain.status.OperatorState;
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
+import io.acko.domain.status.PersistedOperatorState;
 
 /**
  * The input of a {@link ReconcilePolicy}.
@@ -29,7 +29,7 @@ import java.util.Optional;
  */
 public record ReconcileContext(
     ObservedCluster observed,
-    OperatorState operatorState,
+    PersistedOperatorState operatorState,
     Instant now,
     ReconcileDelays delays,
     ValidatedSpec validation) {
@@ -80,7 +80,7 @@ public record ReconcileContext(
    * StatefulSet is applied only at its observed version: the manifest repeats the replica count,
    * and a stale count would remove pods without safety checks (ADR 0036).
    */
-  public List<Step> apply(Manifest desired) {
+  public List<WriteStep> apply(Manifest desired) {
     Optional<ObservedObject> current = owned(desired.ref());
     Optional<ResourceVersion> version =
         current
@@ -88,7 +88,7 @@ public record ReconcileContext(
             .map(ObservedObject::version);
     return current.filter(desired::matches).isPresent()
         ? List.of()
-        : List.of(new Step.Apply(desired, current.map(ObservedObject::uid), version));
+        : List.of(new WriteStep.Apply(desired, current.map(ObservedObject::uid), version));
   }
 
   /** Returns the object if this AerospikeCluster is its controller. */

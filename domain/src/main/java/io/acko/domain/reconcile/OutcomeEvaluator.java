@@ -1,5 +1,14 @@
 package io.acko.domain.reconcile;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.breaker.CircuitBreakerEvent;
@@ -16,25 +25,16 @@ import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.Requeue;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.reconcile.report.EventFactory;
 import io.acko.domain.reconcile.report.StatusCalculator;
 import io.acko.domain.reconcile.report.StatusInput;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.OperatorState;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import io.acko.domain.status.PersistedOperatorState;
 
 /** Derives the circuit breaker state, status, events and requeue time from the step outcomes. */
 final class OutcomeEvaluator {
@@ -91,7 +91,7 @@ final class OutcomeEvaluator {
   }
 
   /** Returns the state to persist. A set-config command that was never sent is not an attempt. */
-  private static OperatorState stateToPersist(
+  private static PersistedOperatorState stateToPersist(
       ReconcileDecision decision, List<StepOutcome> outcomes) {
     if (decision.plan().succeeded(outcomes)) {
       return decision.stateOnSuccess();
@@ -121,14 +121,14 @@ final class OutcomeEvaluator {
    * and readiness gate updates do not count.
    */
   private static boolean hasChanges(ReconcileDecision decision, List<StepOutcome> outcomes) {
-    List<Step> steps = decision.plan().inRunOrder(outcomes);
+    List<WriteStep> steps = decision.plan().inRunOrder(outcomes);
     // Before a disruption the PDB is updated alone, so other writes may still be pending.
     boolean disruptionRecorded = decision.stateAlways().disruption().current().isPresent();
     boolean conflicted = StepOutcomes.hasConflict(outcomes);
     return IntStream.range(0, steps.size())
         .filter(i -> i >= outcomes.size() ? conflicted : isChange(outcomes.get(i)))
         .mapToObj(steps::get)
-        .filter(step -> !(step instanceof Step.SetReadinessGate))
+        .filter(step -> !(step instanceof WriteStep.SetReadinessGate))
         .anyMatch(
             step -> disruptionRecorded || step.target().kind() != ObjectKind.POD_DISRUPTION_BUDGET);
   }
@@ -154,7 +154,7 @@ final class OutcomeEvaluator {
       ReconcileDecision decision, List<StepOutcome> outcomes, Instant now) {
     CircuitBreaker breaker = decision.breaker();
     CircuitBreakerConfig config =
-        Reconciler.breakerConfig(decision.observed().resource(), defaultConfig);
+        ReconcilePlanner.breakerConfig(decision.observed().resource(), defaultConfig);
     return switch (decision.mode()) {
       case ReconcileMode.Deleting _, ReconcileMode.Paused _, ReconcileMode.BreakerBlocked _ ->
           unchanged(breaker);
@@ -201,14 +201,14 @@ final class OutcomeEvaluator {
   }
 
   /** Removes the force annotations after the status write, so a crash does not lose the request. */
-  private static List<Step.ApiWrite> removeForceAnnotations(ReconcileDecision decision) {
+  private static List<WriteStep.ApiWrite> removeForceAnnotations(ReconcileDecision decision) {
     ClusterResource resource = decision.observed().resource();
     return decision.mode() instanceof ReconcileMode.Paused
         ? List.of()
         : resource.retryTokens().stream()
-            .<Step.ApiWrite>map(
+            .<WriteStep.ApiWrite>map(
                 token ->
-                    new Step.PatchMetadata(
+                    new WriteStep.PatchMetadata(
                         resource.names().self(),
                         new MetadataPatch.RemoveAnnotation(token.annotation(), token.value()),
                         new WritePrecondition(resource.uid(), resource.version())))

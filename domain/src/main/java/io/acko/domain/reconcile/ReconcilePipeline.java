@@ -9,6 +9,8 @@ import static io.acko.domain.reconcile.PipelineStage.Mode.DELETING;
 import static io.acko.domain.reconcile.PipelineStage.Mode.HIBERNATED;
 import static io.acko.domain.reconcile.PipelineStage.Mode.PAUSED;
 
+import java.util.List;
+import java.util.Set;
 import io.acko.domain.policy.lifecycle.DeletionPolicy;
 import io.acko.domain.policy.lifecycle.DeletionProtectionPolicy;
 import io.acko.domain.policy.lifecycle.HibernationPolicy;
@@ -21,7 +23,7 @@ import io.acko.domain.policy.resources.PvcPolicy;
 import io.acko.domain.policy.resources.ServicePolicy;
 import io.acko.domain.policy.resources.StatefulSetPolicy;
 import io.acko.domain.policy.rollout.NodeBlockListPolicy;
-import io.acko.domain.policy.rollout.OperationPolicy;
+import io.acko.domain.policy.rollout.OnDemandRestartPolicy;
 import io.acko.domain.policy.rollout.RollingRestartPolicy;
 import io.acko.domain.policy.rollout.ScaleDownPolicy;
 import io.acko.domain.policy.rollout.ScaleDownVerificationPolicy;
@@ -29,19 +31,17 @@ import io.acko.domain.policy.rollout.ScaleUpBlockedPolicy;
 import io.acko.domain.policy.runtime.DynamicConfigPolicy;
 import io.acko.domain.policy.runtime.ReplicationFactorPolicy;
 import io.acko.domain.policy.safety.DataLossGuardPolicy;
-import io.acko.domain.policy.safety.FencingPolicy;
+import io.acko.domain.policy.safety.LateWriteFencingPolicy;
 import io.acko.domain.policy.safety.PdbPolicy;
 import io.acko.domain.policy.safety.SpecValidationPolicy;
 import io.acko.domain.policy.startup.AccessAddressPolicy;
 import io.acko.domain.policy.startup.ReadinessGatePolicy;
 import io.acko.domain.policy.startup.VolumeInitPolicy;
-import java.util.List;
-import java.util.Set;
 
 /**
  * Lists every reconcile policy, grouped into stages in evaluation order.
  *
- * <p>Each stage declares the modes it runs in, then what blocks it. {@link PolicyResults} evaluates
+ * <p>Each stage declares the modes it runs in, then what blocks it. {@link PipelineEvaluation} evaluates
  * the stages and merges their results into one plan.
  */
 final class ReconcilePipeline {
@@ -85,7 +85,7 @@ final class ReconcilePipeline {
               "Fencing",
               Set.of(ACTIVE),
               Set.of(INVALID_SPEC, WAIT, FAILED_STEP),
-              new FencingPolicy()),
+              new LateWriteFencingPolicy()),
           // Blocks a spec that is incomplete or would lose data. Any recreated pod would use it.
           new PipelineStage(
               "SpecGuards",
@@ -138,7 +138,7 @@ final class ReconcilePipeline {
               Set.of(INVALID_SPEC, WAIT, FAILED_STEP),
               new ScaleDownPolicy(),
               // A one-time operation must not delay a change of the spec.
-              new OperationPolicy(),
+              new OnDemandRestartPolicy(),
               // Every restart also moves a pod off a blocked node, and this wait can be long.
               new NodeBlockListPolicy(),
               new ScaleUpBlockedPolicy()));

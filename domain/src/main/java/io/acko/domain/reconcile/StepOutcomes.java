@@ -1,11 +1,11 @@
 package io.acko.domain.reconcile;
 
-import io.acko.domain.failure.Failure;
-import io.acko.domain.plan.ReconcileDecision;
-import io.acko.domain.plan.Step;
-import io.acko.domain.plan.StepOutcome;
 import java.util.List;
 import java.util.Optional;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
 
 /** Queries over the outcomes of a plan's steps. */
 final class StepOutcomes {
@@ -24,9 +24,9 @@ final class StepOutcomes {
 
   /** Returns whether the plan has info commands but failed or conflicted before sending any. */
   static boolean endedBeforeInfoCommands(ReconcileDecision decision, List<StepOutcome> outcomes) {
-    List<Step> steps = decision.plan().inRunOrder(outcomes);
+    List<WriteStep> steps = decision.plan().inRunOrder(outcomes);
     int first =
-        (int) steps.stream().takeWhile(step -> !(step instanceof Step.SendInfoCommands)).count();
+        (int) steps.stream().takeWhile(step -> !(step instanceof WriteStep.SendInfoCommands)).count();
     return first < steps.size()
         && outcomes.stream()
             .skip(first)

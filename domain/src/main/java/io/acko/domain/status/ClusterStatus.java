@@ -44,7 +44,7 @@ public record ClusterStatus(
     String lastReconcileError,
     CircuitBreaker breaker,
     List<String> pendingRestartPods,
-    OperatorState operatorState,
+    PersistedOperatorState operatorState,
     Optional<TemplateSnapshot> templateSnapshot,
     Optional<String> seedsEndpoint,
     List<PodRestart> restarts) {
@@ -142,7 +142,7 @@ public record ClusterStatus(
     private String lastReconcileError = "";
     private CircuitBreaker breaker = CircuitBreaker.NEW;
     private List<String> pendingRestartPods = List.of();
-    private OperatorState operatorState = OperatorState.EMPTY;
+    private PersistedOperatorState operatorState = PersistedOperatorState.EMPTY;
     private Optional<TemplateSnapshot> templateSnapshot = Optional.empty();
     private Optional<String> seedsEndpoint = Optional.empty();
     private List<PodRestart> restarts = List.of();
@@ -239,7 +239,7 @@ public record ClusterStatus(
       return this;
     }
 
-    public Builder operatorState(OperatorState value) {
+    public Builder operatorState(PersistedOperatorState value) {
       operatorState = value;
       return this;
     }

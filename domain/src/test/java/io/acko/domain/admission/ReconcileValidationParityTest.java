@@ -2,23 +2,6 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Clusters;
-import io.acko.domain.Statuses;
-import io.acko.domain.admission.rules.ResourceKind;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.FailureKind;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.failure.ValidationFinding;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.TemplateResolver;
-import io.acko.domain.plan.ReconcileMode;
-import io.acko.domain.reconcile.Reconciler;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ResourceVersion;
-import io.acko.domain.status.ClusterStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,15 +12,32 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import io.acko.domain.Clusters;
+import io.acko.domain.Statuses;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureKind;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.TemplateResolver;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.status.ClusterStatus;
 
 /** Without the webhook, a reconcile fails for exactly the errors that the webhook would report. */
 class ReconcileValidationParityTest {
-  private static final Reconciler RECONCILER =
-      new Reconciler("1.0.0", CircuitBreakerConfig.DEFAULT);
+  private static final ReconcilePlanner RECONCILER =
+      new ReconcilePlanner("1.0.0", CircuitBreakerConfig.DEFAULT);
 
   private static List<RuleExample> clusters() {
     return RuleExamples.all().stream()
-        .filter(example -> example.request().kind() == ResourceKind.CLUSTER)
+        .filter(example -> example.request().kind() == ValidatedResourceKind.CLUSTER)
         .toList();
   }
 
@@ -48,7 +48,7 @@ class ReconcileValidationParityTest {
     AdmissionRequest create =
         new AdmissionRequest(
             AdmissionOperation.CREATE,
-            ResourceKind.CLUSTER,
+            ValidatedResourceKind.CLUSTER,
             Optional.empty(),
             object,
             templates(example));
@@ -116,7 +116,7 @@ class ReconcileValidationParityTest {
         switch (SpecValidator.validate(
             new AdmissionRequest(
                 AdmissionOperation.UPDATE,
-                ResourceKind.CLUSTER,
+                ValidatedResourceKind.CLUSTER,
                 Optional.of(before),
                 after,
                 example.request().templates()))) {

@@ -1,19 +1,19 @@
 package io.acko.domain.admission;
 
-import io.acko.domain.Doc;
-import io.acko.domain.admission.rules.ResourceKind;
-import io.acko.domain.aerospike.config.TestConfig;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.json.JsonNull;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonString;
-import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import io.acko.domain.Doc;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
+import io.acko.domain.aerospike.config.TestConfig;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonString;
+import io.acko.domain.json.JsonValue;
 
 /**
  * An admission request that a rule accepts or reports.
@@ -74,7 +74,7 @@ public record RuleExample(String rule, boolean valid, String text, AdmissionRequ
         example.get("before").map(spec -> object(example, below, spec.asMap()));
     return new AdmissionRequest(
         before.isPresent() ? AdmissionOperation.UPDATE : AdmissionOperation.CREATE,
-        template ? ResourceKind.TEMPLATE : ResourceKind.CLUSTER,
+        template ? ValidatedResourceKind.TEMPLATE : ValidatedResourceKind.CLUSTER,
         before,
         after,
         templates(example));

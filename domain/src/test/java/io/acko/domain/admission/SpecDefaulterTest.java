@@ -2,15 +2,6 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Doc;
-import io.acko.domain.admission.rules.ResourceKind;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.json.JsonDiff;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.RandomDocuments;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.EffectiveSpec;
-import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +10,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import io.acko.domain.Doc;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonDiff;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.RandomDocuments;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.EffectiveSpec;
+import io.acko.domain.spec.ObjectNames;
 
 /** Defaulting is minimal and idempotent, and never overwrites a user's value. */
 class SpecDefaulterTest {
@@ -32,7 +32,7 @@ class SpecDefaulterTest {
         .build();
   }
 
-  private static AdmissionRequest create(ResourceKind kind, String spec) {
+  private static AdmissionRequest create(ValidatedResourceKind kind, String spec) {
     return AdmissionRequest.of(AdmissionOperation.CREATE, kind, Optional.empty(), object(spec));
   }
 
@@ -43,7 +43,7 @@ class SpecDefaulterTest {
   private static AdmissionRequest update(String before, String after) {
     return AdmissionRequest.of(
         AdmissionOperation.UPDATE,
-        ResourceKind.CLUSTER,
+        ValidatedResourceKind.CLUSTER,
         Optional.of(object(before)),
         object(after));
   }
@@ -66,7 +66,7 @@ class SpecDefaulterTest {
         "TEMPLATE | {monitoring: {enabled: true}} | {monitoring: {enabled: true}}",
       })
   @Tag("F129")
-  void setsDefaults(ResourceKind kind, String given, String completed) {
+  void setsDefaults(ValidatedResourceKind kind, String given, String completed) {
     assertThat(SpecDefaulter.applyDefaults(create(kind, given))).isEqualTo(object(completed));
   }
 
@@ -74,7 +74,7 @@ class SpecDefaulterTest {
   @Tag("B098")
   void addsOnlyWhatIsMissing() {
     AdmissionRequest request =
-        create(ResourceKind.CLUSTER, "{monitoring: {enabled: true, exporterImage: x}}");
+        create(ValidatedResourceKind.CLUSTER, "{monitoring: {enabled: true, exporterImage: x}}");
     assertThat(defaultedPaths(request)).containsExactly("spec.monitoring.port");
   }
 
@@ -109,7 +109,7 @@ class SpecDefaulterTest {
     JsonObject after = object("{templateRef: {name: t}}");
     AdmissionRequest request =
         AdmissionRequest.of(
-            AdmissionOperation.UPDATE, ResourceKind.CLUSTER, Optional.of(before), after);
+            AdmissionOperation.UPDATE, ValidatedResourceKind.CLUSTER, Optional.of(before), after);
     assertThat(defaultedPaths(request)).isEmpty();
     JsonObject template = object("{aerospikeConfig: {service: {proto-fd-max: 20000}}}");
     ReadResult<JsonObject> known = new ReadResult.Found<>(template);

@@ -2,17 +2,17 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Doc;
-import io.acko.domain.admission.rules.ResourceKind;
-import io.acko.domain.failure.ValidationFinding;
-import io.acko.domain.json.JsonArray;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import io.acko.domain.Doc;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 
 /** Existing errors become warnings; errors that an update introduces are denied. */
 class ValidationRatchetTest {
@@ -37,7 +37,7 @@ class ValidationRatchetTest {
   private static AdmissionResult update(JsonObject before, JsonObject after) {
     return SpecValidator.validate(
         AdmissionRequest.of(
-            AdmissionOperation.UPDATE, ResourceKind.CLUSTER, Optional.of(before), after));
+            AdmissionOperation.UPDATE, ValidatedResourceKind.CLUSTER, Optional.of(before), after));
   }
 
   private static JsonObject cluster(String change) {
@@ -104,7 +104,7 @@ class ValidationRatchetTest {
   @MethodSource("refused")
   void deniesUpdateThatIntroducesAnError(RuleExample example) {
     JsonObject fine =
-        example.request().kind() == ResourceKind.CLUSTER
+        example.request().kind() == ValidatedResourceKind.CLUSTER
             ? JsonObject.build()
                 .put("metadata", example.request().after().map("metadata"))
                 .put("spec", RuleExample.SPEC)

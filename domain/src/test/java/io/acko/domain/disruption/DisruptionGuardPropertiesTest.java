@@ -168,7 +168,7 @@ class DisruptionGuardPropertiesTest {
                     .forEach(
                         change -> {
                           if (one.examine(List.of(change))
-                              instanceof SafetyResult.Unsafe(List<DisruptionBlocker> blockers)) {
+                              instanceof SafetyResult.Unsafe(List<FailedSafetyCheck> blockers)) {
                             blockers.forEach(blocker -> silent.remove(blocker.check()));
                           }
                         }));

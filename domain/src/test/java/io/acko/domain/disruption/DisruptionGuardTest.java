@@ -2,6 +2,13 @@ package io.acko.domain.disruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
@@ -13,16 +20,9 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.LostNode;
-import io.acko.domain.status.OperatorState;
 import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.RestartReason;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class DisruptionGuardTest {
   private static final DisruptionRequest LAST_RESTARTS = restart("demo-0-2");
@@ -50,19 +50,19 @@ class DisruptionGuardTest {
         DisruptionGuard.checkStable(cluster.observed(), cluster.operatorState(), cluster.now());
     assertThat(((SafetyResult.Unsafe) state).blockers().getFirst())
         .isEqualTo(
-            new DisruptionBlocker(
+            new FailedSafetyCheck(
                 SafetyCheck.NODE_IDS_UNIQUE, "demo-0-0 and demo-0-1 have the same node-id A1"));
   }
 
   private static List<SafetyCheck> against(TestCluster cluster, DisruptionRequest request) {
-    return examine(cluster, request) instanceof SafetyResult.Unsafe(List<DisruptionBlocker> found)
-        ? found.stream().map(DisruptionBlocker::check).distinct().toList()
+    return examine(cluster, request) instanceof SafetyResult.Unsafe(List<FailedSafetyCheck> found)
+        ? found.stream().map(FailedSafetyCheck::check).distinct().toList()
         : List.of();
   }
 
   private static String text(TestCluster cluster, DisruptionRequest request) {
-    return examine(cluster, request) instanceof SafetyResult.Unsafe(List<DisruptionBlocker> found)
-        ? found.stream().map(DisruptionBlocker::message).toList().toString()
+    return examine(cluster, request) instanceof SafetyResult.Unsafe(List<FailedSafetyCheck> found)
+        ? found.stream().map(FailedSafetyCheck::message).toList().toString()
         : "";
   }
 
@@ -283,7 +283,7 @@ class DisruptionGuardTest {
     cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
     cluster.joined("5EEE");
     cluster
-        .operatorState(OperatorState.EMPTY)
+        .operatorState(PersistedOperatorState.EMPTY)
         .status(applied(cluster))
         .withSpec(TestCluster.changed(cluster.spec()));
     assertThat(against(cluster, repair("demo-0-2")))
@@ -295,7 +295,7 @@ class DisruptionGuardTest {
     TestCluster cluster = TestCluster.stable(3);
     cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
     cluster.joined("5EEE");
-    cluster.operatorState(OperatorState.EMPTY).withSpec(TestCluster.changed(cluster.spec()));
+    cluster.operatorState(PersistedOperatorState.EMPTY).withSpec(TestCluster.changed(cluster.spec()));
     assertThat(against(cluster, repair("demo-0-2")))
         .containsExactly(SafetyCheck.LOSS_HISTORY_KNOWN);
     for (String pod : List.of("demo-0-0", "demo-0-1")) {
@@ -329,7 +329,7 @@ class DisruptionGuardTest {
   void emptyDirDataBlocksReplacement() {
     TestCluster cluster = downWithAnEmptyDirectoryAt("/opt/aerospike/data");
     assertThat(against(cluster, repair("demo-0-1"))).contains(SafetyCheck.OTHER_PODS_READY);
-    cluster.operatorState(OperatorState.EMPTY);
+    cluster.operatorState(PersistedOperatorState.EMPTY);
     assertThat(examine(cluster, repair("demo-0-1"))).isInstanceOf(SafetyResult.Safe.class);
   }
 

@@ -2,19 +2,19 @@ package io.acko.domain.disruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.TestCluster;
-import io.acko.domain.observation.ServerContainerState;
-import io.acko.domain.status.OperatorState;
-import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import io.acko.domain.TestCluster;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.StableClusterSnapshot;
 
 class DisruptionStateTrackerTest {
 
-  private static OperatorState follow(TestCluster cluster) {
+  private static PersistedOperatorState follow(TestCluster cluster) {
     return DisruptionStateTracker.update(cluster.observed(), cluster.now());
   }
 
@@ -39,9 +39,9 @@ class DisruptionStateTrackerTest {
     TestCluster cluster =
         TestCluster.fresh(TestCluster.spec(1)).annotate(DataLossOverride.ANNOTATION, "test");
     cluster.without("demo-0-0");
-    assertThat(follow(cluster)).isEqualTo(OperatorState.EMPTY);
+    assertThat(follow(cluster)).isEqualTo(PersistedOperatorState.EMPTY);
     cluster.annotate(DataLossOverride.ANNOTATION, "test").replicas("demo-0", 0);
-    assertThat(follow(cluster)).isEqualTo(OperatorState.EMPTY);
+    assertThat(follow(cluster)).isEqualTo(PersistedOperatorState.EMPTY);
   }
 
   @ParameterizedTest

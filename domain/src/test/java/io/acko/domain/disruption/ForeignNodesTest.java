@@ -2,14 +2,14 @@ package io.acko.domain.disruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.TestCluster;
-import io.acko.domain.plan.Step;
-import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.Condition;
-import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import io.acko.domain.TestCluster;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
 
 class ForeignNodesTest {
 
@@ -52,7 +52,7 @@ class ForeignNodesTest {
 
   private static void restartsNoPod(TestCluster cluster) {
     for (int i = 0; i < 40; i++) {
-      assertThat(cluster.reconcile().plan().steps()).noneMatch(Step::disrupts);
+      assertThat(cluster.reconcile().plan().steps()).noneMatch(WriteStep::disrupts);
       cluster.later(Duration.ofSeconds(30));
     }
   }

@@ -2,16 +2,16 @@ package io.acko.domain.disruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.TestCluster;
-import io.acko.domain.plan.Step;
-import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.status.OperatorState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import io.acko.domain.TestCluster;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.status.PersistedOperatorState;
 
 /** Tests a cluster that stalled on different replication factors, which are now equal. */
 class StalledMigrationsTest {
@@ -33,7 +33,7 @@ class StalledMigrationsTest {
     List<String> taken = new ArrayList<>();
     for (long second = 0; second < within.toSeconds() && taken.isEmpty(); second += 10) {
       cluster.reconcile().plan().steps().stream()
-          .filter(Step::disrupts)
+          .filter(WriteStep::disrupts)
           .filter(step -> step.target().kind() == ObjectKind.POD)
           .forEach(step -> taken.add(step.target().name()));
       cluster.later(Duration.ofSeconds(10));
@@ -76,7 +76,7 @@ class StalledMigrationsTest {
             fact("a new process", "statistics/uptime", "5", false),
             Map.entry("a new pod", cluster -> frozen(again(cluster))),
             Map.entry(
-                "nobody saw them at rest", cluster -> cluster.operatorState(OperatorState.EMPTY)));
+                "nobody saw them at rest", cluster -> cluster.operatorState(PersistedOperatorState.EMPTY)));
     doubts.forEach(
         (name, doubt) -> {
           TestCluster cluster = frozen(TestCluster.stable(3));

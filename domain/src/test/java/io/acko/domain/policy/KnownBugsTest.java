@@ -5,6 +5,13 @@ import static io.acko.domain.policy.ScaleDowns.rescale;
 import static io.acko.domain.policy.ScaleDowns.scalingDown;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
@@ -19,20 +26,13 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ReconcileDecision;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.GetConfigQuery;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** Regression tests for known bugs of ACKO and other operators, tagged with their IDs. */
 class KnownBugsTest {
@@ -43,8 +43,8 @@ class KnownBugsTest {
     return cluster.withSpec(TestCluster.changed(cluster.spec()));
   }
 
-  private static List<Step> disruptions(TestCluster cluster, Duration within) {
-    return next(cluster, within).stream().filter(Step::disrupts).toList();
+  private static List<WriteStep> disruptions(TestCluster cluster, Duration within) {
+    return next(cluster, within).stream().filter(WriteStep::disrupts).toList();
   }
 
   /** The server is PID 1, and ACKO's warm restart signal crashes it. */
@@ -54,9 +54,9 @@ class KnownBugsTest {
   @Tag("F014")
   @Tag("F016")
   void neverRestartsServerInPlace() {
-    assertThat(Arrays.stream(Step.class.getPermittedSubclasses()).map(Class::getSimpleName))
+    assertThat(Arrays.stream(WriteStep.class.getPermittedSubclasses()).map(Class::getSimpleName))
         .noneMatch(name -> name.contains("Exec") || name.contains("Signal"));
-    assertThat(disruptions(changed(3), LONG)).hasOnlyElementsOfType(Step.RestartPod.class);
+    assertThat(disruptions(changed(3), LONG)).hasOnlyElementsOfType(WriteStep.RestartPod.class);
   }
 
   @Test
@@ -126,15 +126,15 @@ class KnownBugsTest {
   void respectsUserPdb() {
     assertThat(manner(changed(3)))
         .as("the operator owns the PDB")
-        .isEqualTo(Step.RemovalMethod.DELETE);
+        .isEqualTo(WriteStep.RemovalMethod.DELETE);
     ClusterSpec spec =
         ClusterSpec.read(TestCluster.spec(3).document().with("disablePDB", JsonValue.of(true)));
     TestCluster guardedByOthers = TestCluster.stable(spec).withSpec(TestCluster.changed(spec));
-    assertThat(manner(guardedByOthers)).isEqualTo(Step.RemovalMethod.EVICT);
+    assertThat(manner(guardedByOthers)).isEqualTo(WriteStep.RemovalMethod.EVICT);
   }
 
-  private static Step.RemovalMethod manner(TestCluster cluster) {
-    return ((Step.RestartPod) disruptions(cluster, LONG).getFirst()).method();
+  private static WriteStep.RemovalMethod manner(TestCluster cluster) {
+    return ((WriteStep.RestartPod) disruptions(cluster, LONG).getFirst()).method();
   }
 
   /** Community Edition rejects quiesce. */
@@ -283,7 +283,7 @@ class KnownBugsTest {
         .set("statistics/cluster_size", "1");
     for (int i = 0; i < 30; i++) {
       ReconcileDecision decision = cluster.reconcile();
-      assertThat(decision.plan().steps().stream().filter(Step::disrupts)).isEmpty();
+      assertThat(decision.plan().steps().stream().filter(WriteStep::disrupts)).isEmpty();
       cluster.later(Duration.ofSeconds(10));
     }
     assertThat(cluster.status().phase()).isNotEqualTo(Optional.of(ClusterPhase.COMPLETED));
@@ -319,9 +319,9 @@ class KnownBugsTest {
     TestCluster cluster = TestCluster.stable(5);
     for (int i = 0; i < 20; i++) {
       cluster.withSpec(TestCluster.spec(i % 2 == 0 ? 3 : 5));
-      assertThat(cluster.reconcile().plan().steps().stream().filter(Step::disrupts)).isEmpty();
+      assertThat(cluster.reconcile().plan().steps().stream().filter(WriteStep::disrupts)).isEmpty();
       cluster.later(Duration.ofSeconds(5));
-      assertThat(cluster.reconcile().plan().steps().stream().filter(Step::disrupts)).isEmpty();
+      assertThat(cluster.reconcile().plan().steps().stream().filter(WriteStep::disrupts)).isEmpty();
       cluster.later(Duration.ofSeconds(5));
     }
   }

@@ -3,6 +3,13 @@ package io.acko.domain.policy;
 import static io.acko.domain.policy.ScaleDowns.next;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
@@ -11,19 +18,12 @@ import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonValue;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.IntOrPercent;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Regression tests for ACKO's rack bugs, tagged with their IDs. */
 class KnownRackBugsTest {
@@ -105,8 +105,8 @@ class KnownRackBugsTest {
     return cluster;
   }
 
-  private static List<Step> disruptions(TestCluster cluster) {
-    return next(cluster, LONG).stream().filter(Step::disrupts).toList();
+  private static List<WriteStep> disruptions(TestCluster cluster) {
+    return next(cluster, LONG).stream().filter(WriteStep::disrupts).toList();
   }
 
   /** Selectors are immutable, so ACKO's selector stays and matches the pods of all racks. */
@@ -171,6 +171,6 @@ class KnownRackBugsTest {
     assertThat(cluster.replicasOf("demo-0")).isEqualTo(3);
     assertThat(KnownStaleCacheBugsTest.goingPlan(cluster.observed()).steps())
         .singleElement()
-        .isInstanceOf(Step.PatchMetadata.class);
+        .isInstanceOf(WriteStep.PatchMetadata.class);
   }
 }

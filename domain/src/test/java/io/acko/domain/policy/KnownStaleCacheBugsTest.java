@@ -2,6 +2,12 @@ package io.acko.domain.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
@@ -12,20 +18,14 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.ReconcilePlan;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WritePrecondition;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.PodStatus;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** Regression tests for known stale-cache bugs, tagged with their IDs. */
 class KnownStaleCacheBugsTest {
@@ -48,7 +48,7 @@ class KnownStaleCacheBugsTest {
   }
 
   private static ReconcilePlan plan(ObservedCluster view) {
-    return new Reconciler("test", CircuitBreakerConfig.DEFAULT).plan(view, Clusters.NOON).plan();
+    return new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT).plan(view, Clusters.NOON).plan();
   }
 
   /** Assigns all objects to an earlier cluster with the same name. */
@@ -78,7 +78,7 @@ class KnownStaleCacheBugsTest {
     assertThat(goingPlan(view).steps())
         .singleElement()
         .isInstanceOfSatisfying(
-            Step.PatchMetadata.class,
+            WriteStep.PatchMetadata.class,
             step -> {
               assertThat(step.patch()).isInstanceOf(MetadataPatch.RemoveFinalizer.class);
               assertThat(step.precondition())
@@ -98,7 +98,7 @@ class KnownStaleCacheBugsTest {
             step ->
                 assertThat(step)
                     .isInstanceOfSatisfying(
-                        Step.Apply.class,
+                        WriteStep.Apply.class,
                         apply ->
                             assertThat(apply.expected()).as("only if there is none").isEmpty()));
   }

@@ -2,10 +2,10 @@ package io.acko.domain.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.TestCluster;
-import io.acko.domain.plan.Step;
 import java.time.Duration;
 import java.util.List;
+import io.acko.domain.TestCluster;
+import io.acko.domain.plan.WriteStep;
 
 /** Simulates scale-downs of a test cluster. */
 public final class ScaleDowns {
@@ -17,10 +17,10 @@ public final class ScaleDowns {
   }
 
   /** Reconciles until a plan has steps other than plain applies, or the time is up. */
-  public static List<Step> next(TestCluster cluster, Duration within) {
+  public static List<WriteStep> next(TestCluster cluster, Duration within) {
     Duration step = within.dividedBy(40).plusSeconds(1);
     for (int i = 0; i < 40; i++) {
-      List<Step> steps =
+      List<WriteStep> steps =
           cluster.reconcile().plan().steps().stream().filter(one -> !isPlain(one)).toList();
       if (!steps.isEmpty()) {
         return steps;
@@ -30,18 +30,18 @@ public final class ScaleDowns {
     return List.of();
   }
 
-  private static boolean isPlain(Step step) {
-    return step instanceof Step.Apply || (step instanceof Step.Annotate note && note.isFence());
+  private static boolean isPlain(WriteStep step) {
+    return step instanceof WriteStep.Apply || (step instanceof WriteStep.Annotate note && note.isFence());
   }
 
-  public static Step.Scale rescale(TestCluster cluster) {
-    List<Step> steps = next(cluster, Duration.ofMinutes(2));
+  public static WriteStep.Scale rescale(TestCluster cluster) {
+    List<WriteStep> steps = next(cluster, Duration.ofMinutes(2));
     assertThat(steps).as("%s", cluster.status().phaseReason()).hasSize(1);
-    return (Step.Scale) steps.getFirst();
+    return (WriteStep.Scale) steps.getFirst();
   }
 
   /** Removes the pod and lets the others form a cluster without it. */
-  public static void completeRemoval(TestCluster cluster, Step.Scale step, String key) {
+  public static void completeRemoval(TestCluster cluster, WriteStep.Scale step, String key) {
     String set = step.target().name();
     String pod = set + "-" + step.replicas();
     cluster.replicas(set, step.replicas());

@@ -30,14 +30,14 @@ class ReconcilePipelineTest {
             StatusRecovery       | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | HibernationRecoveryPolicy
             PodStartup           | ACTIVE BREAKER_OPEN PAUSED            | INVALID_SPEC WAIT FAILED_STEP | VolumeInitPolicy ReadinessGatePolicy
             PodDisruptionBudget  | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | PdbPolicy
-            Fencing              | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | FencingPolicy
+            Fencing              | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | LateWriteFencingPolicy
             SpecGuards           | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | TemplateResyncPolicy DataLossGuardPolicy
             ReplicationFactor    | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ReplicationFactorPolicy
             Resources            | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | ConfigMapPolicy ServicePolicy NetworkIsolationPolicy PvcPolicy StatefulSetPolicy MonitoringPolicy
             PodAddresses         | ACTIVE                                | INVALID_SPEC FAILED_STEP      | AccessAddressPolicy
             Rollout              | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ScaleDownVerificationPolicy DynamicConfigPolicy RollingRestartPolicy
             Hibernation          | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | HibernationPolicy
-            ScalingAndOperations | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ScaleDownPolicy OperationPolicy NodeBlockListPolicy ScaleUpBlockedPolicy
+            ScalingAndOperations | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ScaleDownPolicy OnDemandRestartPolicy NodeBlockListPolicy ScaleUpBlockedPolicy
             """
                 .lines()
                 .map(line -> line.replaceAll(" +", " "))
@@ -53,7 +53,7 @@ class ReconcilePipelineTest {
         ClusterSpec.read(field == null ? spec : spec.with("paused", JsonValue.of(field)));
 
     ReconcileMode mode =
-        new Reconciler("test", CircuitBreakerConfig.DEFAULT)
+        new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT)
             .plan(Clusters.bare(Clusters.resource(read)), Clusters.NOON)
             .mode();
 

@@ -2,13 +2,6 @@ package io.acko.domain.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Statuses;
-import io.acko.domain.TestCluster;
-import io.acko.domain.aerospike.info.AdminCommand;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.plan.Step;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -18,6 +11,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import io.acko.domain.Statuses;
+import io.acko.domain.TestCluster;
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.ClusterPhase;
 
 /**
  * Reconciles every combination of three pods: current or outdated; ready, unready or unreachable.
@@ -156,18 +156,18 @@ class ReconcilerPropertiesTest {
       return seen;
     }
 
-    private void simulate(Step step, List<String> readBack) {
+    private void simulate(WriteStep step, List<String> readBack) {
       switch (step) {
-        case Step.RestartPod one -> disrupt(one.pod(), Event.RESTARTED);
-        case Step.Delete one when cluster.podNames().contains(one.target().name()) ->
+        case WriteStep.RestartPod one -> disrupt(one.pod(), Event.RESTARTED);
+        case WriteStep.Delete one when cluster.podNames().contains(one.target().name()) ->
             disrupt(one.target().name(), Event.REPAIRED);
-        case Step.Scale one when one.disrupts() ->
+        case WriteStep.Scale one when one.disrupts() ->
             pods.subList(one.replicas(), one.from())
                 .forEach(pod -> disrupt(pod.name(), Event.SCALED_DOWN));
-        case Step.SendInfoCommands one ->
+        case WriteStep.SendInfoCommands one ->
             one.nodes()
                 .forEach(node -> one.commands().forEach(command -> send(node.pod(), command)));
-        case Step.RecordConfigHash one -> {
+        case WriteStep.RecordConfigHash one -> {
           assertThat(readBack)
               .as("pods that reported the new value, of %s", pods)
               .contains(one.pod());

@@ -2,19 +2,6 @@ package io.acko.adapters.crd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.crd.yaml.InvalidYamlException;
-import io.acko.adapters.crd.yaml.ParsedResource;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.domain.ExternalTestFiles;
-import io.acko.domain.admission.AdmissionOperation;
-import io.acko.domain.admission.AdmissionRequest;
-import io.acko.domain.admission.AdmissionResult;
-import io.acko.domain.admission.SpecDefaulter;
-import io.acko.domain.admission.SpecValidator;
-import io.acko.domain.admission.rules.ResourceKind;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.failure.ValidationFinding;
-import io.acko.domain.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +14,19 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.domain.ExternalTestFiles;
+import io.acko.domain.admission.AdmissionOperation;
+import io.acko.domain.admission.AdmissionRequest;
+import io.acko.domain.admission.AdmissionResult;
+import io.acko.domain.admission.SpecDefaulter;
+import io.acko.domain.admission.SpecValidator;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonObject;
 
 /** Checks that ACKO's samples are admitted unchanged, with the expected warnings. */
 class AckoSamplesTest {
@@ -71,10 +71,10 @@ class AckoSamplesTest {
 
   private static AdmissionRequest request(
       JsonObject sample, Map<String, ReadResult<JsonObject>> templates) {
-    ResourceKind kind =
-        sample.text("kind").equals(Optional.of(ResourceKind.TEMPLATE.text()))
-            ? ResourceKind.TEMPLATE
-            : ResourceKind.CLUSTER;
+    ValidatedResourceKind kind =
+        sample.text("kind").equals(Optional.of(ValidatedResourceKind.TEMPLATE.text()))
+            ? ValidatedResourceKind.TEMPLATE
+            : ValidatedResourceKind.CLUSTER;
     AdmissionRequest request =
         AdmissionRequest.of(AdmissionOperation.CREATE, kind, Optional.empty(), sample)
             .withTemplates(templates);
@@ -87,7 +87,7 @@ class AckoSamplesTest {
     List<JsonObject> samples = samples();
     Map<String, ReadResult<JsonObject>> templates = new TreeMap<>();
     samples.stream()
-        .filter(one -> one.text("kind").equals(Optional.of(ResourceKind.TEMPLATE.text())))
+        .filter(one -> one.text("kind").equals(Optional.of(ValidatedResourceKind.TEMPLATE.text())))
         .forEach(
             one ->
                 templates.put(

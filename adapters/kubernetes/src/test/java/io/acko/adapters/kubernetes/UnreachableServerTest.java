@@ -4,6 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.adapters.kubernetes.client.KubernetesClients;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
@@ -31,23 +43,11 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.MetadataPatch;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ClusterSelector;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import io.acko.domain.spec.ManagedClusterSelector;
 
 @WithControlPlane
 class UnreachableServerTest {
@@ -76,7 +76,7 @@ class UnreachableServerTest {
     api = new RestClient(client, TIMEOUT);
     ConversionCache conversions = new ConversionCache();
     watch =
-        new InformerClusterWatch(client, Set.of(), ClusterSelector.ALL, conversions, Instant::now);
+        new InformerClusterWatch(client, Set.of(), ManagedClusterSelector.ALL, conversions, Instant::now);
     observer =
         new InformerClusterObserver(
             watch,
@@ -215,7 +215,7 @@ class UnreachableServerTest {
     return new KubernetesResourceWriter(api, mapper, "acko")
         .write(
             owner,
-            new Step.PatchMetadata(
+            new WriteStep.PatchMetadata(
                 owner.names().self(),
                 new MetadataPatch.AddFinalizer("acko.io/storage-finalizer"),
                 new WritePrecondition(owner.uid(), owner.version())));

@@ -1,5 +1,9 @@
 package io.acko.adapters.kubernetes;
 
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.Consumer;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
 import io.acko.adapters.kubernetes.client.RestClient;
@@ -26,11 +30,7 @@ import io.acko.application.port.kubernetes.TemplateRepository;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ClusterSelector;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.time.Duration;
-import java.util.Set;
-import java.util.function.Consumer;
+import io.acko.domain.spec.ManagedClusterSelector;
 
 /** The real adapter with an in-process transport. */
 final class WirePorts implements KubernetesPorts {
@@ -52,7 +52,7 @@ final class WirePorts implements KubernetesPorts {
     api = new RestClient(client, TIMEOUT);
     ConversionCache conversions = new ConversionCache();
     InformerClusterWatch clusters =
-        new InformerClusterWatch(client, Set.of(), ClusterSelector.ALL, conversions, time);
+        new InformerClusterWatch(client, Set.of(), ManagedClusterSelector.ALL, conversions, time);
     templates = new InformerTemplateRepository(client);
     observer =
         new InformerClusterObserver(

@@ -1,10 +1,10 @@
 package io.acko.application.port.kubernetes;
 
+import java.util.Optional;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
-import java.util.Optional;
+import io.acko.domain.plan.WriteStep;
 
 /** Executes plan steps against the API server. */
 public interface ResourceWriter {
@@ -16,12 +16,12 @@ public interface ResourceWriter {
    * @return {@link StepOutcome.Conflict} if a precondition fails, {@link StepOutcome.Deferred} if a
    *     PDB blocks an eviction, and {@link StepOutcome.Failed} for any other error
    */
-  StepOutcome write(ClusterResource owner, Step.ApiWrite step);
+  StepOutcome write(ClusterResource owner, WriteStep.ApiWrite step);
 
   /**
    * Checks an apply with a server-side dry run.
    *
    * @return the rejection, or empty if the apply would be accepted or the result is unknown
    */
-  Optional<Failure> dryRun(ClusterResource owner, Step.Apply step);
+  Optional<Failure> dryRun(ClusterResource owner, WriteStep.Apply step);
 }

@@ -1,20 +1,20 @@
 package io.acko.application.port.runtime;
 
-import io.acko.domain.aerospike.info.AdminCommand;
-import io.acko.domain.aerospike.info.ConfigContext;
-import io.acko.domain.aerospike.info.InfoCommandOutcome;
-import io.acko.domain.aerospike.info.InfoFields;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.observation.AerospikeEndpoint;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.aerospike.info.AdminCommandOutcome;
+import io.acko.domain.aerospike.info.GetConfigContext;
+import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeEndpoint;
 
 /**
  * Sends admin commands to Aerospike nodes and reads their runtime configuration.
  *
  * <p>Each call goes to all given nodes in parallel, without retries, and ends within the timeout. A
- * command with an {@link InfoCommandOutcome.Unknown} outcome may have been executed. The caller
+ * command with an {@link AdminCommandOutcome.Unknown} outcome may have been executed. The caller
  * must check that a command is safe.
  */
 public interface AerospikeCommander {
@@ -24,7 +24,7 @@ public interface AerospikeCommander {
    *
    * @return one outcome per pod
    */
-  SortedMap<String, InfoCommandOutcome> execute(
+  SortedMap<String, AdminCommandOutcome> execute(
       List<AerospikeEndpoint> nodes, AdminCommand command, Duration timeout);
 
   /**
@@ -34,5 +34,5 @@ public interface AerospikeCommander {
    *     namespace
    */
   SortedMap<String, Reading<InfoFields>> getConfig(
-      List<AerospikeEndpoint> nodes, ConfigContext context, Duration timeout);
+      List<AerospikeEndpoint> nodes, GetConfigContext context, Duration timeout);
 }

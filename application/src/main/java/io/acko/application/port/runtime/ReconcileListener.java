@@ -1,14 +1,14 @@
 package io.acko.application.port.runtime;
 
-import io.acko.domain.plan.ReconcileDecision;
-import io.acko.domain.plan.ReconcileResult;
-import io.acko.domain.plan.Step;
-import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ClusterKey;
 
 /** Receives the result of each reconcile, for logs, metrics and traces. */
 public interface ReconcileListener {
@@ -52,7 +52,7 @@ public interface ReconcileListener {
     }
 
     /** A step and its outcome. */
-    public record StepRun(Step step, StepOutcome outcome) {}
+    public record StepRun(WriteStep step, StepOutcome outcome) {}
 
     /** The start and end time of one port call. */
     public record CallTime(CallType type, Instant start, Instant end) {}

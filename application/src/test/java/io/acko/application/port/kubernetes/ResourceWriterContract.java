@@ -2,6 +2,13 @@ package io.acko.application.port.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.Fixtures;
 import io.acko.domain.failure.Failure;
@@ -12,21 +19,14 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.MetadataPatch;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link ResourceWriter} implementation. */
 public abstract class ResourceWriterContract {
@@ -56,13 +56,13 @@ public abstract class ResourceWriterContract {
     ClusterResource owner = world().createCluster();
     Manifest manifest = Fixtures.configMap(owner, DATA);
 
-    assertThat(writer().dryRun(owner, new Step.Apply(manifest, Optional.empty()))).isEmpty();
+    assertThat(writer().dryRun(owner, new WriteStep.Apply(manifest, Optional.empty()))).isEmpty();
     assertThat(world().object(owner.key(), Fixtures.settings(owner))).isEmpty();
 
     ResourceVersion version = done(create(owner, manifest));
     Manifest changed = Fixtures.configMap(owner, Map.of("aerospike.conf", "other"));
     Optional<Uid> there = Optional.of(object(owner).uid());
-    assertThat(writer().dryRun(owner, new Step.Apply(changed, there))).isEmpty();
+    assertThat(writer().dryRun(owner, new WriteStep.Apply(changed, there))).isEmpty();
     assertThat(object(owner).version()).isEqualTo(version);
   }
 
@@ -71,7 +71,7 @@ public abstract class ResourceWriterContract {
     ClusterResource owner = world().createCluster();
     Manifest impossible = Fixtures.configMap(owner, Map.of("a key", "with a space"));
 
-    Optional<Failure> told = writer().dryRun(owner, new Step.Apply(impossible, Optional.empty()));
+    Optional<Failure> told = writer().dryRun(owner, new WriteStep.Apply(impossible, Optional.empty()));
 
     assertThat(told.map(Failure::reason)).contains(FailureReason.REJECTED_BY_API_SERVER);
     assertThat(create(owner, impossible)).isEqualTo(new StepOutcome.Failed(told.orElseThrow()));
@@ -83,8 +83,8 @@ public abstract class ResourceWriterContract {
     Manifest manifest = Fixtures.configMap(owner, DATA);
     done(create(owner, manifest));
 
-    assertThat(writer().dryRun(owner, new Step.Apply(manifest, Optional.empty()))).isEmpty();
-    assertThat(writer().dryRun(owner, new Step.Apply(manifest, Optional.of(NONE)))).isEmpty();
+    assertThat(writer().dryRun(owner, new WriteStep.Apply(manifest, Optional.empty()))).isEmpty();
+    assertThat(writer().dryRun(owner, new WriteStep.Apply(manifest, Optional.of(NONE)))).isEmpty();
   }
 
   /** For example, the StatefulSet of a deleted cluster that awaits garbage collection. */
@@ -97,7 +97,7 @@ public abstract class ResourceWriterContract {
         former.body().map("spec").with("podManagementPolicy", JsonValue.of("OrderedReady"));
     Manifest desired = new Manifest(former.ref(), former.body().with("spec", spec));
 
-    assertThat(writer().dryRun(owner, new Step.Apply(desired, Optional.empty()))).isEmpty();
+    assertThat(writer().dryRun(owner, new WriteStep.Apply(desired, Optional.empty()))).isEmpty();
     superseded(create(owner, desired));
   }
 
@@ -158,9 +158,9 @@ public abstract class ResourceWriterContract {
     Optional<ResourceVersion> seen = Optional.of(done(create(owner, first)));
     Optional<Uid> uid = Optional.of(object(owner).uid());
     Manifest second = Fixtures.configMap(owner, Map.of("later", "yes"));
-    ResourceVersion later = done(writer().write(owner, new Step.Apply(second, uid, seen)));
+    ResourceVersion later = done(writer().write(owner, new WriteStep.Apply(second, uid, seen)));
 
-    superseded(writer().write(owner, new Step.Apply(first, uid, seen)));
+    superseded(writer().write(owner, new WriteStep.Apply(first, uid, seen)));
 
     assertThat(object(owner).version()).isEqualTo(later);
   }
@@ -284,8 +284,8 @@ public abstract class ResourceWriterContract {
   void deletesObjectOnce() {
     ClusterResource owner = world().createCluster();
     done(create(owner, Fixtures.configMap(owner, DATA)));
-    Step.Delete step =
-        new Step.Delete(Fixtures.settings(owner), precondition(object(owner)), "tested");
+    WriteStep.Delete step =
+        new WriteStep.Delete(Fixtures.settings(owner), precondition(object(owner)), "tested");
 
     assertThat(writer().write(owner, step)).isInstanceOf(StepOutcome.Done.class);
 
@@ -303,12 +303,12 @@ public abstract class ResourceWriterContract {
     superseded(
         writer()
             .write(
-                owner, new Step.Delete(Fixtures.settings(owner), precondition(before), "tested")));
+                owner, new WriteStep.Delete(Fixtures.settings(owner), precondition(before), "tested")));
     superseded(
         writer()
             .write(
                 owner,
-                new Step.Delete(
+                new WriteStep.Delete(
                     Fixtures.settings(owner),
                     new WritePrecondition(NONE, object(owner).version()),
                     "tested")));
@@ -323,7 +323,7 @@ public abstract class ResourceWriterContract {
     WritePrecondition seen = pod(owner, pod);
 
     done(
-        writer().write(owner, new Step.RestartPod(pod, seen, "restart", Step.RemovalMethod.EVICT)));
+        writer().write(owner, new WriteStep.RestartPod(pod, seen, "restart", WriteStep.RemovalMethod.EVICT)));
 
     assertThat(world().isPodPresent(owner.key(), pod)).isFalse();
   }
@@ -338,20 +338,20 @@ public abstract class ResourceWriterContract {
         writer()
             .write(
                 owner,
-                new Step.RestartPod(
+                new WriteStep.RestartPod(
                     pod,
                     new WritePrecondition(NONE, seen.version()),
                     "restart",
-                    Step.RemovalMethod.EVICT)));
+                    WriteStep.RemovalMethod.EVICT)));
     superseded(
         writer()
             .write(
                 owner,
-                new Step.RestartPod(
+                new WriteStep.RestartPod(
                     pod,
                     new WritePrecondition(seen.uid(), new ResourceVersion("1")),
                     "restart",
-                    Step.RemovalMethod.EVICT)));
+                    WriteStep.RemovalMethod.EVICT)));
 
     assertThat(world().isPodPresent(owner.key(), pod)).isTrue();
   }
@@ -364,11 +364,11 @@ public abstract class ResourceWriterContract {
         writer()
             .write(
                 owner,
-                new Step.RestartPod(
+                new WriteStep.RestartPod(
                     owner.names().pod(0, 0),
                     new WritePrecondition(NONE, new ResourceVersion("1")),
                     "restart",
-                    Step.RemovalMethod.EVICT)));
+                    WriteStep.RemovalMethod.EVICT)));
   }
 
   /** The operator's PDB blocks evictions while the operator itself restarts a pod. */
@@ -381,7 +381,7 @@ public abstract class ResourceWriterContract {
 
     done(
         writer()
-            .write(owner, new Step.RestartPod(pod, seen, "restart", Step.RemovalMethod.DELETE)));
+            .write(owner, new WriteStep.RestartPod(pod, seen, "restart", WriteStep.RemovalMethod.DELETE)));
 
     assertThat(world().isPodPresent(owner.key(), pod)).isFalse();
   }
@@ -409,7 +409,7 @@ public abstract class ResourceWriterContract {
 
   private StepOutcome deleted(ClusterResource owner, String pod, WritePrecondition seen) {
     return writer()
-        .write(owner, new Step.RestartPod(pod, seen, "restart", Step.RemovalMethod.DELETE));
+        .write(owner, new WriteStep.RestartPod(pod, seen, "restart", WriteStep.RemovalMethod.DELETE));
   }
 
   @Test
@@ -421,7 +421,7 @@ public abstract class ResourceWriterContract {
 
     assertThat(
             writer()
-                .write(owner, new Step.RestartPod(pod, seen, "restart", Step.RemovalMethod.EVICT)))
+                .write(owner, new WriteStep.RestartPod(pod, seen, "restart", WriteStep.RemovalMethod.EVICT)))
         .isInstanceOf(StepOutcome.Deferred.class);
 
     assertThat(world().isPodPresent(owner.key(), pod)).isTrue();
@@ -438,7 +438,7 @@ public abstract class ResourceWriterContract {
         writer()
             .write(
                 owner,
-                new Step.Delete(new ObjectRef(ObjectKind.POD, pod), seen, "does not serve")));
+                new WriteStep.Delete(new ObjectRef(ObjectKind.POD, pod), seen, "does not serve")));
 
     assertThat(world().isPodPresent(owner.key(), pod)).isFalse();
   }
@@ -451,7 +451,7 @@ public abstract class ResourceWriterContract {
     done(
         writer()
             .write(
-                owner, new Step.RecordConfigHash(pod, "hash", "containerd://1", pod(owner, pod))));
+                owner, new WriteStep.RecordConfigHash(pod, "hash", "containerd://1", pod(owner, pod))));
 
     assertThat(annotations(owner, pod))
         .containsEntry(ObjectNames.CONFIG_HASH, "hash")
@@ -484,8 +484,8 @@ public abstract class ResourceWriterContract {
     assertThat(world().isReadinessGateTrue(owner.key(), pod)).isEqualTo(before);
   }
 
-  private static Step.SetReadinessGate vouch(String pod, boolean holds, Uid uid) {
-    return new Step.SetReadinessGate(
+  private static WriteStep.SetReadinessGate vouch(String pod, boolean holds, Uid uid) {
+    return new WriteStep.SetReadinessGate(
         pod, holds, "AerospikeReady", "", Instant.parse("2026-06-01T12:00:00Z"), uid);
   }
 
@@ -497,9 +497,9 @@ public abstract class ResourceWriterContract {
     WritePrecondition another = new WritePrecondition(NONE, seen.version());
     WritePrecondition gone = new WritePrecondition(seen.uid(), new ResourceVersion("1"));
 
-    superseded(writer().write(owner, new Step.RecordConfigHash(pod, "hash", "run", another)));
-    superseded(writer().write(owner, new Step.RecordConfigHash(pod, "hash", "run", gone)));
-    superseded(writer().write(owner, new Step.RecordConfigHash("demo-9-9", "hash", "run", gone)));
+    superseded(writer().write(owner, new WriteStep.RecordConfigHash(pod, "hash", "run", another)));
+    superseded(writer().write(owner, new WriteStep.RecordConfigHash(pod, "hash", "run", gone)));
+    superseded(writer().write(owner, new WriteStep.RecordConfigHash("demo-9-9", "hash", "run", gone)));
 
     assertThat(annotations(owner, pod)).doesNotContainKey(ObjectNames.DYNAMIC_CONFIG_RUN_ID);
   }
@@ -526,7 +526,7 @@ public abstract class ResourceWriterContract {
 
   private StepOutcome annotate(
       ClusterResource owner, ObjectRef ref, String name, String value, WritePrecondition seen) {
-    return writer().write(owner, new Step.Annotate(ref, name, value, seen));
+    return writer().write(owner, new WriteStep.Annotate(ref, name, value, seen));
   }
 
   private Map<String, String> annotations(ClusterResource owner, String pod) {
@@ -577,12 +577,12 @@ public abstract class ResourceWriterContract {
         writer()
             .write(
                 owner,
-                new Step.Scale(
+                new WriteStep.Scale(
                     gone, 0, 1, new WritePrecondition(NONE, new ResourceVersion("1")), "tested")));
   }
 
-  private static Step.ApiWrite rescale(ObservedObject set, WritePrecondition seen) {
-    return new Step.Scale(set.ref(), 0, 1, seen, "tested");
+  private static WriteStep.ApiWrite rescale(ObservedObject set, WritePrecondition seen) {
+    return new WriteStep.Scale(set.ref(), 0, 1, seen, "tested");
   }
 
   /** Retries, because the real controller's status updates change the version. */
@@ -601,17 +601,17 @@ public abstract class ResourceWriterContract {
   }
 
   private StepOutcome create(ClusterResource owner, Manifest manifest) {
-    return writer().write(owner, new Step.Apply(manifest, Optional.empty()));
+    return writer().write(owner, new WriteStep.Apply(manifest, Optional.empty()));
   }
 
   private StepOutcome change(ClusterResource owner, Manifest manifest, Uid expected) {
-    return writer().write(owner, new Step.Apply(manifest, Optional.of(expected)));
+    return writer().write(owner, new WriteStep.Apply(manifest, Optional.of(expected)));
   }
 
   private StepOutcome amend(ClusterResource owner, MetadataPatch amendment) {
     ObjectRef self = owner.names().self();
     WritePrecondition seen = new WritePrecondition(owner.uid(), owner.version());
-    return writer().write(owner, new Step.PatchMetadata(self, amendment, seen));
+    return writer().write(owner, new WriteStep.PatchMetadata(self, amendment, seen));
   }
 
   private ObservedObject object(ClusterResource owner) {

@@ -2,33 +2,33 @@ package io.acko.application.port.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.aerospike.diff.SetConfigCommand;
-import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.AdminCommand.AlumniReset;
 import io.acko.domain.aerospike.info.AdminCommand.Recluster;
 import io.acko.domain.aerospike.info.AdminCommand.SetConfig;
 import io.acko.domain.aerospike.info.AdminCommand.TipClear;
-import io.acko.domain.aerospike.info.ConfigContext;
-import io.acko.domain.aerospike.info.HostAndPort;
-import io.acko.domain.aerospike.info.InfoCommandOutcome;
-import io.acko.domain.aerospike.info.InfoCommandOutcome.Done;
-import io.acko.domain.aerospike.info.InfoCommandOutcome.Rejected;
-import io.acko.domain.aerospike.info.InfoCommandOutcome.Unknown;
-import io.acko.domain.aerospike.info.InfoErrorCode;
-import io.acko.domain.aerospike.info.InfoFields;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.aerospike.info.AdminCommandOutcome.Done;
+import io.acko.domain.aerospike.info.AdminCommandOutcome.Rejected;
+import io.acko.domain.aerospike.info.AdminCommandOutcome.Unknown;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import io.acko.domain.aerospike.diff.SetConfigCommand;
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.aerospike.info.AdminCommandOutcome;
+import io.acko.domain.aerospike.info.GetConfigContext;
+import io.acko.domain.aerospike.info.HostAndPort;
+import io.acko.domain.aerospike.info.InfoErrorCode;
+import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeEndpoint;
 
 /** The contract of every {@link AerospikeCommander} implementation. */
 public abstract class AerospikeCommanderContract {
-  private static final ConfigContext SERVICE = new ConfigContext.Service();
-  private static final ConfigContext NETWORK = new ConfigContext.Network();
-  private static final ConfigContext NAMESPACE = new ConfigContext.Namespace("test");
+  private static final GetConfigContext SERVICE = new GetConfigContext.Service();
+  private static final GetConfigContext NETWORK = new GetConfigContext.Network();
+  private static final GetConfigContext NAMESPACE = new GetConfigContext.Namespace("test");
 
   protected abstract AerospikeCommander control();
 
@@ -97,7 +97,7 @@ public abstract class AerospikeCommanderContract {
                 assertThat(outcome)
                     .isEqualTo(
                         new Rejected(InfoErrorCode.NAMESPACE, "namespace not found on node")));
-    assertThat(control().getConfig(threeServers(), new ConfigContext.Namespace("nosuch"), within()))
+    assertThat(control().getConfig(threeServers(), new GetConfigContext.Namespace("nosuch"), within()))
         .hasSize(3)
         .allSatisfy(
             (_, reading) ->
@@ -150,7 +150,7 @@ public abstract class AerospikeCommanderContract {
     mute(silent);
     asked.add(closedPort());
 
-    Map<String, InfoCommandOutcome> changed =
+    Map<String, AdminCommandOutcome> changed =
         control().execute(asked, service("migrate-threads=2"), within());
     Map<String, Reading<InfoFields>> read = control().getConfig(asked, SERVICE, within());
 
@@ -179,7 +179,7 @@ public abstract class AerospikeCommanderContract {
     return new SetConfig(new SetConfigCommand("set-config:context=service;" + setting));
   }
 
-  private Map<String, InfoCommandOutcome> change(String text) {
+  private Map<String, AdminCommandOutcome> change(String text) {
     return control().execute(threeServers(), new SetConfig(new SetConfigCommand(text)), within());
   }
 
@@ -187,7 +187,7 @@ public abstract class AerospikeCommanderContract {
     return threeServers().stream().map(AerospikeEndpoint::pod).toArray(String[]::new);
   }
 
-  private List<String> valuesOf(ConfigContext context, String key) {
+  private List<String> valuesOf(GetConfigContext context, String key) {
     return control().getConfig(threeServers(), context, within()).values().stream()
         .map(reading -> reading.flatMap(reported -> reported.text(key)))
         .map(value -> value.known().orElseGet(() -> value.unknownReason().orElseThrow()))

@@ -2,16 +2,16 @@ package io.acko.application.port.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.failure.Reading;
-import io.acko.domain.observation.AerospikeEndpoint;
-import io.acko.domain.observation.AerospikeNodeInfo;
-import io.acko.domain.observation.ClusterStability;
-import io.acko.domain.observation.ObservedNamespace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ClusterStableResponse;
+import io.acko.domain.observation.ObservedNamespace;
 
 /** The contract of every {@link AerospikeInfoReader} implementation. */
 public abstract class AerospikeInfoReaderContract {
@@ -50,7 +50,7 @@ public abstract class AerospikeInfoReaderContract {
       assertThat(node.membership().integrity().is(true)).isTrue();
       assertThat(node.membership().member().is(true)).isTrue();
       assertThat(node.membership().stability())
-          .isEqualTo(node.membership().key().map(key -> new ClusterStability.Stable(3, key)));
+          .isEqualTo(node.membership().key().map(key -> new ClusterStableResponse.Stable(3, key)));
       assertThat(node.migrations().allowed().is(true)).isTrue();
       assertThat(node.migrations().partitionsRemaining().is(0L)).isTrue();
       assertThat(node.migrations().partitionGeneration().known().orElseThrow())
@@ -90,7 +90,7 @@ public abstract class AerospikeInfoReaderContract {
     for (AerospikeNodeInfo node : known(ask(threeServers().subList(0, 2)))) {
       assertThat(node.membership().size().is(3)).isTrue();
       assertThat(node.membership().stability().known().orElseThrow())
-          .isInstanceOf(ClusterStability.Unstable.class);
+          .isInstanceOf(ClusterStableResponse.Unstable.class);
     }
   }
 

@@ -1,9 +1,9 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.aerospike.validation.ConfigValidationResult;
-import io.acko.domain.failure.RuleMessage;
 import java.util.List;
 import java.util.stream.Stream;
+import io.acko.domain.aerospike.validation.ConfigValidationResult;
+import io.acko.domain.failure.RuleDescriptor;
 
 /** Exposes the findings of the Aerospike configuration validator as admission rules. */
 final class AerospikeConfigRules {
@@ -23,9 +23,9 @@ final class AerospikeConfigRules {
 
   private AerospikeConfigRules() {}
 
-  private static ValidationRule rule(RuleMessage rule) {
-    RuleMessage text =
-        new RuleMessage(
+  private static ValidationRule rule(RuleDescriptor rule) {
+    RuleDescriptor text =
+        new RuleDescriptor(
             rule.id(), rule.severity(), CONFIG + "." + rule.path(), rule.message(), rule.fix());
     return ValidationRule.selecting(text, ValidationInput::configFindings)
         .forClustersAndTemplates();

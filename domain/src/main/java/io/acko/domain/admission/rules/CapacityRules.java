@@ -1,10 +1,5 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.aerospike.validation.ConfigStanza;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.spec.Quantity;
-import io.acko.domain.spec.Volume;
-import io.acko.domain.spec.VolumeSource;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -13,6 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import io.acko.domain.aerospike.validation.ParsedConfigSection;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.Quantity;
+import io.acko.domain.spec.Volume;
+import io.acko.domain.spec.VolumeSource;
 
 /**
  * Checks that the configured data sizes fit the volumes and the memory limit.
@@ -55,8 +55,8 @@ final class CapacityRules {
 
   private static Stream<RuleMatch> aboveVolume(RackStorageLayout layout) {
     Map<Volume, BigInteger> bytes = new LinkedHashMap<>();
-    Map<Volume, ConfigStanza> last = new LinkedHashMap<>();
-    for (ConfigStanza engine : layout.engines()) {
+    Map<Volume, ParsedConfigSection> last = new LinkedHashMap<>();
+    for (ParsedConfigSection engine : layout.engines()) {
       for (RackStorageLayout.DataPath file : layout.dataPaths(engine, "file")) {
         layout
             .storage()
@@ -89,7 +89,7 @@ final class CapacityRules {
 
   private static RuleMatch spot(
       RackStorageLayout layout,
-      ConfigStanza engine,
+      ParsedConfigSection engine,
       Volume volume,
       BigInteger bytes,
       BigDecimal available) {

@@ -1,14 +1,5 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.aerospike.config.ConfigValidator;
-import io.acko.domain.aerospike.validation.ConfigStanza;
-import io.acko.domain.aerospike.validation.ConfigValue;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.Quantity;
-import io.acko.domain.spec.Rack;
-import io.acko.domain.spec.Volume;
-import io.acko.domain.spec.VolumeSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -18,6 +9,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import io.acko.domain.aerospike.config.ConfigValidator;
+import io.acko.domain.aerospike.validation.ConfigValue;
+import io.acko.domain.aerospike.validation.ParsedConfigSection;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Quantity;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.spec.Volume;
+import io.acko.domain.spec.VolumeSource;
 
 /** Detects updates that would separate a running cluster from its data, or split it. */
 final class DataSafetyUpdateRules {
@@ -119,7 +119,7 @@ final class DataSafetyUpdateRules {
   private static List<String> namespaces(ValidationInput input) {
     return RackStorageLayout.of(input)
         .flatMap(layout -> layout.root().stanzas("namespace").stream())
-        .map(ConfigStanza::labelText)
+        .map(ParsedConfigSection::labelText)
         .distinct()
         .toList();
   }

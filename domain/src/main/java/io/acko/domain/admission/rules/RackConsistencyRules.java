@@ -1,8 +1,5 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.aerospike.validation.ConfigStanza;
-import io.acko.domain.aerospike.validation.ConfigValue;
-import io.acko.domain.json.JsonValue;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +7,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import io.acko.domain.aerospike.validation.ConfigValue;
+import io.acko.domain.aerospike.validation.ParsedConfigSection;
+import io.acko.domain.json.JsonValue;
 
 /**
  * Checks the settings that must be equal in all racks.
@@ -91,7 +91,7 @@ final class RackConsistencyRules {
   }
 
   private static Optional<RuleMatch> difference(
-      RackStorageLayout first, RackStorageLayout rack, ConfigStanza namespace) {
+      RackStorageLayout first, RackStorageLayout rack, ParsedConfigSection namespace) {
     BigInteger factor = namespace.number(FACTOR, DEFAULT_FACTOR);
     return first.root().stanzas("namespace").stream()
         .filter(other -> other.labelText().equals(namespace.labelText()))
@@ -123,7 +123,7 @@ final class RackConsistencyRules {
 
   private static SortedSet<String> names(RackStorageLayout rack) {
     return rack.root().stanzas("namespace").stream()
-        .map(ConfigStanza::labelText)
+        .map(ParsedConfigSection::labelText)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

@@ -1,17 +1,17 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.aerospike.validation.ConfigStanza;
-import io.acko.domain.aerospike.validation.ConfigValue;
-import io.acko.domain.failure.ValidationFinding;
-import io.acko.domain.spec.Storage;
-import io.acko.domain.spec.Volume;
-import io.acko.domain.spec.VolumeSource;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import io.acko.domain.aerospike.validation.ConfigValue;
+import io.acko.domain.aerospike.validation.ParsedConfigSection;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.spec.Storage;
+import io.acko.domain.spec.Volume;
+import io.acko.domain.spec.VolumeSource;
 
 /**
  * The storage that a rack's Aerospike configuration uses, together with the volumes of its pods.
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param rack the index of the rack in the list
  * @param root the rack's parsed configuration
  */
-record RackStorageLayout(ValidationInput input, int rack, ConfigStanza root, Storage storage) {
+record RackStorageLayout(ValidationInput input, int rack, ParsedConfigSection root, Storage storage) {
   private static final String ENGINE = "storage-engine";
 
   /** A file, device or directory, with the path of the field that names it. */
@@ -43,7 +43,7 @@ record RackStorageLayout(ValidationInput input, int rack, ConfigStanza root, Sto
   }
 
   /** Returns the storage engines of all namespaces. */
-  List<ConfigStanza> engines() {
+  List<ParsedConfigSection> engines() {
     return root.stanzas("namespace").stream()
         .flatMap(namespace -> namespace.stanzas(ENGINE).stream())
         .toList();
@@ -54,7 +54,7 @@ record RackStorageLayout(ValidationInput input, int rack, ConfigStanza root, Sto
     return engines().stream().flatMap(engine -> dataPaths(engine, parameter).stream()).toList();
   }
 
-  List<DataPath> dataPaths(ConfigStanza engine, String parameter) {
+  List<DataPath> dataPaths(ParsedConfigSection engine, String parameter) {
     List<DataPath> places = new ArrayList<>();
     for (ConfigValue entry : engine.entries(parameter)) {
       entry.tokens().forEach(word -> places.add(new DataPath(path(entry.path()), word)));
@@ -69,7 +69,7 @@ record RackStorageLayout(ValidationInput input, int rack, ConfigStanza root, Sto
 
   /** Returns the value of a parameter in the given nested sections. */
   Optional<ConfigValue> entry(List<String> sections, String name) {
-    Optional<ConfigStanza> at = Optional.of(root);
+    Optional<ParsedConfigSection> at = Optional.of(root);
     for (String section : sections) {
       at = at.flatMap(stanza -> stanza.stanza(section));
     }
@@ -83,7 +83,7 @@ record RackStorageLayout(ValidationInput input, int rack, ConfigStanza root, Sto
   }
 
   /** Returns the subsections of {@code network} with this name, such as {@code service}. */
-  Stream<ConfigStanza> network(String name) {
+  Stream<ParsedConfigSection> network(String name) {
     return root.stanzas("network").stream().flatMap(network -> network.stanzas(name).stream());
   }
 
@@ -100,7 +100,7 @@ record RackStorageLayout(ValidationInput input, int rack, ConfigStanza root, Sto
   }
 
   /** Returns the total size of an engine's files in bytes. */
-  BigInteger fileBytes(ConfigStanza engine) {
+  BigInteger fileBytes(ParsedConfigSection engine) {
     return engine
         .number("filesize", 0)
         .multiply(BigInteger.valueOf(dataPaths(engine, "file").size()));

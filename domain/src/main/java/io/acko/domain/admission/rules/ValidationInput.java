@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  *     validated
  */
 public record ValidationInput(
-    ResourceKind kind,
+    ValidatedResourceKind kind,
     JsonObject object,
     JsonObject effective,
     ClusterSpec cluster,
@@ -101,7 +101,7 @@ public record ValidationInput(
    * Returns the effective spec of a cluster followed by its overrides, or the spec of a template.
    */
   public Stream<SpecField> specAndOverrides() {
-    return kind == ResourceKind.CLUSTER
+    return kind == ValidatedResourceKind.CLUSTER
         ? Stream.concat(Stream.of(spec()), templateContents())
         : templateContents();
   }

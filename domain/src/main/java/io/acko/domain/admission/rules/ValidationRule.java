@@ -1,15 +1,15 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.failure.RuleMessage;
-import io.acko.domain.failure.Severity;
-import io.acko.domain.failure.ValidationFinding;
-import io.acko.domain.json.FieldPath;
-import io.acko.domain.json.JsonNull;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import io.acko.domain.failure.RuleDescriptor;
+import io.acko.domain.failure.Severity;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.FieldPath;
+import io.acko.domain.json.JsonNull;
 
 /**
  * A validation rule.
@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  * @param check accepts any document; reports nothing for a malformed one that another rule rejects
  */
 public record ValidationRule(
-    RuleMessage text,
-    Set<ResourceKind> kinds,
+    RuleDescriptor text,
+    Set<ValidatedResourceKind> kinds,
     Function<ValidationInput, Stream<ValidationFinding>> check) {
 
   public ValidationRule {
@@ -33,7 +33,7 @@ public record ValidationRule(
       String message,
       String fix,
       Function<ValidationInput, Stream<RuleMatch>> check) {
-    return ofClusters(RuleMessage.error(id, path, message, fix), check);
+    return ofClusters(RuleDescriptor.error(id, path, message, fix), check);
   }
 
   /** Creates a rule for clusters with severity {@link Severity#ERROR_UNLESS_RUNNING}. */
@@ -44,7 +44,7 @@ public record ValidationRule(
       String fix,
       Function<ValidationInput, Stream<RuleMatch>> check) {
     return ofClusters(
-        new RuleMessage(id, Severity.ERROR_UNLESS_RUNNING, path, message, fix), check);
+        new RuleDescriptor(id, Severity.ERROR_UNLESS_RUNNING, path, message, fix), check);
   }
 
   /** Creates a rule for clusters with severity {@link Severity#WARNING}. */
@@ -54,7 +54,7 @@ public record ValidationRule(
       String message,
       String fix,
       Function<ValidationInput, Stream<RuleMatch>> check) {
-    return ofClusters(RuleMessage.warning(id, path, message, fix), check);
+    return ofClusters(RuleDescriptor.warning(id, path, message, fix), check);
   }
 
   /** Creates a rule for clusters that rejects the field at its path. */
@@ -78,10 +78,10 @@ public record ValidationRule(
 
   /** Creates a rule for clusters that selects its findings, by id, from another validator's. */
   public static ValidationRule selecting(
-      RuleMessage text, Function<ValidationInput, List<ValidationFinding>> validator) {
+      RuleDescriptor text, Function<ValidationInput, List<ValidationFinding>> validator) {
     return new ValidationRule(
         text,
-        Set.of(ResourceKind.CLUSTER),
+        Set.of(ValidatedResourceKind.CLUSTER),
         input ->
             validator.apply(input).stream()
                 .filter(finding -> finding.rule().equals(text.id()))
@@ -94,10 +94,10 @@ public record ValidationRule(
   }
 
   private static ValidationRule ofClusters(
-      RuleMessage text, Function<ValidationInput, Stream<RuleMatch>> check) {
+      RuleDescriptor text, Function<ValidationInput, Stream<RuleMatch>> check) {
     return new ValidationRule(
         text,
-        Set.of(ResourceKind.CLUSTER),
+        Set.of(ValidatedResourceKind.CLUSTER),
         input ->
             check
                 .apply(input)
@@ -109,12 +109,12 @@ public record ValidationRule(
 
   /** Returns this rule for both clusters and templates. */
   public ValidationRule forClustersAndTemplates() {
-    return new ValidationRule(text, EnumSet.allOf(ResourceKind.class), check);
+    return new ValidationRule(text, EnumSet.allOf(ValidatedResourceKind.class), check);
   }
 
   /** Returns this rule for templates only. */
   public ValidationRule forTemplates() {
-    return new ValidationRule(text, Set.of(ResourceKind.TEMPLATE), check);
+    return new ValidationRule(text, Set.of(ValidatedResourceKind.TEMPLATE), check);
   }
 
   public String id() {

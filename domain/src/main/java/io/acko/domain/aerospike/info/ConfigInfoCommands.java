@@ -8,7 +8,7 @@ public final class ConfigInfoCommands {
   private ConfigInfoCommands() {}
 
   /** Returns the {@code get-config} command for a context. */
-  public static InfoCommand<InfoFields> getConfig(ConfigContext context) {
+  public static InfoCommand<InfoFields> getConfig(GetConfigContext context) {
     return new InfoCommand<>(
         "get-config:context=" + context.text(), text -> InfoFields.read(text, ';'));
   }

@@ -9,7 +9,7 @@ public sealed interface ParameterLookup {
   record Found(ConfigParameter parameter) implements ParameterLookup {}
 
   /** A subsection. */
-  record Block(ConfigSection section) implements ParameterLookup {}
+  record Block(ConfigSectionDefinition section) implements ParameterLookup {}
 
   /** A parameter that was removed in an earlier server version. */
   record Removed(RemovedParameter obsolete) implements ParameterLookup {}

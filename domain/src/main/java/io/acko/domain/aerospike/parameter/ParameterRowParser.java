@@ -34,22 +34,22 @@ record ParameterRowParser(String context, String name, List<String> cells) {
     return new RemovedParameter(context, name, cells.get(1));
   }
 
-  ConfigSection section() {
+  ConfigSectionDefinition section() {
     String[] words = cells.getFirst().split(" ", 3);
-    ConfigSection.Kind kind =
+    ConfigSectionDefinition.Kind kind =
         switch (words[1]) {
-          case "plain" -> new ConfigSection.Plain();
-          case "ignored" -> new ConfigSection.Ignored();
-          case "typed" -> new ConfigSection.Typed(List.of(words[2].split(",")));
+          case "plain" -> new ConfigSectionDefinition.Plain();
+          case "ignored" -> new ConfigSectionDefinition.Ignored();
+          case "typed" -> new ConfigSectionDefinition.Typed(List.of(words[2].split(",")));
           case "named" -> named(NumberRange.parse(words[2]));
           default -> throw new IllegalStateException(invalid("kind of section", words[1]));
         };
-    return new ConfigSection(
+    return new ConfigSectionDefinition(
         context, name, kind, edition(cells.get(1)), trait(2, "plural"), since(2));
   }
 
-  private static ConfigSection.Named named(NumberRange bounds) {
-    return new ConfigSection.Named(bounds.min().intValueExact(), bounds.max().intValueExact());
+  private static ConfigSectionDefinition.Named named(NumberRange bounds) {
+    return new ConfigSectionDefinition.Named(bounds.min().intValueExact(), bounds.max().intValueExact());
   }
 
   ConfigParameter parameter() {
@@ -93,7 +93,7 @@ record ParameterRowParser(String context, String name, List<String> cells) {
     if (bounds.isEmpty()) {
       return new StringValueType("word", 1, 1000);
     }
-    ConfigSection.Named lengths = named(NumberRange.parse(bounds));
+    ConfigSectionDefinition.Named lengths = named(NumberRange.parse(bounds));
     return new StringValueType("word", lengths.minLength(), lengths.maxLength());
   }
 

@@ -22,13 +22,13 @@ public final class ParameterTable {
 
   private final ServerVersion version;
   private final SortedMap<String, ConfigParameter> parameters;
-  private final SortedMap<String, ConfigSection> sections;
+  private final SortedMap<String, ConfigSectionDefinition> sections;
   private final SortedMap<String, RemovedParameter> obsolete;
 
   private ParameterTable(
       ServerVersion version,
       SortedMap<String, ConfigParameter> parameters,
-      SortedMap<String, ConfigSection> sections,
+      SortedMap<String, ConfigSectionDefinition> sections,
       SortedMap<String, RemovedParameter> obsolete) {
     this.version = version;
     this.parameters = parameters;
@@ -84,7 +84,7 @@ public final class ParameterTable {
   }
 
   /** Returns all sections, sorted by context and name. */
-  public Collection<ConfigSection> sections() {
+  public Collection<ConfigSectionDefinition> sections() {
     return List.copyOf(sections.values());
   }
 
@@ -99,13 +99,13 @@ public final class ParameterTable {
   }
 
   /** Finds a section by context and by its name or plural name. */
-  public Optional<ConfigSection> section(String context, String name) {
-    ConfigSection named = sections.get(key(context, name));
+  public Optional<ConfigSectionDefinition> section(String context, String name) {
+    ConfigSectionDefinition named = sections.get(key(context, name));
     return named == null ? plural(context, name) : Optional.of(named);
   }
 
-  private Optional<ConfigSection> plural(String context, String name) {
-    for (ConfigSection section : sections.values()) {
+  private Optional<ConfigSectionDefinition> plural(String context, String name) {
+    for (ConfigSectionDefinition section : sections.values()) {
       boolean here = section.context().equals(context);
       if (here && section.plural().filter(name::equals).isPresent()) {
         return Optional.of(section);
@@ -125,7 +125,7 @@ public final class ParameterTable {
     if (parameter.isPresent()) {
       return new ParameterLookup.Found(parameter.get());
     }
-    Optional<ConfigSection> section = section(context, name);
+    Optional<ConfigSectionDefinition> section = section(context, name);
     if (section.isPresent()) {
       return block(section.get());
     }
@@ -137,19 +137,19 @@ public final class ParameterTable {
    * A section such as {@code storage-engine-memory} exists only in the table and is not a valid
    * name.
    */
-  private ParameterLookup block(ConfigSection section) {
+  private ParameterLookup block(ConfigSectionDefinition section) {
     return typed(section)
         .<ParameterLookup>map(
             other -> new ParameterLookup.Unknown(List.of(other.name()), List.of()))
         .orElseGet(() -> new ParameterLookup.Block(section));
   }
 
-  private Optional<ConfigSection> typed(ConfigSection section) {
+  private Optional<ConfigSectionDefinition> typed(ConfigSectionDefinition section) {
     return sections.values().stream()
         .filter(other -> other.context().equals(section.context()))
         .filter(
             other ->
-                other.kind() instanceof ConfigSection.Typed(List<String> types)
+                other.kind() instanceof ConfigSectionDefinition.Typed(List<String> types)
                     && types.stream()
                         .map(other::innerContext)
                         .anyMatch(section.innerContext()::equals))
@@ -169,7 +169,7 @@ public final class ParameterTable {
         elsewhere.add(one.context());
       }
     }
-    for (ConfigSection one : sections.values()) {
+    for (ConfigSectionDefinition one : sections.values()) {
       if (one.isEnterpriseOnly() || !supports(one.since()) || typed(one).isPresent()) {
         continue;
       }

@@ -22,12 +22,12 @@ final class CommunityDataLimit {
 
   void validate() {
     BigInteger shares = BigInteger.ZERO;
-    for (ConfigStanza namespace : context.namespaces()) {
+    for (ParsedConfigSection namespace : context.namespaces()) {
       int factor = namespace.number("replication-factor", defaultFactor()).intValue();
       if (factor < 1 || factor > 8) {
         return;
       }
-      for (ConfigStanza engine : namespace.stanzas(StorageEngine.SECTION)) {
+      for (ParsedConfigSection engine : namespace.stanzas(StorageEngine.SECTION)) {
         shares = shares.add(size(engine).multiply(BigInteger.valueOf(SHARES / factor)));
       }
     }
@@ -48,7 +48,7 @@ final class CommunityDataLimit {
   }
 
   /** Returns the configured size. The size of a raw device is unknown here. */
-  private static BigInteger size(ConfigStanza engine) {
+  private static BigInteger size(ParsedConfigSection engine) {
     BigInteger files = BigInteger.valueOf(engine.entries("file").size());
     return engine.number("data-size", 0).add(engine.number("filesize", 0).multiply(files));
   }

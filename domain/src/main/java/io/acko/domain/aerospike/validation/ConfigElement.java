@@ -3,7 +3,7 @@ package io.acko.domain.aerospike.validation;
 import io.acko.domain.aerospike.conffile.ConfItem;
 
 /** A parameter value or a section of a parsed Aerospike configuration. */
-public sealed interface ConfigElement permits ConfigValue, ConfigStanza {
+public sealed interface ConfigElement permits ConfigValue, ParsedConfigSection {
 
   /** Returns the path relative to {@code aerospikeConfig}. */
   String path();

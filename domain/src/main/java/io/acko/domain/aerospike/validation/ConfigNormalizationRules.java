@@ -1,75 +1,75 @@
 package io.acko.domain.aerospike.validation;
 
-import static io.acko.domain.failure.RuleMessage.warning;
+import static io.acko.domain.failure.RuleDescriptor.warning;
 
-import io.acko.domain.failure.RuleMessage;
 import java.util.List;
+import io.acko.domain.failure.RuleDescriptor;
 
 /**
  * Warnings about settings that are defaulted, translated or omitted when {@code aerospike.conf} is
  * rendered.
  */
 final class ConfigNormalizationRules {
-  static final RuleMessage SECURITY =
+  static final RuleDescriptor SECURITY =
       warning(
           "config-security-left-out",
           "security",
           "is ignored, because Community Edition has no security features",
           "remove it");
 
-  static final RuleMessage INFO =
+  static final RuleDescriptor INFO =
       warning("config-info-left-out", "network.info", "is obsolete and ignored", "remove it");
 
-  static final RuleMessage SEEDS =
+  static final RuleDescriptor SEEDS =
       warning(
           "config-seeds-left-out",
           "network.heartbeat.*",
           "is ignored, because the operator uses the cluster's pods as mesh seeds",
           "remove it");
 
-  static final RuleMessage DEVICES =
+  static final RuleDescriptor DEVICES =
       warning(
           "config-devices-translated",
           "namespaces[*].storage-engine.devices",
           "'devices' is not an Aerospike parameter and is treated as 'device'",
           "rename it to device");
 
-  static final RuleMessage IN_MEMORY =
+  static final RuleDescriptor IN_MEMORY =
       warning(
           "config-data-in-memory-translated",
           "namespaces[*].storage-engine.data-in-memory",
           "is obsolete and treated as type: memory, backed by the same file or device",
           "remove it and set type: memory");
 
-  static final RuleMessage NOT_IN_MEMORY =
+  static final RuleDescriptor NOT_IN_MEMORY =
       warning(
           "config-data-in-memory-left-out",
           "namespaces[*].storage-engine.data-in-memory",
           "is obsolete and ignored",
           "remove it");
 
-  static final RuleMessage DATA_SIZE_MOVED =
+  static final RuleDescriptor DATA_SIZE_MOVED =
       warning(
           "config-data-size-moved",
           "namespaces[*].data-size",
           "is not a namespace parameter and is treated as storage-engine.data-size",
           "move it to storage-engine");
 
-  static final RuleMessage DATA_SIZE_LEFT_OUT =
+  static final RuleDescriptor DATA_SIZE_LEFT_OUT =
       warning(
           "config-data-size-left-out",
           "namespaces[*].data-size",
           "is not a namespace parameter and is ignored",
           "remove it");
 
-  static final RuleMessage DATA_SIZE_SMALLEST =
+  static final RuleDescriptor DATA_SIZE_SMALLEST =
       warning(
           "config-data-size-smallest",
           "namespaces[*].storage-engine.data-size",
           "is not set, so the minimum of {} bytes is used",
           "set the amount of memory that the namespace may use");
 
-  static final List<RuleMessage> ALL =
+  static final List<RuleDescriptor> ALL =
       List.of(
           SECURITY,
           INFO,

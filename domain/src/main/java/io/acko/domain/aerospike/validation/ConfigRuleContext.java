@@ -9,18 +9,18 @@ import java.util.List;
 /** The input of the cross-field configuration rules, and the list to which they add findings. */
 record ConfigRuleContext(
     JsonObject document,
-    ConfigStanza root,
+    ParsedConfigSection root,
     int size,
     ParameterTable table,
     List<ValidationFinding> findings) {
 
-  List<ConfigStanza> namespaces() {
+  List<ParsedConfigSection> namespaces() {
     return root.stanzas("namespace");
   }
 
   /** Returns every section {@code inner} of the top-level section {@code outer}. */
-  List<ConfigStanza> sections(String outer, String inner) {
-    List<ConfigStanza> found = new ArrayList<>();
+  List<ParsedConfigSection> sections(String outer, String inner) {
+    List<ParsedConfigSection> found = new ArrayList<>();
     root.stanzas(outer).forEach(stanza -> found.addAll(stanza.stanzas(inner)));
     return found;
   }

@@ -1,17 +1,17 @@
 package io.acko.domain.aerospike.validation;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import io.acko.domain.aerospike.conffile.ConfTokens;
-import io.acko.domain.aerospike.parameter.ConfigSection;
+import io.acko.domain.aerospike.parameter.ConfigSectionDefinition;
 import io.acko.domain.aerospike.parameter.ParameterLookup;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonNull;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /**
  * Parses {@code aerospikeConfig} into the sections and parameters of the parameter table.
@@ -34,8 +34,8 @@ final class ConfigStanzaReader {
     this.unknown = new UnknownParameterHints(table, findings);
   }
 
-  ConfigStanza read(JsonObject document) {
-    return new ConfigStanza("", "", List.of(), "", inside(ConfigLocation.TOP, document));
+  ParsedConfigSection read(JsonObject document) {
+    return new ParsedConfigSection("", "", List.of(), "", inside(ConfigLocation.TOP, document));
   }
 
   private List<ConfigElement> inside(ConfigLocation location, JsonObject map) {
@@ -71,7 +71,7 @@ final class ConfigStanzaReader {
                 path, key, location.description(), "use " + parameter.name()));
         yield List.of();
       }
-      case ParameterLookup.Block(ConfigSection section) ->
+      case ParameterLookup.Block(ConfigSectionDefinition section) ->
           sections.read(location, path, section, label, value);
       case ParameterLookup.Removed(var obsolete) -> {
         findings.add(ConfigSyntaxRules.OBSOLETE_NAME.finding(path, key, obsolete.hint()));
@@ -100,9 +100,9 @@ final class ConfigStanzaReader {
       return Optional.empty();
     }
     return switch (block.section().kind()) {
-      case ConfigSection.Named _ -> Optional.empty();
-      case ConfigSection.Plain _, ConfigSection.Ignored _ -> Optional.of(name);
-      case ConfigSection.Typed _ -> first(map, name).filter(one -> !one.equals(key));
+      case ConfigSectionDefinition.Named _ -> Optional.empty();
+      case ConfigSectionDefinition.Plain _, ConfigSectionDefinition.Ignored _ -> Optional.of(name);
+      case ConfigSectionDefinition.Typed _ -> first(map, name).filter(one -> !one.equals(key));
     };
   }
 
@@ -116,14 +116,14 @@ final class ConfigStanzaReader {
   }
 
   /** Reads the contents of a section whose name and label are known. */
-  ConfigStanza block(
+  ParsedConfigSection block(
       ConfigLocation location,
       String path,
       String context,
       String name,
       List<String> label,
       JsonObject map) {
-    return new ConfigStanza(
+    return new ParsedConfigSection(
         context, name, label, path, inside(location.inside(context, path), map));
   }
 }

@@ -1,14 +1,14 @@
 package io.acko.domain.aerospike.validation;
 
-import static io.acko.domain.failure.RuleMessage.error;
-import static io.acko.domain.failure.RuleMessage.warning;
+import static io.acko.domain.failure.RuleDescriptor.error;
+import static io.acko.domain.failure.RuleDescriptor.warning;
 
-import io.acko.domain.failure.RuleMessage;
 import java.util.List;
+import io.acko.domain.failure.RuleDescriptor;
 
 /** Messages about a single name or value that the Aerospike server would reject. */
 final class ConfigSyntaxRules {
-  static final RuleMessage ENTERPRISE_PARAMETER =
+  static final RuleDescriptor ENTERPRISE_PARAMETER =
       error(
           "config-enterprise-parameter",
           "**",
@@ -16,118 +16,118 @@ final class ConfigSyntaxRules {
               + "any value of it",
           "remove it");
 
-  static final RuleMessage ENTERPRISE_SECTION =
+  static final RuleDescriptor ENTERPRISE_SECTION =
       error(
           "config-enterprise-section",
           "**",
           "'{}' is Enterprise-only, and a Community Edition server fails to start with it",
           "remove it");
 
-  static final RuleMessage REQUIRES_NEWER_SERVER =
+  static final RuleDescriptor REQUIRES_NEWER_SERVER =
       error(
           "config-not-yet-known",
           "**",
           "'{}' is not supported by Aerospike {}",
           "remove it, or use version {} or later");
 
-  static final RuleMessage DEPRECATED =
+  static final RuleDescriptor DEPRECATED =
       warning("config-deprecated", "**", "'{}' is deprecated but still works", "plan to remove it");
 
-  static final RuleMessage REPEATED_VALUE =
+  static final RuleDescriptor REPEATED_VALUE =
       error(
           "config-repeated-value",
           "**",
           "has {} values, but the server uses only the last value of '{}'",
           "use a single value");
 
-  static final RuleMessage TOO_MANY_VALUES =
+  static final RuleDescriptor TOO_MANY_VALUES =
       error(
           "config-too-many-values",
           "**",
           "has {} values, more than the limit of {}",
           "use at most {}");
 
-  static final RuleMessage NOT_A_SCALAR =
+  static final RuleDescriptor NOT_A_SCALAR =
       error(
           "config-no-single-value",
           "**",
           "'{}' must be a single value, not a map or nested list",
           "{}");
 
-  static final RuleMessage BARE_OFF =
+  static final RuleDescriptor BARE_OFF =
       error(
           "config-bare-off",
           "**",
           "{} has unknown value 'false', because YAML reads an unquoted off as false",
           "use \"off\" in quotes");
 
-  static final RuleMessage VALUE_BREAKS_LINE =
+  static final RuleDescriptor VALUE_BREAKS_LINE =
       error(
           "config-value-breaks-line",
           "**",
           "value '{}' contains a character that aerospike.conf does not allow",
           "remove line breaks, control characters, '#', '{' and '}'");
 
-  static final RuleMessage NAME_BREAKS_LINE =
+  static final RuleDescriptor NAME_BREAKS_LINE =
       error(
           "config-name-breaks-line",
           "**",
           "name '{}' contains a character that aerospike.conf does not allow",
           "remove line breaks, control characters, '#', '{' and '}'");
 
-  static final RuleMessage INVALID_VALUE = error("config-value-refused", "**", "{} {}", "{}");
+  static final RuleDescriptor INVALID_VALUE = error("config-value-refused", "**", "{} {}", "{}");
 
-  static final RuleMessage LINE_TOO_LONG =
+  static final RuleDescriptor LINE_TOO_LONG =
       error(
           "config-line-too-long",
           "**",
           "produces a line of {} characters in aerospike.conf, but the limit is {}",
           "use a shorter value");
 
-  static final RuleMessage OBSOLETE_NAME =
+  static final RuleDescriptor OBSOLETE_NAME =
       error(
           "config-obsolete-name",
           "**",
           "'{}' is obsolete, and the server fails to start with it",
           "remove it (Aerospike's advice: {})");
 
-  static final RuleMessage UNKNOWN_NAME =
+  static final RuleDescriptor UNKNOWN_NAME =
       error("config-unknown-name", "**", "unknown config parameter name '{}' in {}", "{}");
 
-  static final RuleMessage SECTION_TYPE = error("config-section-type", "**.type", "{}", "use {}");
+  static final RuleDescriptor SECTION_TYPE = error("config-section-type", "**.type", "{}", "use {}");
 
-  static final RuleMessage NOT_A_LIST =
+  static final RuleDescriptor NOT_A_LIST =
       error(
           "config-no-list",
           "**",
           "must be a list of {}",
           "use one list item with a name for each {}");
 
-  static final RuleMessage SECTION_NAME =
+  static final RuleDescriptor SECTION_NAME =
       error(
           "config-section-name",
           "**.name",
           "{}",
           "use {} to {} characters without spaces, '#', '{' or '}'");
 
-  static final RuleMessage NOT_A_MAP =
+  static final RuleDescriptor NOT_A_MAP =
       error("config-no-map", "**", "'{}' must be a map", "nest its parameters under it");
 
-  static final RuleMessage LOGGING_NOT_A_LIST =
+  static final RuleDescriptor LOGGING_NOT_A_LIST =
       error(
           "config-logging-no-list",
           "logging",
           "must be a list of log sinks",
           "use one list item with a name (console, syslog or a file path) for each sink");
 
-  static final RuleMessage SINK_NAME =
+  static final RuleDescriptor SINK_NAME =
       error(
           "config-logging-sink-name",
           "logging[*].name",
           "{}",
           "use console, syslog or a file path of at most 1000 characters");
 
-  static final List<RuleMessage> ALL =
+  static final List<RuleDescriptor> ALL =
       List.of(
           ENTERPRISE_PARAMETER,
           ENTERPRISE_SECTION,

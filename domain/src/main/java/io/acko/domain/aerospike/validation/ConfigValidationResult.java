@@ -1,30 +1,30 @@
 package io.acko.domain.aerospike.validation;
 
-import io.acko.domain.aerospike.conffile.ConfFile;
-import io.acko.domain.aerospike.parameter.ParameterTable;
-import io.acko.domain.failure.RuleMessage;
-import io.acko.domain.failure.ValidationFinding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.failure.RuleDescriptor;
+import io.acko.domain.failure.ValidationFinding;
 
 /**
  * A parsed and validated Aerospike configuration.
  *
  * @param stanza the root section, without the elements that cannot be rendered
  */
-public record ConfigValidationResult(ConfigStanza stanza, List<ValidationFinding> findings) {
+public record ConfigValidationResult(ParsedConfigSection stanza, List<ValidationFinding> findings) {
   public ConfigValidationResult {
     findings = List.copyOf(findings);
   }
 
   /** The messages of all configuration rules. */
-  public static final List<RuleMessage> RULES =
+  public static final List<RuleDescriptor> RULES =
       Stream.of(ConfigSyntaxRules.ALL, CrossFieldRules.ALL, ConfigNormalizationRules.ALL)
           .flatMap(List::stream)
           .toList();
 
-  private static final List<RuleMessage> MISSING_SETTING =
+  private static final List<RuleDescriptor> MISSING_SETTING =
       List.of(
           CrossFieldRules.NO_NAMESPACE,
           CrossFieldRules.NO_STORAGE_ENGINE,
@@ -43,7 +43,7 @@ public record ConfigValidationResult(ConfigStanza stanza, List<ValidationFinding
    */
   public static ConfigValidationResult of(EffectiveConfig config, int size, ParameterTable table) {
     List<ValidationFinding> draft = new ArrayList<>();
-    ConfigStanza root = new ConfigStanzaReader(table, draft).read(config.document());
+    ParsedConfigSection root = new ConfigStanzaReader(table, draft).read(config.document());
     List<ValidationFinding> syntaxErrors = ValidationFinding.errors(draft);
     ConfigRuleContext context = new ConfigRuleContext(config.document(), root, size, table, draft);
     new ServiceNetworkRules(context).validate();

@@ -1,17 +1,17 @@
 package io.acko.domain.aerospike.validation;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import io.acko.domain.aerospike.parameter.ConfigParameter;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.ValueType;
-import io.acko.domain.failure.RuleMessage;
+import io.acko.domain.failure.RuleDescriptor;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonBoolean;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * Translates the legacy namespace settings that ACKO's samples and templates use.
@@ -77,7 +77,7 @@ final class LegacyNamespaceNormalizer {
     if (value.isEmpty() || !(value.get() instanceof JsonBoolean(boolean inMemory))) {
       return engine;
     }
-    RuleMessage rule =
+    RuleDescriptor rule =
         inMemory ? ConfigNormalizationRules.IN_MEMORY : ConfigNormalizationRules.NOT_IN_MEMORY;
     findings.add(rule.finding(here + "." + IN_MEMORY));
     JsonObject rest = engine.without(IN_MEMORY);
@@ -95,7 +95,7 @@ final class LegacyNamespaceNormalizer {
             && engine.get(DATA_SIZE).isEmpty();
     String moved = path + "." + StorageEngine.SECTION + "." + DATA_SIZE;
     if (misplaced.isPresent()) {
-      RuleMessage rule =
+      RuleDescriptor rule =
           needs
               ? ConfigNormalizationRules.DATA_SIZE_MOVED
               : ConfigNormalizationRules.DATA_SIZE_LEFT_OUT;

@@ -1,14 +1,14 @@
 package io.acko.domain.aerospike.validation;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.acko.domain.aerospike.conffile.ConfTokens;
-import io.acko.domain.aerospike.parameter.ConfigSection;
+import io.acko.domain.aerospike.parameter.ConfigSectionDefinition;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Parses {@code logging}: a list of sinks, each named console, syslog or by a file path. */
 final class LogSinkReader {
@@ -24,8 +24,8 @@ final class LogSinkReader {
     this.findings = findings;
   }
 
-  List<ConfigStanza> read(
-      ConfigLocation location, String path, ConfigSection logging, JsonValue value) {
+  List<ParsedConfigSection> read(
+      ConfigLocation location, String path, ConfigSectionDefinition logging, JsonValue value) {
     if (!(value instanceof JsonArray(List<JsonValue> items))) {
       findings.add(ConfigSyntaxRules.LOGGING_NOT_A_LIST.finding(path));
       return List.of();
@@ -36,10 +36,10 @@ final class LogSinkReader {
       sinks.addAll(sink(inside, path + "[" + i + "]", items.get(i).asMap()));
     }
     return List.of(
-        new ConfigStanza(logging.innerContext(), logging.name(), List.of(), path, sinks));
+        new ParsedConfigSection(logging.innerContext(), logging.name(), List.of(), path, sinks));
   }
 
-  private List<ConfigStanza> sink(ConfigLocation location, String path, JsonObject sink) {
+  private List<ParsedConfigSection> sink(ConfigLocation location, String path, JsonObject sink) {
     String name = sink.text("name").orElse("");
     if (!ConfTokens.isToken(name) || ConfTokens.bytes(name) > MAX_PATH_LENGTH) {
       findings.add(

@@ -1,11 +1,11 @@
 package io.acko.domain.aerospike.validation;
 
-import io.acko.domain.failure.RuleMessage;
 import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import io.acko.domain.failure.RuleDescriptor;
 
 /** Cross-field checks of the namespace sections (8.1.2). */
 final class NamespaceConfigRules {
@@ -21,7 +21,7 @@ final class NamespaceConfigRules {
     count();
     names();
     Set<String> used = new HashSet<>();
-    for (ConfigStanza namespace : context.namespaces()) {
+    for (ParsedConfigSection namespace : context.namespaces()) {
       replicas(namespace);
       ttl(namespace);
       if (namespace.stanza(StorageEngine.SECTION).isEmpty()) {
@@ -48,7 +48,7 @@ final class NamespaceConfigRules {
 
   private void names() {
     Set<String> seen = new HashSet<>();
-    for (ConfigStanza namespace : context.namespaces()) {
+    for (ParsedConfigSection namespace : context.namespaces()) {
       if (!seen.add(namespace.labelText())) {
         report(
             CrossFieldRules.NAMESPACE_REPEATED, namespace.path() + ".name", namespace.labelText());
@@ -56,7 +56,7 @@ final class NamespaceConfigRules {
     }
   }
 
-  private void replicas(ConfigStanza namespace) {
+  private void replicas(ParsedConfigSection namespace) {
     Optional<BigInteger> factor = namespace.number("replication-factor");
     if (context.size() > 0 && factor.isPresent() && exceedsSize(factor.get())) {
       report(
@@ -72,7 +72,7 @@ final class NamespaceConfigRules {
     return number.compareTo(BigInteger.valueOf(context.size())) > 0;
   }
 
-  private void ttl(ConfigStanza namespace) {
+  private void ttl(ParsedConfigSection namespace) {
     boolean expires =
         namespace.number("nsup-period", 0).signum() > 0
             || namespace.isTrue("allow-ttl-without-nsup");
@@ -83,13 +83,13 @@ final class NamespaceConfigRules {
     namespace.stanzas("set").forEach(this::ttlWithoutExpiry);
   }
 
-  private void ttlWithoutExpiry(ConfigStanza stanza) {
+  private void ttlWithoutExpiry(ParsedConfigSection stanza) {
     if (stanza.number("default-ttl", 0).signum() > 0) {
       report(CrossFieldRules.TTL_WITHOUT_NSUP, stanza.path() + ".default-ttl");
     }
   }
 
-  private void backing(ConfigStanza namespace, ConfigStanza engine, Set<String> used) {
+  private void backing(ParsedConfigSection namespace, ParsedConfigSection engine, Set<String> used) {
     boolean files = engine.has("file");
     boolean backed = files || engine.has(StorageEngine.DEVICE);
     boolean memory = engine.labelText().equals(StorageEngine.MEMORY);
@@ -111,7 +111,7 @@ final class NamespaceConfigRules {
     usedOnce(engine, used);
   }
 
-  private void fileSize(String name, ConfigStanza engine, boolean files) {
+  private void fileSize(String name, ParsedConfigSection engine, boolean files) {
     if (files && !engine.has("filesize")) {
       report(CrossFieldRules.NO_FILESIZE, engine.path() + ".filesize", name);
     }
@@ -120,7 +120,7 @@ final class NamespaceConfigRules {
     }
   }
 
-  private void usedOnce(ConfigStanza engine, Set<String> used) {
+  private void usedOnce(ParsedConfigSection engine, Set<String> used) {
     for (String kind : List.of("file", StorageEngine.DEVICE)) {
       for (ConfigValue entry : engine.entries(kind)) {
         for (String word : entry.tokens()) {
@@ -132,7 +132,7 @@ final class NamespaceConfigRules {
     }
   }
 
-  private void report(RuleMessage rule, String path, Object... words) {
+  private void report(RuleDescriptor rule, String path, Object... words) {
     context.findings().add(rule.finding(path, words));
   }
 }

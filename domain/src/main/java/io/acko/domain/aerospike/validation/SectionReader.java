@@ -1,14 +1,14 @@
 package io.acko.domain.aerospike.validation;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.acko.domain.aerospike.conffile.ConfTokens;
-import io.acko.domain.aerospike.parameter.ConfigSection;
+import io.acko.domain.aerospike.parameter.ConfigSectionDefinition;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Parses configuration sections. A plain section is a map, and a typed section is a map with {@code
@@ -27,10 +27,10 @@ final class SectionReader {
     this.findings = findings;
   }
 
-  List<ConfigStanza> read(
+  List<ParsedConfigSection> read(
       ConfigLocation location,
       String path,
-      ConfigSection section,
+      ConfigSectionDefinition section,
       List<String> label,
       JsonValue value) {
     if (section.isEnterpriseOnly()) {
@@ -47,13 +47,13 @@ final class SectionReader {
       return new LogSinkReader(reader, table, findings).read(location, path, section, value);
     }
     return switch (section.kind()) {
-      case ConfigSection.Ignored _ -> List.of();
-      case ConfigSection.Plain _ -> plain(location, path, section, value);
-      case ConfigSection.Typed(List<String> types) when !label.isEmpty() ->
+      case ConfigSectionDefinition.Ignored _ -> List.of();
+      case ConfigSectionDefinition.Plain _ -> plain(location, path, section, value);
+      case ConfigSectionDefinition.Typed(List<String> types) when !label.isEmpty() ->
           value instanceof JsonObject map
               ? typed(location, path, section, types, String.join(" ", label), map)
               : notAMap(path, section.name());
-      case ConfigSection.Typed(List<String> types) ->
+      case ConfigSectionDefinition.Typed(List<String> types) ->
           StorageEngine.isReadable(value)
               ? typed(
                   location,
@@ -63,26 +63,26 @@ final class SectionReader {
                   StorageEngine.type(value),
                   value.asMap().without("type"))
               : notAMap(path, section.name());
-      case ConfigSection.Named named when !label.isEmpty() ->
+      case ConfigSectionDefinition.Named named when !label.isEmpty() ->
           value instanceof JsonObject map
               ? named(location, path, section, named, String.join(" ", label), map)
               : notAMap(path, section.name());
-      case ConfigSection.Named named -> list(location, path, section, named, value);
+      case ConfigSectionDefinition.Named named -> list(location, path, section, named, value);
     };
   }
 
-  private List<ConfigStanza> plain(
-      ConfigLocation location, String path, ConfigSection section, JsonValue value) {
+  private List<ParsedConfigSection> plain(
+      ConfigLocation location, String path, ConfigSectionDefinition section, JsonValue value) {
     return value instanceof JsonObject map
         ? List.of(
             reader.block(location, path, section.innerContext(), section.name(), List.of(), map))
         : notAMap(path, section.name());
   }
 
-  private List<ConfigStanza> typed(
+  private List<ParsedConfigSection> typed(
       ConfigLocation location,
       String path,
-      ConfigSection section,
+      ConfigSectionDefinition section,
       List<String> types,
       String type,
       JsonObject map) {
@@ -105,16 +105,16 @@ final class SectionReader {
             location, path, section.innerContext(type), section.name(), List.of(type), map));
   }
 
-  private boolean isEnterprise(ConfigSection section, String type) {
+  private boolean isEnterprise(ConfigSectionDefinition section, String type) {
     return table.section(section.context(), section.name() + "-" + type).stream()
-        .anyMatch(ConfigSection::isEnterpriseOnly);
+        .anyMatch(ConfigSectionDefinition::isEnterpriseOnly);
   }
 
-  private List<ConfigStanza> list(
+  private List<ParsedConfigSection> list(
       ConfigLocation location,
       String path,
-      ConfigSection section,
-      ConfigSection.Named named,
+      ConfigSectionDefinition section,
+      ConfigSectionDefinition.Named named,
       JsonValue value) {
     if (!(value instanceof JsonArray(List<JsonValue> items))) {
       findings.add(
@@ -122,7 +122,7 @@ final class SectionReader {
               path, section.plural().orElse(section.name() + " sections"), section.name()));
       return List.of();
     }
-    List<ConfigStanza> stanzas = new ArrayList<>();
+    List<ParsedConfigSection> stanzas = new ArrayList<>();
     for (int i = 0; i < items.size(); i++) {
       String here = path + "[" + i + "]";
       if (items.get(i) instanceof JsonObject map) {
@@ -135,11 +135,11 @@ final class SectionReader {
     return stanzas;
   }
 
-  private List<ConfigStanza> named(
+  private List<ParsedConfigSection> named(
       ConfigLocation location,
       String path,
-      ConfigSection section,
-      ConfigSection.Named named,
+      ConfigSectionDefinition section,
+      ConfigSectionDefinition.Named named,
       String name,
       JsonObject map) {
     int length = ConfTokens.bytes(name);
@@ -160,7 +160,7 @@ final class SectionReader {
         reader.block(location, path, section.innerContext(), section.name(), List.of(name), map));
   }
 
-  private List<ConfigStanza> notAMap(String path, String name) {
+  private List<ParsedConfigSection> notAMap(String path, String name) {
     findings.add(ConfigSyntaxRules.NOT_A_MAP.finding(path, name));
     return List.of();
   }

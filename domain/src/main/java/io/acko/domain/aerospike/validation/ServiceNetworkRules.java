@@ -1,11 +1,11 @@
 package io.acko.domain.aerospike.validation;
 
-import io.acko.domain.failure.RuleMessage;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import io.acko.domain.failure.RuleDescriptor;
 
 /** Cross-field checks of the service and network sections (8.1.2). */
 final class ServiceNetworkRules {
@@ -27,7 +27,7 @@ final class ServiceNetworkRules {
     ports();
   }
 
-  private void identity(ConfigStanza service) {
+  private void identity(ParsedConfigSection service) {
     Optional<ConfigValue> id = service.entry("node-id");
     if (id.isPresent() && service.has("node-id-interface")) {
       report(CrossFieldRules.TWO_NODE_IDS, id.get().path());
@@ -37,7 +37,7 @@ final class ServiceNetworkRules {
     }
   }
 
-  private void smallestCluster(ConfigStanza service) {
+  private void smallestCluster(ParsedConfigSection service) {
     BigInteger minSize = service.number("min-cluster-size", 0);
     if (context.size() > 0 && minSize.compareTo(BigInteger.valueOf(context.size())) > 0) {
       report(
@@ -56,14 +56,14 @@ final class ServiceNetworkRules {
   }
 
   /** This is the only best-practices check that depends on the configuration alone. */
-  private void bestPractices(ConfigStanza service) {
+  private void bestPractices(ParsedConfigSection service) {
     boolean noAdminPort = context.sections("network", "admin").isEmpty();
     if (noAdminPort && service.isTrue(ENFORCED)) {
       report(CrossFieldRules.ADMIN_ENFORCED, service.path() + "." + ENFORCED);
     }
   }
 
-  private void heartbeat(ConfigStanza heartbeat) {
+  private void heartbeat(ParsedConfigSection heartbeat) {
     BigInteger connect = orDefault(heartbeat, "connect-timeout-ms");
     BigInteger third =
         orDefault(heartbeat, "interval")
@@ -83,7 +83,7 @@ final class ServiceNetworkRules {
         .ifPresent(mode -> report(CrossFieldRules.MULTICAST, mode.path()));
   }
 
-  private void receivers(ConfigStanza fabric) {
+  private void receivers(ParsedConfigSection fabric) {
     BigInteger threads = orDefault(fabric, "channel-rw-recv-threads");
     BigInteger pools = orDefault(fabric, "channel-rw-recv-pools");
     if (pools.signum() > 0 && threads.mod(pools).signum() != 0) {
@@ -99,7 +99,7 @@ final class ServiceNetworkRules {
   private void ports() {
     Map<BigInteger, String> taken = new HashMap<>();
     for (String listener : LISTENERS) {
-      for (ConfigStanza stanza : context.sections("network", listener)) {
+      for (ParsedConfigSection stanza : context.sections("network", listener)) {
         Optional<BigInteger> port = stanza.number("port");
         String other = port.map(one -> taken.putIfAbsent(one, listener)).orElse("");
         if (!other.isEmpty()) {
@@ -109,7 +109,7 @@ final class ServiceNetworkRules {
     }
   }
 
-  private BigInteger orDefault(ConfigStanza stanza, String name) {
+  private BigInteger orDefault(ParsedConfigSection stanza, String name) {
     return stanza
         .number(name)
         .or(
@@ -122,7 +122,7 @@ final class ServiceNetworkRules {
         .orElse(BigInteger.ZERO);
   }
 
-  private void report(RuleMessage rule, String path, Object... words) {
+  private void report(RuleDescriptor rule, String path, Object... words) {
     context.findings().add(rule.finding(path, words));
   }
 }

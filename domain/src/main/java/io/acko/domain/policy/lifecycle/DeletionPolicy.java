@@ -1,12 +1,15 @@
 package io.acko.domain.policy.lifecycle;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import io.acko.domain.manifest.PvcManifest;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.MetadataPatch;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
@@ -17,9 +20,6 @@ import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Manages the storage finalizer and deletes the PVCs with {@code cascadeDelete} when the cluster is
@@ -93,13 +93,13 @@ public final class DeletionPolicy implements ReconcilePolicy {
 
   /** Once the StatefulSet is gone, only the cluster UID label identifies the owner of a PVC. */
   private static Optional<PolicyResult> labelPvcs(ReconcileContext context, List<Pvc> toDelete) {
-    List<Step> steps =
+    List<WriteStep> steps =
         toDelete.stream()
             .filter(pvc -> !pvc.isMarkedBy(context.resource().uid()))
             .filter(pvc -> !pvc.object().terminating())
-            .<Step>map(
+            .<WriteStep>map(
                 pvc ->
-                    new Step.Apply(
+                    new WriteStep.Apply(
                         PvcManifest.of(context.resource(), pvc), Optional.of(pvc.object().uid())))
             .toList();
     return steps.isEmpty() ? Optional.empty() : Optional.of(new PolicyResult.Apply(steps));
@@ -107,13 +107,13 @@ public final class DeletionPolicy implements ReconcilePolicy {
 
   private static Optional<PolicyResult> deleteStatefulSets(ReconcileContext context) {
     List<RackStatefulSet> sets = RackTopology.of(context.observed()).statefulSets();
-    List<Step> steps =
+    List<WriteStep> steps =
         sets.stream()
             .map(RackStatefulSet::object)
             .filter(set -> !set.terminating())
-            .<Step>map(
+            .<WriteStep>map(
                 set ->
-                    new Step.Delete(set.ref(), precondition(set), "the cluster is being deleted"))
+                    new WriteStep.Delete(set.ref(), precondition(set), "the cluster is being deleted"))
             .toList();
     return steps.isEmpty()
         ? sets.isEmpty()
@@ -126,13 +126,13 @@ public final class DeletionPolicy implements ReconcilePolicy {
   }
 
   private static PolicyResult deletePvcs(List<Pvc> toDelete) {
-    List<Step> steps =
+    List<WriteStep> steps =
         toDelete.stream()
             .map(Pvc::object)
             .filter(pvc -> !pvc.terminating())
-            .<Step>map(
+            .<WriteStep>map(
                 pvc ->
-                    new Step.Delete(
+                    new WriteStep.Delete(
                         pvc.ref(),
                         precondition(pvc),
                         "the cluster is being deleted and cascadeDelete is true"))
@@ -158,7 +158,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
   private static PolicyResult patch(ClusterResource resource, MetadataPatch change) {
     return new PolicyResult.Apply(
         List.of(
-            new Step.PatchMetadata(
+            new WriteStep.PatchMetadata(
                 resource.names().self(),
                 change,
                 new WritePrecondition(resource.uid(), resource.version()))));

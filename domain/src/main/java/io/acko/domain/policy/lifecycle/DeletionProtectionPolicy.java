@@ -1,14 +1,14 @@
 package io.acko.domain.policy.lifecycle;
 
+import java.util.List;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.MetadataPatch;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ObjectNames;
-import java.util.List;
 
 /** Adds the finalizer to a cluster that has {@code spec.lifecycle.deletionProtection}. */
 public final class DeletionProtectionPolicy implements ReconcilePolicy {
@@ -22,7 +22,7 @@ public final class DeletionProtectionPolicy implements ReconcilePolicy {
     }
     return new PolicyResult.Apply(
         List.of(
-            new Step.PatchMetadata(
+            new WriteStep.PatchMetadata(
                 resource.names().self(),
                 new MetadataPatch.AddFinalizer(ObjectNames.FINALIZER),
                 new WritePrecondition(resource.uid(), resource.version()))));

@@ -1,11 +1,17 @@
 package io.acko.domain.policy.lifecycle;
 
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -14,13 +20,7 @@ import io.acko.domain.spec.Uid;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.HibernationState;
-import io.acko.domain.status.OperatorState;
-import java.time.Duration;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
+import io.acko.domain.status.PersistedOperatorState;
 
 /**
  * Stops all pods together while keeping their PVCs, and tracks the resume. {@code
@@ -108,9 +108,9 @@ public final class HibernationPolicy implements ReconcilePolicy {
    * Raises min-cluster-size to the full size first, so that once one node has stopped the others
    * accept no clients, however long they keep running.
    */
-  private static List<Step> stopAll(ReconcileContext context) {
+  private static List<WriteStep> stopAll(ReconcileContext context) {
     List<AerospikeEndpoint> servers = context.observed().servers();
-    List<Step> steps = new ArrayList<>();
+    List<WriteStep> steps = new ArrayList<>();
     if (servers.size() > 1) {
       steps.add(ResumeFromHibernation.setMinClusterSize(context, servers, servers.size()));
     }
@@ -120,9 +120,9 @@ public final class HibernationPolicy implements ReconcilePolicy {
 
   /** Completes a hibernation that was interrupted. */
   private static PolicyResult follow(ReconcileContext context) {
-    List<Step> steps = toZero(context);
+    List<WriteStep> steps = toZero(context);
     if (!steps.isEmpty()) {
-      Optional<OperatorState> same = Optional.of(context.operatorState());
+      Optional<PersistedOperatorState> same = Optional.of(context.operatorState());
       return new PolicyResult.Apply(steps, same, same);
     }
     List<String> left = context.observed().pods().stream().map(ObservedPod::name).toList();
@@ -133,15 +133,15 @@ public final class HibernationPolicy implements ReconcilePolicy {
                 "Waiting for pods to terminate: " + String.join(", ", left), Optional.empty()));
   }
 
-  private static List<Step> toZero(ReconcileContext context) {
+  private static List<WriteStep> toZero(ReconcileContext context) {
     return RackTopology.of(context.observed()).statefulSets().stream()
         .filter(set -> set.replicas() > 0)
         .map(HibernationPolicy::toZero)
         .toList();
   }
 
-  private static Step toZero(RackStatefulSet set) {
-    return new Step.Scale(
+  private static WriteStep toZero(RackStatefulSet set) {
+    return new WriteStep.Scale(
         set.object().ref(),
         set.replicas(),
         0,

@@ -1,5 +1,10 @@
 package io.acko.domain.policy.lifecycle;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.SetConfigCommand;
 import io.acko.domain.aerospike.info.AdminCommand;
@@ -7,9 +12,9 @@ import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.SafetyResult;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ObjectKind;
@@ -19,12 +24,7 @@ import io.acko.domain.state.topology.MinClusterSize;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.HibernationState;
-import io.acko.domain.status.OperatorState;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
+import io.acko.domain.status.PersistedOperatorState;
 
 /** Tracks a resuming cluster until all its Aerospike nodes form one stable cluster. */
 record ResumeFromHibernation(ReconcileContext context, HibernationState hibernation) {
@@ -116,7 +116,7 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
    */
   private PolicyResult done() {
     List<AerospikeEndpoint> servers = context.observed().servers();
-    List<Step> steps = new ArrayList<>();
+    List<WriteStep> steps = new ArrayList<>();
     if (hibernation.memberPods().size() > 1) {
       if (!servers.isEmpty()) {
         steps.add(setMinClusterSize(context, servers, least()));
@@ -130,19 +130,19 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
           .map(ResumeFromHibernation::mark)
           .forEach(steps::add);
     }
-    OperatorState awake = context.operatorState().withHibernation(Optional.empty());
+    PersistedOperatorState awake = context.operatorState().withHibernation(Optional.empty());
     return new PolicyResult.Apply(steps, Optional.of(context.operatorState()), Optional.of(awake));
   }
 
-  private static Step mark(ObservedPod pod) {
+  private static WriteStep mark(ObservedPod pod) {
     WritePrecondition seen = new WritePrecondition(pod.uid(), pod.version());
     return pod.isServerReady()
-        ? new Step.RecordConfigHash(
+        ? new WriteStep.RecordConfigHash(
             pod.name(),
             pod.revision().configHash(),
             pod.containers().containerRunId().orElse(""),
             seen)
-        : new Step.Annotate(
+        : new WriteStep.Annotate(
             new ObjectRef(ObjectKind.POD, pod.name()),
             ObjectNames.DYNAMIC_CONFIG_RUN_ID,
             NO_RUN,
@@ -157,11 +157,11 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   }
 
   /** Returns the step that sets min-cluster-size on running nodes. */
-  static Step setMinClusterSize(
+  static WriteStep setMinClusterSize(
       ReconcileContext reconcileContext, List<AerospikeEndpoint> servers, int least) {
     SetConfigCommand command =
         new SetConfigCommand("set-config:context=service;" + MinClusterSize.SETTING + "=" + least);
-    return new Step.SendInfoCommands(
+    return new WriteStep.SendInfoCommands(
         reconcileContext.names().self(), servers, List.of(new AdminCommand.SetConfig(command)));
   }
 }

@@ -1,19 +1,19 @@
 package io.acko.domain.policy.lifecycle;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.plan.MetadataPatch;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.TemplateSnapshot;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * Waits while the referenced template is unavailable, and removes the resync annotation once the
@@ -54,8 +54,8 @@ public final class TemplateResyncPolicy implements ReconcilePolicy {
     };
   }
 
-  private static Step removeAnnotation(ClusterResource resource) {
-    return new Step.PatchMetadata(
+  private static WriteStep removeAnnotation(ClusterResource resource) {
+    return new WriteStep.PatchMetadata(
         resource.names().self(),
         new MetadataPatch.RemoveAnnotation(TemplateResolver.RESYNC, "true"),
         new WritePrecondition(resource.uid(), resource.version()));

@@ -1,12 +1,12 @@
 package io.acko.domain.policy.resources;
 
-import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.plan.Manifest;
-import io.acko.domain.plan.Step;
-import io.acko.domain.plan.WritePrecondition;
-import io.acko.domain.policy.ReconcileContext;
 import java.util.List;
 import java.util.Optional;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.ReconcileContext;
 
 /** Steps shared by the per-pod Services and the seed Service. */
 final class ClientServices {
@@ -18,7 +18,7 @@ final class ClientServices {
    * Returns the steps that apply a Service. Allocated node ports are kept, because the operator
    * does not own that field.
    */
-  static List<Step> apply(ReconcileContext context, Manifest desired) {
+  static List<WriteStep> apply(ReconcileContext context, Manifest desired) {
     Optional<ObservedObject> headless =
         context.owned(desired.ref()).filter(ClientServices::isHeadless);
     return headless
@@ -31,11 +31,11 @@ final class ClientServices {
     return service.body().text("spec", "clusterIP").equals(NONE);
   }
 
-  static List<Step> remove(ObservedObject service, String why) {
+  static List<WriteStep> remove(ObservedObject service, String why) {
     return service.terminating()
         ? List.of()
         : List.of(
-            new Step.Delete(
+            new WriteStep.Delete(
                 service.ref(), new WritePrecondition(service.uid(), service.version()), why));
   }
 }

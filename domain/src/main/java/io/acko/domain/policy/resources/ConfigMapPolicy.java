@@ -1,9 +1,12 @@
 package io.acko.domain.policy.resources;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.manifest.ConfigMapManifest;
 import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
@@ -12,9 +15,6 @@ import io.acko.domain.spec.Rack;
 import io.acko.domain.state.topology.MinClusterSize;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedRacks;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 
 /** Keeps each rack's ConfigMap in sync with the spec. */
 public final class ConfigMapPolicy implements ReconcilePolicy {
@@ -23,7 +23,7 @@ public final class ConfigMapPolicy implements ReconcilePolicy {
     ClusterSpec spec = context.spec();
     List<String> surplusPods = surplusPods(context);
     int quorum = MinClusterSize.of(context.observed());
-    List<Step> steps = new ArrayList<>();
+    List<WriteStep> steps = new ArrayList<>();
     List<Rack> racks = new ArrayList<>(spec.racks());
     racks.addAll(RemovedRacks.of(context.observed()));
     for (Rack rack : racks) {

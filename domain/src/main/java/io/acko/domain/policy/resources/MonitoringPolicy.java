@@ -1,21 +1,21 @@
 package io.acko.domain.policy.resources;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import io.acko.domain.manifest.MonitoringManifests;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.plan.Manifest;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.MonitoringSettings;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * Manages the metrics Service, the ServiceMonitor and the PrometheusRule.
@@ -37,7 +37,7 @@ public final class MonitoringPolicy implements ReconcilePolicy {
   private static PolicyResult reconcile(ReconcileContext context) {
     MonitoringSettings monitoring = context.spec().monitoring();
     ObjectNames names = context.names();
-    List<Step> steps = new ArrayList<>();
+    List<WriteStep> steps = new ArrayList<>();
     steps.addAll(
         monitoring.isEnabled()
             ? context.apply(MonitoringManifests.service(context.resource()))
@@ -54,7 +54,7 @@ public final class MonitoringPolicy implements ReconcilePolicy {
   }
 
   /** Applies the object only if the lookup succeeded and it is absent or owned by this cluster. */
-  private static List<Step> applyIfOwned(ReconcileContext context, Manifest desired) {
+  private static List<WriteStep> applyIfOwned(ReconcileContext context, Manifest desired) {
     return switch (context.observed().kubernetes().unwatched().of(desired.ref())) {
       case ObjectLookup.Absent _ -> context.apply(desired);
       case ObjectLookup.Found _ ->
@@ -65,12 +65,12 @@ public final class MonitoringPolicy implements ReconcilePolicy {
     };
   }
 
-  private static List<Step> delete(ReconcileContext context, ObjectRef ref) {
+  private static List<WriteStep> delete(ReconcileContext context, ObjectRef ref) {
     Optional<ObservedObject> there = context.owned(ref).filter(object -> !object.terminating());
     return there
-        .<Step>map(
+        .<WriteStep>map(
             object ->
-                new Step.Delete(
+                new WriteStep.Delete(
                     ref,
                     new WritePrecondition(object.uid(), object.version()),
                     "it is disabled in spec.monitoring"))

@@ -1,15 +1,15 @@
 package io.acko.domain.policy.resources;
 
+import java.util.List;
+import java.util.Optional;
 import io.acko.domain.manifest.NetworkPolicyManifest;
 import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ObjectKind;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * Manages the NetworkPolicy or CiliumNetworkPolicy that the spec requests.
@@ -32,7 +32,7 @@ public final class NetworkIsolationPolicy implements ReconcilePolicy {
       return new PolicyResult
           .InSync(); // The CRD is missing. A policy of the other kind is better than none.
     }
-    List<Step> steps =
+    List<WriteStep> steps =
         context.apply(NetworkPolicyManifest.of(context.observed(), desiredKind.get()));
     return PolicyResult.of(
         steps.isEmpty()
@@ -43,7 +43,7 @@ public final class NetworkIsolationPolicy implements ReconcilePolicy {
             : steps);
   }
 
-  private static List<Step> delete(ReconcileContext context, List<ObjectKind> kinds, String why) {
+  private static List<WriteStep> delete(ReconcileContext context, List<ObjectKind> kinds, String why) {
     return kinds.stream()
         .map(context.names()::networkPolicy)
         .flatMap(ref -> context.owned(ref).stream())
@@ -52,8 +52,8 @@ public final class NetworkIsolationPolicy implements ReconcilePolicy {
         .toList();
   }
 
-  private static Step remove(ObservedObject policy, String why) {
-    return new Step.Delete(
+  private static WriteStep remove(ObservedObject policy, String why) {
+    return new WriteStep.Delete(
         policy.ref(), new WritePrecondition(policy.uid(), policy.version()), why);
   }
 }

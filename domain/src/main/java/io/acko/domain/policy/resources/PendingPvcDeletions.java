@@ -1,16 +1,16 @@
 package io.acko.domain.policy.resources;
 
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.LocalPvcs;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.PendingDisruption;
-import java.util.Collections;
-import java.util.List;
-import java.util.SortedMap;
 
 /**
  * Completes the deletion of local PVCs for a planned restart, for example after an operator crash.
@@ -22,7 +22,7 @@ import java.util.SortedMap;
 final class PendingPvcDeletions {
   private PendingPvcDeletions() {}
 
-  static List<Step> of(ReconcileContext context) {
+  static List<WriteStep> of(ReconcileContext context) {
     SortedMap<String, Uid> restarted = restarted(context);
     List<String> leaving =
         context.observed().pods().stream()

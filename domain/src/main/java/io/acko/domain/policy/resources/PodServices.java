@@ -1,10 +1,16 @@
 package io.acko.domain.policy.resources;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.manifest.ServiceManifests;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.NetworkSettings;
@@ -15,12 +21,6 @@ import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedRacks;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Manages one Service for each desired or existing pod.
@@ -31,11 +31,11 @@ import java.util.TreeMap;
 final class PodServices {
   private PodServices() {}
 
-  static List<Step> of(ReconcileContext context) {
+  static List<WriteStep> of(ReconcileContext context) {
     Optional<NetworkSettings.PodService> desired = context.spec().networking().podService();
     SortedMap<String, Integer> ports =
         desired.isPresent() ? ports(context) : new TreeMap<>(Map.of());
-    List<Step> steps = new ArrayList<>();
+    List<WriteStep> steps = new ArrayList<>();
     desired.ifPresent(
         how ->
             ports.forEach(

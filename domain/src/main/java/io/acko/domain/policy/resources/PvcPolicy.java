@@ -1,5 +1,9 @@
 package io.acko.domain.policy.resources;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.SafetyResult;
 import io.acko.domain.manifest.PvcManifest;
@@ -7,8 +11,8 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Manifest;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
@@ -21,10 +25,6 @@ import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.storage.VolumeInitState;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Labels and expands PVCs, deletes those of scaled-down pods if {@code cascadeDelete} is set, and
@@ -42,19 +42,19 @@ public final class PvcPolicy implements ReconcilePolicy {
   public PolicyResult evaluate(ReconcileContext context) {
     ClusterPvcs pvcs = ClusterPvcs.of(context.observed());
     RackTopology topology = RackTopology.of(context.observed());
-    List<Step> kept = keep(context.observed());
+    List<WriteStep> kept = keep(context.observed());
     List<Pvc> left =
         pvcs.all().stream().filter(pvc -> isAbandoned(context, topology, pvc)).toList();
-    List<Step> discarded = discard(context, topology);
+    List<WriteStep> discarded = discard(context, topology);
     boolean over = (!left.isEmpty() || !discarded.isEmpty()) && isSafeToDelete(context);
-    Stream<Step> gone =
+    Stream<WriteStep> gone =
         Stream.concat(
             PendingPvcDeletions.of(context).stream(),
             over ? Stream.concat(remove(left), discarded.stream()) : Stream.of());
     return PolicyResult.of(Stream.concat(kept.stream(), gone).toList());
   }
 
-  private static List<Step> keep(ObservedCluster observed) {
+  private static List<WriteStep> keep(ObservedCluster observed) {
     return ClusterPvcs.of(observed).all().stream()
         .filter(pvc -> hasPod(observed, pvc) && !pvc.object().terminating())
         .flatMap(pvc -> keep(observed.resource(), pvc).stream())
@@ -62,7 +62,7 @@ public final class PvcPolicy implements ReconcilePolicy {
   }
 
   /** Marks the stale PVCs that the user allows to be reused for wiping. */
-  private static List<Step> discard(ReconcileContext context, RackTopology topology) {
+  private static List<WriteStep> discard(ReconcileContext context, RackTopology topology) {
     return topology.statefulSets().stream()
         .filter(set -> set.isObserved() && set.replicasIncludingHibernated() < set.target())
         .flatMap(
@@ -79,28 +79,28 @@ public final class PvcPolicy implements ReconcilePolicy {
     return set.rack().orElse(Rack.IMPLICIT);
   }
 
-  private static Step discard(ObservedObject pvc, VolumeInitState state) {
-    return new Step.Annotate(
+  private static WriteStep discard(ObservedObject pvc, VolumeInitState state) {
+    return new WriteStep.Annotate(
         pvc.ref(),
         ObjectNames.VOLUME_STATE,
         state.text(),
         new WritePrecondition(pvc.uid(), pvc.version()));
   }
 
-  private static Optional<Step> keep(ClusterResource resource, Pvc pvc) {
+  private static Optional<WriteStep> keep(ClusterResource resource, Pvc pvc) {
     Manifest desired = PvcManifest.of(resource, pvc);
     return desired.matches(pvc.object())
         ? Optional.empty()
-        : Optional.of(new Step.Apply(desired, Optional.of(pvc.object().uid())));
+        : Optional.of(new WriteStep.Apply(desired, Optional.of(pvc.object().uid())));
   }
 
-  private static Stream<Step> remove(List<Pvc> left) {
+  private static Stream<WriteStep> remove(List<Pvc> left) {
     return left.stream().map(PvcPolicy::remove);
   }
 
-  private static Step remove(Pvc pvc) {
+  private static WriteStep remove(Pvc pvc) {
     ObservedObject object = pvc.object();
-    return new Step.Delete(
+    return new WriteStep.Delete(
         object.ref(), new WritePrecondition(object.uid(), object.version()), WHY);
   }
 

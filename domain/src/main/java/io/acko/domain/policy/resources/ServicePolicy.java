@@ -1,14 +1,14 @@
 package io.acko.domain.policy.resources;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import io.acko.domain.manifest.ServiceManifests;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.NetworkSettings;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * Manages the headless Service, the per-pod Services and the seed Service. The mesh seeds are names
@@ -18,14 +18,14 @@ public final class ServicePolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    List<Step> steps =
+    List<WriteStep> steps =
         new ArrayList<>(context.apply(ServiceManifests.headless(context.resource())));
     steps.addAll(PodServices.of(context));
     steps.addAll(seedService(context));
     return PolicyResult.of(steps);
   }
 
-  private static List<Step> seedService(ReconcileContext context) {
+  private static List<WriteStep> seedService(ReconcileContext context) {
     Optional<NetworkSettings.SeedLoadBalancer> desired =
         context.spec().networking().seedLoadBalancer();
     if (desired.isPresent()) {

@@ -1,12 +1,15 @@
 package io.acko.domain.policy.resources;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.StatefulSetManifest;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Manifest;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
@@ -14,13 +17,10 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
-import io.acko.domain.state.topology.LegacyHashAlias;
+import io.acko.domain.state.topology.AckoPodSpecHashAlias;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedRacks;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * Manages the StatefulSet of each rack and scales it up. The update strategy is {@code OnDelete},
@@ -30,7 +30,7 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    List<Step> steps = new ArrayList<>();
+    List<WriteStep> steps = new ArrayList<>();
     List<Rack> racks = context.spec().racks();
     // Only scales up. ScaleDownPolicy removes pods, after the safety checks.
     List<Integer> replicas = ScaleUpCalculator.replicas(context.observed());
@@ -47,7 +47,7 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
    * The pod template of a removed rack follows the spec until its last pod is gone. PVC templates
    * are immutable, so the StatefulSet is left unchanged if they can no longer be reproduced.
    */
-  private static List<Step> removedRack(ReconcileContext context, Rack rack) {
+  private static List<WriteStep> removedRack(ReconcileContext context, Rack rack) {
     ObjectRef ref = context.names().statefulSet(rack.id());
     Optional<RackStatefulSet> set = RackTopology.of(context.observed()).forRack(rack.id());
     JsonArray pvcs =
@@ -82,7 +82,7 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
   private static JsonObject annotations(ReconcileContext context, Rack rack, int size) {
     Optional<RackStatefulSet> set = RackTopology.of(context.observed()).forRack(rack.id());
     JsonObject adopted =
-        LegacyHashAlias.annotations(context.resource(), rack, set.map(RackStatefulSet::object));
+        AckoPodSpecHashAlias.annotations(context.resource(), rack, set.map(RackStatefulSet::object));
     return set.filter(one -> size == 0 && one.hibernatedReplicas() > 0)
         .map(
             one ->

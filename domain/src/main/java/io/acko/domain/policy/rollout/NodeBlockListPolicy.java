@@ -1,8 +1,12 @@
 package io.acko.domain.policy.rollout;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.observation.ReschedulingCheck;
+import io.acko.domain.observation.ReschedulingEstimator;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
@@ -12,10 +16,6 @@ import io.acko.domain.spec.Rack;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.RestartReason;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 
 /**
  * Moves pods off the Kubernetes nodes in {@code spec.k8sNodeBlockList}, one at a time and after the
@@ -64,7 +64,7 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
             .forPod(pod.name())
             .flatMap(RackStatefulSet::rack)
             .orElse(Rack.IMPLICIT);
-    return ReschedulingCheck.blocker(context.observed(), pod, rack);
+    return ReschedulingEstimator.blocker(context.observed(), pod, rack);
   }
 
   private static PolicyResult move(ReconcileContext context, ObservedPod pod) {

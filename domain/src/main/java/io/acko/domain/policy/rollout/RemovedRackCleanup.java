@@ -1,15 +1,15 @@
 package io.acko.domain.policy.rollout;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Deletes the StatefulSet and ConfigMap of a removed rack once it has no pods. */
 final class RemovedRackCleanup {
@@ -17,7 +17,7 @@ final class RemovedRackCleanup {
 
   private RemovedRackCleanup() {}
 
-  static List<Step> of(ReconcileContext context, RackTopology topology) {
+  static List<WriteStep> of(ReconcileContext context, RackTopology topology) {
     return Stream.concat(
             topology.statefulSets().stream()
                 .filter(set -> set.rack().isEmpty() && isEmpty(context, set))
@@ -51,8 +51,8 @@ final class RemovedRackCleanup {
             .isPresent();
   }
 
-  private static Step remove(ObservedObject object) {
-    return new Step.Delete(
+  private static WriteStep remove(ObservedObject object) {
+    return new WriteStep.Delete(
         object.ref(), new WritePrecondition(object.uid(), object.version()), WHY);
   }
 }

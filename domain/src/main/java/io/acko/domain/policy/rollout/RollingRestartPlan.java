@@ -1,24 +1,24 @@
 package io.acko.domain.policy.rollout;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.NamespacePresence;
-import io.acko.domain.disruption.ReplicaTolerance;
+import io.acko.domain.disruption.NodeFailureTolerance;
 import io.acko.domain.disruption.SplitBrainNodes;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.storage.LostLocalPvcs;
-import io.acko.domain.state.topology.PodRevisions;
+import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
-import io.acko.domain.status.OperatorState;
+import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.RestartReason;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Determines which pods a rolling restart replaces next.
@@ -27,14 +27,14 @@ import java.util.function.Predicate;
  */
 record RollingRestartPlan(
     ObservedCluster observed,
-    OperatorState operatorState,
+    PersistedOperatorState operatorState,
     RackTopology topology,
-    PodRevisions revisions,
+    PodRevisionComparison revisions,
     List<ObservedPod> outdated) {
 
-  static RollingRestartPlan of(ObservedCluster observed, OperatorState storedState) {
+  static RollingRestartPlan of(ObservedCluster observed, PersistedOperatorState storedState) {
     RackTopology formation = RackTopology.of(observed);
-    PodRevisions revisions = PodRevisions.of(observed);
+    PodRevisionComparison revisions = PodRevisionComparison.of(observed);
     List<ObservedPod> outdated = new ArrayList<>();
     for (RackStatefulSet set : formation.statefulSets()) {
       for (String name : set.pods().reversed()) {
@@ -118,7 +118,7 @@ record RollingRestartPlan(
     int asked =
         observed.resource().spec().restartBatch().map(share -> share.of(set.replicas())).orElse(1);
     return hasCanary(set)
-        ? Math.max(1, Math.min(asked, ReplicaTolerance.maxNodesDown(observed)))
+        ? Math.max(1, Math.min(asked, NodeFailureTolerance.maxNodesDown(observed)))
         : 1;
   }
 

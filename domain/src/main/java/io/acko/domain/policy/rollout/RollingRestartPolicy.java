@@ -1,9 +1,12 @@
 package io.acko.domain.policy.rollout;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -12,9 +15,6 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.status.RestartReason;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Replaces outdated pods, after the safety checks.
@@ -79,10 +79,10 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
             .toList());
   }
 
-  private static Step remove(ObservedPod pod, RestartReason reason) {
-    return new Step.Delete(
+  private static WriteStep remove(ObservedPod pod, RestartReason reason) {
+    return new WriteStep.Delete(
         new ObjectRef(ObjectKind.POD, pod.name()),
         new WritePrecondition(pod.uid(), pod.version()),
-        "pod is not ready; " + reason.text());
+        "the pod was already not ready and needed a restart: " + reason.text());
   }
 }

@@ -1,9 +1,12 @@
 package io.acko.domain.policy.rollout;
 
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import io.acko.domain.disruption.DisruptionRequest;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -11,9 +14,6 @@ import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.ScaleDownRollback;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * Removes surplus pods, one at a time in the whole cluster and after the safety checks. Each
@@ -32,7 +32,7 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
 
   /** An empty StatefulSet is kept while its last pod may still be restored by a rollback. */
   private static Optional<PolicyResult> cleanup(ReconcileContext context, RackTopology topology) {
-    List<Step> steps =
+    List<WriteStep> steps =
         context.operatorState().disruption().scaleDown().isPresent()
             ? List.of()
             : RemovedRackCleanup.of(context, topology);
@@ -73,8 +73,8 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
         List.of(rescale(set, set.replicas() - 1, set.lastPod() + " is scaled down")));
   }
 
-  private static Step rescale(RackStatefulSet set, int replicas, String why) {
-    return new Step.Scale(
+  private static WriteStep rescale(RackStatefulSet set, int replicas, String why) {
+    return new WriteStep.Scale(
         set.object().ref(),
         set.replicas(),
         replicas,

@@ -1,14 +1,17 @@
 package io.acko.domain.policy.rollout;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.HostAndPort;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.RecordCountCheck;
 import io.acko.domain.disruption.SafetyResult;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
@@ -17,9 +20,6 @@ import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.ScaleDownProgress;
 import io.acko.domain.status.ScaleDownRollback;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Verifies the record counts after a scale-down, and rolls it back if records are missing.
@@ -59,8 +59,8 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
                     .map(set -> new PolicyResult.Apply(List.of(scaleBack(set, rollback)))));
   }
 
-  private static Step scaleBack(RackStatefulSet set, ScaleDownRollback rollback) {
-    return new Step.Scale(
+  private static WriteStep scaleBack(RackStatefulSet set, ScaleDownRollback rollback) {
+    return new WriteStep.Scale(
         set.object().ref(),
         set.replicas(),
         rollback.replicas(),
@@ -119,8 +119,8 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
   private static PolicyResult clearSeeds(ReconcileContext context, ScaleDownProgress scaleDown) {
     List<HostAndPort> seeds =
         scaleDown.pods().keySet().stream().flatMap(pod -> seeds(context, scaleDown, pod)).toList();
-    Step clearSeeds =
-        new Step.SendInfoCommands(
+    WriteStep clearSeeds =
+        new WriteStep.SendInfoCommands(
             context.names().self(),
             context.observed().servers(),
             List.of(new AdminCommand.TipClear(seeds), new AdminCommand.AlumniReset()));

@@ -1,17 +1,6 @@
 package io.acko.domain.policy.runtime;
 
-import io.acko.domain.aerospike.info.AdminCommand;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.plan.Step;
-import io.acko.domain.plan.WaitReason;
-import io.acko.domain.plan.WritePrecondition;
-import io.acko.domain.policy.PolicyResult;
-import io.acko.domain.policy.ReconcileContext;
-import io.acko.domain.spec.Uid;
-import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan.Target;
-import io.acko.domain.state.dynamicconfig.DynamicSetting;
-import io.acko.domain.status.DynamicConfigRollout;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +8,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.plan.WaitReason;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
+import io.acko.domain.state.dynamicconfig.DynamicSetting;
+import io.acko.domain.status.DynamicConfigRollout;
 
 /** Applies a dynamic configuration change to the running Aerospike nodes. */
 record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
@@ -109,7 +109,7 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
   }
 
   private PolicyResult send(DynamicConfigRollout rollout, SortedMap<String, Target> differing) {
-    List<Step> steps = new ArrayList<>();
+    List<WriteStep> steps = new ArrayList<>();
     differing.forEach(
         (pod, target) -> {
           List<AdminCommand> commands =
@@ -126,10 +126,10 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
    * All nodes have the new values: reclusters if required, and records the new hash on the pods.
    */
   private PolicyResult finish() {
-    List<Step> steps = new ArrayList<>();
+    List<WriteStep> steps = new ArrayList<>();
     if (plan.targets().values().stream().anyMatch(Target::unanimous)) {
       steps.add(
-          new Step.SendInfoCommands(
+          new WriteStep.SendInfoCommands(
               context.names().self(),
               context.observed().servers(),
               List.of(new AdminCommand.Recluster())));
@@ -141,12 +141,12 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
         Optional.of(context.operatorState().withDynamicConfig(Optional.empty())));
   }
 
-  private List<Step> recordHashes() {
+  private List<WriteStep> recordHashes() {
     return plan.targets().values().stream()
         .filter(Target::avoidsRestart)
-        .<Step>map(
+        .<WriteStep>map(
             target ->
-                new Step.RecordConfigHash(
+                new WriteStep.RecordConfigHash(
                     target.pod().name(),
                     target.configHash(),
                     target.pod().containers().containerRunId().orElseThrow(),

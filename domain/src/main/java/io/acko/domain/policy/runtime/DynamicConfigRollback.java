@@ -1,16 +1,16 @@
 package io.acko.domain.policy.runtime;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import io.acko.domain.observation.ServerContainerState;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WaitReason;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.state.dynamicconfig.ConfigDrift;
 import io.acko.domain.status.DynamicConfigRollout;
-import io.acko.domain.status.OperatorState;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
+import io.acko.domain.status.PersistedOperatorState;
 
 /** Restores the values that the Aerospike nodes had before a dynamic configuration change. */
 record DynamicConfigRollback(ReconcileContext context, DynamicConfigRollout rollout) {
@@ -50,7 +50,7 @@ record DynamicConfigRollback(ReconcileContext context, DynamicConfigRollout roll
                 Optional.empty()));
   }
 
-  private PolicyResult restoreThenStore(OperatorState after) {
+  private PolicyResult restoreThenStore(PersistedOperatorState after) {
     List<ConfigDrift> drifts = ConfigDrift.of(context.observed(), rollout);
     List<ConfigDrift> known = drifts.stream().filter(drift -> drift.actual().isPresent()).toList();
     if (known.isEmpty()) {
@@ -58,7 +58,7 @@ record DynamicConfigRollback(ReconcileContext context, DynamicConfigRollout roll
           ? store(after)
           : SetConfigSteps.waiting(drifts.stream().map(ConfigDrift::text).toList());
     }
-    List<Step> steps = new ArrayList<>();
+    List<WriteStep> steps = new ArrayList<>();
     for (String pod : known.stream().map(ConfigDrift::pod).distinct().toList()) {
       SetConfigSteps.step(
               context,
@@ -82,7 +82,7 @@ record DynamicConfigRollback(ReconcileContext context, DynamicConfigRollout roll
             : restoring);
   }
 
-  private PolicyResult store(OperatorState after) {
+  private PolicyResult store(PersistedOperatorState after) {
     return new PolicyResult.Wait(
         new WaitReason(
             SetConfigSteps.REASON,

@@ -1,5 +1,8 @@
 package io.acko.domain.policy.runtime;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.DisruptionRequest;
@@ -10,9 +13,9 @@ import io.acko.domain.disruption.StalledMigrations;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.TemplateResolution;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -20,11 +23,8 @@ import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
-import io.acko.domain.status.OperatorState;
+import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.RestartReason;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * Sets a changed replication factor on all running Aerospike nodes before any pod starts with it.
@@ -44,8 +44,8 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
     if (context.resource().template() instanceof TemplateResolution.Unavailable) {
       return new PolicyResult.InSync();
     }
-    NodeReplicationFactors servers =
-        new NodeReplicationFactors(context, ReplicationFactors.of(context.spec()));
+    ReplicationFactorComparison servers =
+        new ReplicationFactorComparison(context, ReplicationFactors.of(context.spec()));
     List<String> unknown = servers.unknown();
     List<AerospikeEndpoint> others = servers.outdatedNodes();
     boolean changes = servers.configMapsDiffer();
@@ -72,15 +72,15 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
    * Nothing else runs in this reconcile: only the next read shows whether the commands took effect.
    */
   private static PolicyResult setFactors(
-      ReconcileContext context, NodeReplicationFactors servers, List<AerospikeEndpoint> others) {
-    List<Step> steps =
+      ReconcileContext context, ReplicationFactorComparison servers, List<AerospikeEndpoint> others) {
+    List<WriteStep> steps =
         others.stream()
-            .<Step>map(
+            .<WriteStep>map(
                 node ->
-                    new Step.SendInfoCommands(
+                    new WriteStep.SendInfoCommands(
                         context.names().self(), List.of(node), servers.commands(node.pod())))
             .toList();
-    Optional<OperatorState> same =
+    Optional<PersistedOperatorState> same =
         Optional.of(
             DisruptionStateTracker.withoutUnstartedDisruption(
                 context.operatorState(), context.observed()));
@@ -88,7 +88,7 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
   }
 
   /** Runs when all nodes and ConfigMaps have the desired factors. */
-  private static PolicyResult recover(ReconcileContext context, NodeReplicationFactors servers) {
+  private static PolicyResult recover(ReconcileContext context, ReplicationFactorComparison servers) {
     Optional<ObservedPod> orphan =
         context.observed().pods().stream()
             .filter(ObservedPod::isServerReady)
@@ -104,7 +104,7 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
     return servers.needsRecluster()
         ? new PolicyResult.Apply(
             List.of(
-                new Step.SendInfoCommands(
+                new WriteStep.SendInfoCommands(
                     context.names().self(),
                     context.observed().servers(),
                     List.of(new AdminCommand.Recluster()))))
@@ -147,7 +147,7 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
         DisruptionRequest.repair(pod.name(), RestartReason.CONFIG_CHANGED),
         "Replacement of " + pod.name(),
         List.of(
-            new Step.Delete(
+            new WriteStep.Delete(
                 new ObjectRef(ObjectKind.POD, pod.name()),
                 new WritePrecondition(pod.uid(), pod.version()),
                 "it could not join the cluster because replication factors differed")));

@@ -1,5 +1,9 @@
 package io.acko.domain.policy.safety;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import io.acko.domain.disruption.PdbMode;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.PdbManifest;
@@ -7,18 +11,14 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.plan.Manifest;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
-import java.util.List;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Manages the PDB, which allows evictions only while the cluster is stable.
@@ -47,7 +47,7 @@ public final class PdbPolicy implements ReconcilePolicy {
               .flatMap(pdb -> delete(pdb, "spec.disablePDB"))
               .toList());
     }
-    List<Step> steps =
+    List<WriteStep> steps =
         context.apply(
             isOpen(context, budget) ? open(context.observed()) : closed(context.observed()));
     // The pods must never be without a PDB, so ACKO's are deleted only once ours is observed.
@@ -69,16 +69,16 @@ public final class PdbPolicy implements ReconcilePolicy {
         .flatMap(ref -> context.owned(ref).stream());
   }
 
-  private static Stream<Step> delete(ObservedObject budget, String reason) {
+  private static Stream<WriteStep> delete(ObservedObject budget, String reason) {
     return budget.terminating()
         ? Stream.empty()
         : Stream.of(
-            new Step.Delete(
+            new WriteStep.Delete(
                 budget.ref(), new WritePrecondition(budget.uid(), budget.version()), reason));
   }
 
   /** Keeps a pending disruption that is awaiting confirmation. */
-  private static PolicyResult kept(ReconcileContext context, List<Step> steps) {
+  private static PolicyResult kept(ReconcileContext context, List<WriteStep> steps) {
     return steps.isEmpty() || context.operatorState().disruption().current().isEmpty()
         ? PolicyResult.of(steps)
         : new PolicyResult.Apply(steps, Optional.of(context.operatorState()), Optional.empty());

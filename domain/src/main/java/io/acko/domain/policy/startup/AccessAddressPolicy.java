@@ -1,9 +1,10 @@
 package io.acko.domain.policy.startup;
 
+import java.util.List;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.TemplateResolution;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
@@ -11,7 +12,6 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.topology.AccessAddressResolver;
-import java.util.List;
 
 /**
  * Annotates waiting pods with the access addresses that they cannot determine themselves.
@@ -30,19 +30,19 @@ public final class AccessAddressPolicy implements ReconcilePolicy {
       return new PolicyResult.InSync();
     }
     AccessAddressResolver resolver = new AccessAddressResolver(context.observed());
-    List<Step> steps =
+    List<WriteStep> steps =
         context.observed().pods().stream()
             .filter(ObservedPod::awaitsAddresses)
             .flatMap(
                 pod ->
                     resolver.of(pod).known().filter(text -> !text.isEmpty()).stream()
-                        .<Step>map(text -> annotate(pod, text)))
+                        .<WriteStep>map(text -> annotate(pod, text)))
             .toList();
     return PolicyResult.of(steps);
   }
 
-  private static Step annotate(ObservedPod pod, String text) {
-    return new Step.Annotate(
+  private static WriteStep annotate(ObservedPod pod, String text) {
+    return new WriteStep.Annotate(
         new ObjectRef(ObjectKind.POD, pod.name()),
         ObjectNames.ADVERTISED_ADDRESSES,
         text,

@@ -1,15 +1,15 @@
 package io.acko.domain.policy.startup;
 
-import io.acko.domain.observation.AerospikeNodeInfo;
-import io.acko.domain.observation.ObservedMigrations;
-import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.plan.Step;
-import io.acko.domain.policy.PolicyResult;
-import io.acko.domain.policy.ReconcileContext;
-import io.acko.domain.policy.ReconcilePolicy;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedMigrations;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.ReconcilePolicy;
 
 /**
  * Sets the readiness gate condition of pods that have joined the majority cluster and received
@@ -45,7 +45,7 @@ public final class ReadinessGatePolicy implements ReconcilePolicy {
   /**
    * Returns the step that changes the condition; empty if it is correct or the state is unknown.
    */
-  private static Optional<Step> update(
+  private static Optional<WriteStep> update(
       ReconcileContext context, MajorityCluster majority, ObservedPod pod) {
     Optional<AerospikeNodeInfo> node = context.observed().node(pod.name()).known();
     return pod.readiness().gateSatisfied()
@@ -70,8 +70,8 @@ public final class ReadinessGatePolicy implements ReconcilePolicy {
             .isPresent();
   }
 
-  private static Step setCondition(ReconcileContext context, ObservedPod pod, boolean satisfied) {
-    return new Step.SetReadinessGate(
+  private static WriteStep setCondition(ReconcileContext context, ObservedPod pod, boolean satisfied) {
+    return new WriteStep.SetReadinessGate(
         pod.name(),
         satisfied,
         satisfied ? READY : NOT_IN_CLUSTER,

@@ -22,7 +22,7 @@ final class VolumeInitCommand {
    *
    * @param threads how many volumes are erased in parallel
    */
-  static Optional<String> next(ObservedPod pod, List<VolumeInitProgress> volumes, int threads) {
+  static Optional<String> next(ObservedPod pod, List<VolumeInitStateMachine> volumes, int threads) {
     Optional<String> current = pod.volumes().map(ObservedVolumeInit::command);
     boolean mayGoOn = volumes.stream().allMatch(volume -> volume.isFor(pod.uid()));
     return current
@@ -31,14 +31,14 @@ final class VolumeInitCommand {
         .filter(command -> !current.equals(Optional.of(command)));
   }
 
-  private static String desired(List<VolumeInitProgress> volumes, int threads) {
-    return volumes.stream().noneMatch(VolumeInitProgress::isInProgress)
+  private static String desired(List<VolumeInitStateMachine> volumes, int threads) {
+    return volumes.stream().noneMatch(VolumeInitStateMachine::isInProgress)
         ? START
         : PREPARE
             + " "
             + threads
             + volumes.stream()
-                .filter(VolumeInitProgress::isInProgress)
+                .filter(VolumeInitStateMachine::isInProgress)
                 .map(volume -> " " + volume.volume() + "=" + volume.currentMethod().text())
                 .collect(Collectors.joining());
   }

@@ -1,8 +1,13 @@
 package io.acko.domain.policy.startup;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
@@ -20,11 +25,6 @@ import io.acko.domain.state.storage.VolumeInitMarker;
 import io.acko.domain.state.storage.VolumeInitState;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Runs {@code initMethod} once on a new volume and {@code wipeMethod} once on a reused one, and
@@ -42,7 +42,7 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
   public PolicyResult evaluate(ReconcileContext context) {
     ClusterPvcs pvcs = ClusterPvcs.of(context.observed());
     RackTopology topology = RackTopology.of(context.observed());
-    List<Step> steps = new ArrayList<>();
+    List<WriteStep> steps = new ArrayList<>();
     for (ObservedPod pod : context.observed().pods()) {
       if (!pod.terminating()) {
         topology
@@ -53,7 +53,7 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
     return PolicyResult.of(steps);
   }
 
-  private static List<Step> prepare(
+  private static List<WriteStep> prepare(
       ClusterSpec spec, ClusterPvcs pvcs, RackStatefulSet set, ObservedPod pod) {
     Optional<VolumeInitMarker> mark = VolumeInitMarker.on(set.object());
     List<Pvc> marked =
@@ -61,32 +61,32 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
             .filter(pvc -> pvc.pod().equals(pod.name()) && !pvc.object().terminating())
             .filter(pvc -> mark.filter(one -> one.volumes().contains(pvc.volume())).isPresent())
             .toList();
-    Stream<Step> states = marked.stream().flatMap(pvc -> state(spec, pvc, pod).stream());
+    Stream<WriteStep> states = marked.stream().flatMap(pvc -> state(spec, pvc, pod).stream());
     boolean complete = marked.size() == mark.map(one -> one.volumes().size()).orElse(0);
     return Stream.concat(states, complete ? order(spec, set, marked, pod).stream() : Stream.of())
         .toList();
   }
 
-  private static Optional<Step> state(ClusterSpec spec, Pvc pvc, ObservedPod pod) {
+  private static Optional<WriteStep> state(ClusterSpec spec, Pvc pvc, ObservedPod pod) {
     return progress(spec, pvc)
         .next(pod)
         .map(
             next ->
-                new Step.Annotate(
+                new WriteStep.Annotate(
                     pvc.object().ref(),
                     ObjectNames.VOLUME_STATE,
                     next.text(),
                     new WritePrecondition(pvc.object().uid(), pvc.object().version())));
   }
 
-  private static Optional<Step> order(
+  private static Optional<WriteStep> order(
       ClusterSpec spec, RackStatefulSet set, List<Pvc> pvcs, ObservedPod pod) {
-    List<VolumeInitProgress> volumes = pvcs.stream().map(pvc -> progress(spec, pvc)).toList();
+    List<VolumeInitStateMachine> volumes = pvcs.stream().map(pvc -> progress(spec, pvc)).toList();
     int threads = storage(spec, set).cleanupThreads();
     return VolumeInitCommand.next(pod, volumes, threads)
         .map(
             order ->
-                new Step.Annotate(
+                new WriteStep.Annotate(
                     new ObjectRef(ObjectKind.POD, pod.name()),
                     ObjectNames.VOLUME_INIT_COMMAND,
                     order,
@@ -97,8 +97,8 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
     return set.rack().map((Rack rack) -> spec.storageOf(rack)).orElse(Storage.NONE);
   }
 
-  private static VolumeInitProgress progress(ClusterSpec spec, Pvc pvc) {
-    return new VolumeInitProgress(
+  private static VolumeInitStateMachine progress(ClusterSpec spec, Pvc pvc) {
+    return new VolumeInitStateMachine(
         pvc.volume(),
         VolumeInitState.of(pvc.object()),
         method(spec, pvc, Volume::init),

@@ -1,17 +1,6 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.disruption.DisruptionProgress;
-import io.acko.domain.disruption.SafetyCheck;
-import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.plan.ReconcileMode;
-import io.acko.domain.plan.WaitReason;
-import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
-import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.OperatorState;
-import io.acko.domain.status.PendingDisruption;
-import io.acko.domain.status.ScaleDownProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,6 +8,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import io.acko.domain.disruption.DisruptionProgress;
+import io.acko.domain.disruption.SafetyCheck;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.plan.WaitReason;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.ScaleDownProgress;
 
 /**
  * The reason why a required disruption cannot start or finish.
@@ -105,7 +105,7 @@ record BlockedDisruption(String reason, String message) {
   }
 
   /** Returns the start times of the current disruption and scale-down. */
-  static Stream<Instant> since(OperatorState state) {
+  static Stream<Instant> since(PersistedOperatorState state) {
     return Stream.concat(
         state.disruption().current().map(PendingDisruption::startTime).stream(),
         state.disruption().scaleDown().map(ScaleDownProgress::startTime).stream());

@@ -1,5 +1,12 @@
 package io.acko.domain.reconcile.report;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -11,16 +18,9 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
-import io.acko.domain.state.topology.PodRevisions;
+import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Compares the observed cluster with the desired state.
@@ -63,7 +63,7 @@ record ClusterHealth(
     List<AerospikeNodeInfo> nodes =
         ready.stream().flatMap(pod -> observed.node(pod.name()).known().stream()).toList();
     boolean all = nodes.size() == ready.size() && !nodes.isEmpty();
-    PodRevisions revisions = PodRevisions.of(observed);
+    PodRevisionComparison revisions = PodRevisionComparison.of(observed);
     return new ClusterHealth(
         isHibernated(observed) ? 0 : spec.size(),
         ready.size(),

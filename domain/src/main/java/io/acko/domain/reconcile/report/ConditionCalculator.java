@@ -1,21 +1,6 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.breaker.BreakerOpenCause;
-import io.acko.domain.breaker.ClosedState;
-import io.acko.domain.breaker.HalfOpenState;
-import io.acko.domain.breaker.OpenState;
-import io.acko.domain.disruption.ReplicaTolerance;
-import io.acko.domain.failure.ValidationFinding;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.plan.ReconcileMode;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
-import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.DisruptionState;
-import io.acko.domain.status.DisruptionType;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -25,6 +10,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import io.acko.domain.breaker.BreakerOpenCause;
+import io.acko.domain.breaker.ClosedState;
+import io.acko.domain.breaker.HalfOpenState;
+import io.acko.domain.breaker.OpenState;
+import io.acko.domain.disruption.NodeFailureTolerance;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.DisruptionType;
 
 /**
  * Computes the conditions of a cluster.
@@ -226,7 +226,7 @@ final class ConditionCalculator {
       return;
     }
     boolean tooMany =
-        ReplicaTolerance.minReplicationFactor(input.observed())
+        NodeFailureTolerance.minReplicationFactor(input.observed())
             .filter(replicas -> replicas <= lost.size())
             .isPresent();
     put(

@@ -1,5 +1,12 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.plan.ClusterEvent.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import io.acko.domain.breaker.BreakerCloseCause;
 import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.CircuitBreakerEvent;
@@ -7,8 +14,7 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ClusterEvent;
-import io.acko.domain.plan.ClusterEvent.Severity;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -17,12 +23,6 @@ import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 
 /** Creates the Kubernetes Events of a cluster. Uses ACKO's event reasons where they exist. */
 public final class EventFactory {
@@ -94,24 +94,24 @@ public final class EventFactory {
 
   /** Creates the event for a completed step. Most steps have none. */
   public static Optional<ClusterEvent> of(
-      Step step, ResourceVersion version, ObservedCluster observed) {
+      WriteStep step, ResourceVersion version, ObservedCluster observed) {
     return switch (step) {
-      case Step.Apply apply -> applied(apply, version, observed);
-      case Step.RestartPod(String pod, var _, String why, var _) ->
+      case WriteStep.Apply apply -> applied(apply, version, observed);
+      case WriteStep.RestartPod(String pod, var _, String why, var _) ->
           Optional.of(
               new ClusterEvent(
                   Severity.NORMAL,
                   "PodColdRestarted",
                   pod + ": " + why,
                   "restart/" + version.text()));
-      case Step.Scale(ObjectRef set, int from, int replicas, var _, String why) ->
+      case WriteStep.Scale(ObjectRef set, int from, int replicas, var _, String why) ->
           Optional.of(
               new ClusterEvent(
                   Severity.NORMAL,
                   "RackScaled",
                   set.name() + " from " + from + " to " + replicas + " replicas: " + why,
                   "applied/" + set + "/" + version.text()));
-      case Step.Delete(ObjectRef target, var seen, String why) ->
+      case WriteStep.Delete(ObjectRef target, var seen, String why) ->
           target.kind() == ObjectKind.POD
               ? Optional.of(
                   new ClusterEvent(
@@ -120,21 +120,21 @@ public final class EventFactory {
                       target.name() + ": " + why,
                       "restart/" + seen.uid().text()))
               : Optional.empty();
-      case Step.RecordConfigHash(String pod, var _, var _, var seen) ->
+      case WriteStep.RecordConfigHash(String pod, var _, var _, var seen) ->
           Optional.of(
               new ClusterEvent(
                   Severity.NORMAL,
                   "DynamicConfigApplied",
                   pod + " applied the configuration change without a restart",
                   "live/" + seen.uid().text() + "/" + seen.version().text()));
-      case Step.SetReadinessGate gate -> Optional.of(readinessGate(gate));
-      case Step.Annotate annotate -> resumedWithoutPod(annotate);
-      case Step.PatchMetadata _, Step.SendInfoCommands _ -> Optional.empty();
+      case WriteStep.SetReadinessGate gate -> Optional.of(readinessGate(gate));
+      case WriteStep.Annotate annotate -> resumedWithoutPod(annotate);
+      case WriteStep.PatchMetadata _, WriteStep.SendInfoCommands _ -> Optional.empty();
     };
   }
 
   /** Reports a pod that was not ready when the cluster resumed from hibernation. */
-  private static Optional<ClusterEvent> resumedWithoutPod(Step.Annotate step) {
+  private static Optional<ClusterEvent> resumedWithoutPod(WriteStep.Annotate step) {
     return step.annotation().equals(ObjectNames.DYNAMIC_CONFIG_RUN_ID)
         ? Optional.of(
             new ClusterEvent(
@@ -145,7 +145,7 @@ public final class EventFactory {
         : Optional.empty();
   }
 
-  private static ClusterEvent readinessGate(Step.SetReadinessGate gate) {
+  private static ClusterEvent readinessGate(WriteStep.SetReadinessGate gate) {
     String dedupKey = "gate/" + gate.uid().text() + "/" + gate.at();
     return gate.satisfied()
         ? new ClusterEvent(
@@ -258,7 +258,7 @@ public final class EventFactory {
   }
 
   /** Describes the effect of a PDB update on node drains. */
-  private static String evictions(Step.Apply apply) {
+  private static String evictions(WriteStep.Apply apply) {
     Optional<Integer> maxUnavailable =
         apply.manifest().body().at("spec", "maxUnavailable").flatMap(JsonValue::asInteger);
     if (apply.target().kind() != ObjectKind.POD_DISRUPTION_BUDGET) {
@@ -270,7 +270,7 @@ public final class EventFactory {
   }
 
   private static Optional<ClusterEvent> applied(
-      Step.Apply apply, ResourceVersion version, ObservedCluster observed) {
+      WriteStep.Apply apply, ResourceVersion version, ObservedCluster observed) {
     ObjectRef ref = apply.target();
     boolean created = apply.expected().isEmpty();
     if (created && ref.kind() != ObjectKind.STATEFUL_SET) {

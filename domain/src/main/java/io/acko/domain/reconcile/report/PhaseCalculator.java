@@ -1,5 +1,9 @@
 package io.acko.domain.reconcile.report;
 
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import io.acko.domain.breaker.ClosedState;
 import io.acko.domain.breaker.HalfOpenState;
 import io.acko.domain.breaker.OpenState;
@@ -11,12 +15,8 @@ import io.acko.domain.plan.WaitReason;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.OperationState;
-import io.acko.domain.status.OperatorState;
 import io.acko.domain.status.PendingDisruption;
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
+import io.acko.domain.status.PersistedOperatorState;
 
 /** Computes the phase of a cluster and a one-sentence reason for it. */
 record PhaseCalculator(ClusterPhase phase, String reason) {
@@ -110,7 +110,7 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
     return new PhaseCalculator(ClusterPhase.COMPLETED, "Cluster is healthy and stable");
   }
 
-  private static boolean isUnfinished(OperatorState state) {
+  private static boolean isUnfinished(PersistedOperatorState state) {
     return !state.disruption().lostNodes().isEmpty()
         || state.disruption().scaleDown().isPresent()
         || !state.disruption().cancelled().isEmpty();
@@ -148,7 +148,7 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
         : ClusterPhase.IN_PROGRESS;
   }
 
-  static boolean isOperating(OperatorState state) {
+  static boolean isOperating(PersistedOperatorState state) {
     return state.operation().filter(OperationState::isInProgress).isPresent();
   }
 

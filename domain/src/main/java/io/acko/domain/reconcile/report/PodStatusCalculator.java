@@ -1,5 +1,9 @@
 package io.acko.domain.reconcile.report;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -7,13 +11,9 @@ import io.acko.domain.state.topology.AccessAddressResolver;
 import io.acko.domain.status.DynamicConfigRollout;
 import io.acko.domain.status.DynamicConfigStatus;
 import io.acko.domain.status.LastRestart;
-import io.acko.domain.status.OperatorState;
 import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PodStatus;
-import java.util.List;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Computes {@code status.pods}. */
 final class PodStatusCalculator {
@@ -85,7 +85,7 @@ final class PodStatusCalculator {
 
   /** Records the restart once the pod has been replaced, and keeps it afterwards. */
   private static Optional<LastRestart> lastRestart(StatusInput input, ObservedPod pod) {
-    OperatorState known = input.observed().resource().status().operatorState();
+    PersistedOperatorState known = input.observed().resource().status().operatorState();
     return known
         .disruption()
         .current()

@@ -1,5 +1,11 @@
 package io.acko.domain.reconcile.report;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import io.acko.domain.json.JsonDiff;
 import io.acko.domain.json.JsonNull;
 import io.acko.domain.json.JsonObject;
@@ -10,17 +16,11 @@ import io.acko.domain.state.topology.PodSpecHash;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.OperationState;
-import io.acko.domain.status.OperatorState;
+import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PodRestart;
 import io.acko.domain.status.PodStatus;
 import io.acko.domain.status.RestartReason;
 import io.acko.domain.status.StableClusterSnapshot;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Computes the list of recent pod restarts and their causes.
@@ -141,7 +141,7 @@ final class RestartHistory {
     };
   }
 
-  private static Optional<String> operation(OperatorState state) {
+  private static Optional<String> operation(PersistedOperatorState state) {
     return state.operation().map(OperationState::id).map(id -> "operation " + id);
   }
 

@@ -1,12 +1,12 @@
 package io.acko.domain.reconcile.report;
 
+import java.time.Instant;
+import java.util.List;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ReconcileMode;
-import io.acko.domain.status.OperatorState;
-import java.time.Instant;
-import java.util.List;
+import io.acko.domain.status.PersistedOperatorState;
 
 /**
  * The input from which a status is computed.
@@ -22,7 +22,7 @@ public record StatusInput(
     ReconcileMode mode,
     boolean changedObjects,
     CircuitBreaker breaker,
-    OperatorState operatorState,
+    PersistedOperatorState operatorState,
     List<ValidationFinding> warnings,
     Instant now) {
   public StatusInput {

@@ -1,5 +1,10 @@
 package io.acko.domain.state.dynamicconfig;
 
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.ChangeImpact;
 import io.acko.domain.aerospike.diff.ConfigChangeSet;
@@ -13,15 +18,10 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
-import io.acko.domain.state.topology.PodRevisions;
+import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.RestartReason;
-import java.util.Collection;
-import java.util.List;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * The settings to change on running nodes, either instead of a restart or before one.
@@ -57,7 +57,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
 
   /** Returns the plan; empty if there is nothing to set. */
   public static Optional<DynamicConfigPlan> of(ObservedCluster observed) {
-    PodRevisions revisions = PodRevisions.of(observed);
+    PodRevisionComparison revisions = PodRevisionComparison.of(observed);
     if (revisions.outdated().isEmpty()) {
       return Optional.empty();
     }
@@ -70,7 +70,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
   }
 
   private static Optional<DynamicConfigPlan> of(
-      ObservedCluster observed, ClusterSpec applied, PodRevisions revisions) {
+      ObservedCluster observed, ClusterSpec applied, PodRevisionComparison revisions) {
     SortedMap<String, Target> targets = new TreeMap<>();
     StringBuilder request = new StringBuilder();
     for (RackStatefulSet set : RackTopology.of(observed).statefulSets()) {
@@ -106,7 +106,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
   private record Step(String from, String to, ConfigChangeSet change) {
 
     SortedMap<String, Target> targets(
-        ObservedCluster observed, PodRevisions revisions, RackStatefulSet set) {
+        ObservedCluster observed, PodRevisionComparison revisions, RackStatefulSet set) {
       boolean allowed = observed.resource().spec().enableDynamicConfigUpdate();
       Optional<List<DynamicSetting>> all = settings(change.commandsOf(change.changes()));
       Optional<List<DynamicSetting>> shared =

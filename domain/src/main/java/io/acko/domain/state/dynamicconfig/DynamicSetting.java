@@ -1,14 +1,14 @@
 package io.acko.domain.state.dynamicconfig;
 
-import io.acko.domain.aerospike.diff.SetConfigCommand;
-import io.acko.domain.aerospike.info.AdminCommand;
-import io.acko.domain.aerospike.info.ConfigContext;
-import io.acko.domain.aerospike.info.InfoFields;
-import io.acko.domain.failure.Reading;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import io.acko.domain.aerospike.diff.SetConfigCommand;
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.aerospike.info.GetConfigContext;
+import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.failure.Reading;
 
 /**
  * A setting that is changed with {@code set-config} and read back with {@code get-config}.
@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * @param value the desired value, formatted as the server reports it
  */
 public record DynamicSetting(
-    ConfigContext context, String commandPrefix, String name, String value) {
+    GetConfigContext context, String commandPrefix, String name, String value) {
   private static final Pattern COMMAND =
       Pattern.compile("(set-config:context=(\\w+);(?:namespace=([^;=]+);)?([^;=]+)=)([^;=]+)");
   private static final String ENGINE = "storage-engine.";
@@ -36,11 +36,11 @@ public record DynamicSetting(
         : Optional.empty();
   }
 
-  private static Optional<ConfigContext> context(String word, Optional<String> namespace) {
+  private static Optional<GetConfigContext> context(String word, Optional<String> namespace) {
     return switch (word) {
-      case "service" -> Optional.of(new ConfigContext.Service());
-      case "network" -> Optional.of(new ConfigContext.Network());
-      case "namespace" -> namespace.map(ConfigContext.Namespace::new);
+      case "service" -> Optional.of(new GetConfigContext.Service());
+      case "network" -> Optional.of(new GetConfigContext.Network());
+      case "namespace" -> namespace.map(GetConfigContext.Namespace::new);
       default -> Optional.empty();
     };
   }
@@ -65,9 +65,9 @@ public record DynamicSetting(
   /** Returns the name used in messages. */
   public String displayName() {
     return switch (context) {
-      case ConfigContext.Service _ -> name;
-      case ConfigContext.Network _ -> "network " + name;
-      case ConfigContext.Namespace(String namespace) -> "namespace " + namespace + " " + name;
+      case GetConfigContext.Service _ -> name;
+      case GetConfigContext.Network _ -> "network " + name;
+      case GetConfigContext.Namespace(String namespace) -> "namespace " + namespace + " " + name;
     };
   }
 }

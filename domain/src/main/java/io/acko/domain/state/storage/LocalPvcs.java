@@ -1,11 +1,11 @@
 package io.acko.domain.state.storage;
 
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.plan.Step;
-import io.acko.domain.plan.WritePrecondition;
 import java.util.Collection;
 import java.util.List;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 
 /**
  * Implements {@code deleteLocalStorageOnRestart}: local PVCs are deleted in a planned restart, so
@@ -17,7 +17,7 @@ public final class LocalPvcs {
   private LocalPvcs() {}
 
   /** Returns the steps that delete the pods' PVCs of the listed storage classes. */
-  public static List<Step> release(ObservedCluster observed, Collection<String> pods) {
+  public static List<WriteStep> release(ObservedCluster observed, Collection<String> pods) {
     return of(observed, pods).stream().map(pvc -> remove(pvc, WHY)).toList();
   }
 
@@ -34,9 +34,9 @@ public final class LocalPvcs {
             .toList();
   }
 
-  static Step remove(Pvc pvc, String why) {
+  static WriteStep remove(Pvc pvc, String why) {
     ObservedObject object = pvc.object();
-    return new Step.Delete(
+    return new WriteStep.Delete(
         object.ref(), new WritePrecondition(object.uid(), object.version()), why);
   }
 }

@@ -1,12 +1,12 @@
 package io.acko.domain.state.storage;
 
-import io.acko.domain.failure.Reading;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.plan.Step;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.WriteStep;
 
 /**
  * Finds local PVCs whose volume was lost with its Kubernetes node. Their pod stays Pending forever,
@@ -28,7 +28,7 @@ public final class LostLocalPvcs {
   }
 
   /** Returns the steps that delete the pod's lost PVCs. */
-  public static List<Step> release(ObservedCluster observed, ObservedPod pod) {
+  public static List<WriteStep> release(ObservedCluster observed, ObservedPod pod) {
     return of(observed, pod).stream().map(pvc -> LocalPvcs.remove(pvc, WHY)).toList();
   }
 

@@ -19,7 +19,7 @@ public record DesiredRevision(
     String configHash,
     String podSpecHash,
     Optional<String> revision,
-    Optional<LegacyHashAlias> adopted,
+    Optional<AckoPodSpecHashAlias> adopted,
     String blockedNodes) {
 
   public static DesiredRevision of(ObservedObject object) {
@@ -36,7 +36,7 @@ public record DesiredRevision(
         annotation(set, ObjectNames.CONFIG_HASH).orElse(""),
         annotation(set, ObjectNames.POD_SPEC_HASH).orElse(""),
         set.text("status", "updateRevision"),
-        LegacyHashAlias.on(set),
+        AckoPodSpecHashAlias.on(set),
         annotation(set, ObjectNames.BLOCKED_NODES).orElse(""));
   }
 

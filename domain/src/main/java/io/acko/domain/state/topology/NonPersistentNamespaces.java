@@ -1,12 +1,5 @@
 package io.acko.domain.state.topology;
 
-import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.aerospike.validation.ConfigStanza;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.spec.Rack;
-import io.acko.domain.spec.Storage;
-import io.acko.domain.spec.VolumeSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +7,13 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.validation.ParsedConfigSection;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.spec.Storage;
+import io.acko.domain.spec.VolumeSource;
 
 /**
  * Finds the namespaces that lose their data when all pods stop: those in memory only, or in files
@@ -27,7 +27,7 @@ public final class NonPersistentNamespaces {
     for (Rack rack : spec.racks()) {
       stanzas(spec, rack, names)
           .filter(namespace -> !isPersistent(namespace, spec.storageOf(rack)))
-          .map(ConfigStanza::labelText)
+          .map(ParsedConfigSection::labelText)
           .forEach(result::add);
     }
     return Collections.unmodifiableSortedSet(result);
@@ -68,11 +68,11 @@ public final class NonPersistentNamespaces {
         + storage.volumeContaining(place).map(volume -> volume.name() + volume.aerospike());
   }
 
-  private static Stream<ConfigStanza> stanzas(ClusterSpec spec, Rack rack, ObjectNames names) {
+  private static Stream<ParsedConfigSection> stanzas(ClusterSpec spec, Rack rack, ObjectNames names) {
     return ServerConfig.of(spec, rack).validate(names, spec).stanza().stanzas("namespace").stream();
   }
 
-  private static List<String> places(ConfigStanza namespace) {
+  private static List<String> places(ParsedConfigSection namespace) {
     return namespace.stanzas("storage-engine").stream()
         .flatMap(engine -> Stream.of("file", "device").map(engine::entries))
         .flatMap(List::stream)
@@ -80,7 +80,7 @@ public final class NonPersistentNamespaces {
         .toList();
   }
 
-  private static boolean isPersistent(ConfigStanza namespace, Storage storage) {
+  private static boolean isPersistent(ParsedConfigSection namespace, Storage storage) {
     List<String> places = places(namespace);
     return !places.isEmpty() && places.stream().allMatch(place -> isInClaim(place, storage));
   }

@@ -1,16 +1,6 @@
 package io.acko.domain.state.topology;
 
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.spec.OnDemandOperation;
-import io.acko.domain.spec.OperationKind;
-import io.acko.domain.spec.Uid;
-import io.acko.domain.status.OperationState;
 import io.acko.domain.status.OperationState.Stage;
-import io.acko.domain.status.OperatorState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,6 +10,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.OnDemandOperation;
+import io.acko.domain.spec.OperationKind;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.OperationState;
+import io.acko.domain.status.PersistedOperatorState;
 
 /**
  * Updates the state of an on-demand operation from each observation.
@@ -38,7 +38,7 @@ public final class OperationProgress {
 
   private final OnDemandOperation request;
   private final ObservedCluster observed;
-  private final OperatorState operatorState;
+  private final PersistedOperatorState operatorState;
   private final Instant now;
   private final TreeMap<String, Uid> due = new TreeMap<>();
   private final TreeSet<String> completed;
@@ -49,7 +49,7 @@ public final class OperationProgress {
       OnDemandOperation request,
       OperationState run,
       ObservedCluster observed,
-      OperatorState operatorState,
+      PersistedOperatorState operatorState,
       Instant now) {
     this.request = request;
     this.observed = observed;
@@ -65,8 +65,8 @@ public final class OperationProgress {
    * Returns the state with the operation updated, or removed if the spec has none. A finished
    * operation does not change.
    */
-  public static OperatorState update(
-      OperatorState operatorState, ObservedCluster observed, Instant now) {
+  public static PersistedOperatorState update(
+      PersistedOperatorState operatorState, ObservedCluster observed, Instant now) {
     return operatorState.withOperation(
         observed
             .resource()

@@ -3,9 +3,9 @@ package io.acko.domain.aerospike.info;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.aerospike.diff.SetConfigCommand;
-import io.acko.domain.aerospike.info.ConfigContext.Namespace;
-import io.acko.domain.aerospike.info.ConfigContext.Network;
-import io.acko.domain.aerospike.info.ConfigContext.Service;
+import io.acko.domain.aerospike.info.GetConfigContext.Namespace;
+import io.acko.domain.aerospike.info.GetConfigContext.Network;
+import io.acko.domain.aerospike.info.GetConfigContext.Service;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.acko.domain.aerospike.info;
 
 import io.acko.domain.aerospike.diff.SetConfigCommand;
-import io.acko.domain.aerospike.info.ConfigContext.Service;
+import io.acko.domain.aerospike.info.GetConfigContext.Service;
 import io.acko.domain.failure.Reading;
 import java.util.List;
 import java.util.Optional;

@@ -2,21 +2,21 @@ package io.acko.domain.policy.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Clusters;
-import io.acko.domain.Doc;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.plan.MetadataPatch;
-import io.acko.domain.plan.Step;
-import io.acko.domain.plan.WritePrecondition;
-import io.acko.domain.policy.PolicyResult;
-import io.acko.domain.policy.ReconcileContext;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.MetadataPatch;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
 
 class DeletionPolicyTest {
 
@@ -105,10 +105,10 @@ class DeletionPolicyTest {
             alive.spec(),
             alive.status());
     PolicyResult result = verdict(resource);
-    if (!(result instanceof PolicyResult.Apply(List<Step> steps, var _, var _))) {
+    if (!(result instanceof PolicyResult.Apply(List<WriteStep> steps, var _, var _))) {
       return Optional.empty();
     }
-    Step.PatchMetadata amend = (Step.PatchMetadata) steps.getFirst();
+    WriteStep.PatchMetadata amend = (WriteStep.PatchMetadata) steps.getFirst();
     assertThat(amend.precondition()).isEqualTo(new WritePrecondition(alive.uid(), alive.version()));
     return Optional.of(amend.patch());
   }

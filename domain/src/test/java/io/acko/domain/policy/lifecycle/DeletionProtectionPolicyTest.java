@@ -2,21 +2,21 @@ package io.acko.domain.policy.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.MetadataPatch;
-import io.acko.domain.plan.Step;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
-import java.util.List;
-import java.util.TreeSet;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class DeletionProtectionPolicyTest {
 
@@ -38,15 +38,15 @@ class DeletionProtectionPolicyTest {
     ObservedCluster cluster =
         Clusters.bare(resource.withMetadata(new TreeSet<>(), resource.annotations()));
 
-    List<Step> steps =
-        new Reconciler("test", CircuitBreakerConfig.DEFAULT)
+    List<WriteStep> steps =
+        new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT)
             .plan(cluster, Clusters.NOON)
             .plan()
             .steps();
 
     assertThat(steps)
-        .filteredOn(Step.PatchMetadata.class::isInstance)
-        .extracting(step -> ((Step.PatchMetadata) step).patch())
+        .filteredOn(WriteStep.PatchMetadata.class::isInstance)
+        .extracting(step -> ((WriteStep.PatchMetadata) step).patch())
         .containsExactly(new MetadataPatch.AddFinalizer(ObjectNames.FINALIZER));
   }
 }

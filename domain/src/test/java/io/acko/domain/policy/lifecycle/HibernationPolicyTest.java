@@ -2,25 +2,25 @@ package io.acko.domain.policy.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.status.Condition.Status;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ServerContainerState;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Condition;
-import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 
 class HibernationPolicyTest {
   private static final Duration WHILE = Duration.ofMinutes(2);
@@ -29,12 +29,12 @@ class HibernationPolicyTest {
   void stopsAllPodsAfterRaisingMinClusterSize() {
     TestCluster cluster = TestCluster.stable(Clusters.persistent(3)).withSpec(hibernated(3));
 
-    List<Step> steps = ScaleDowns.next(cluster, WHILE);
+    List<WriteStep> steps = ScaleDowns.next(cluster, WHILE);
 
     assertThat(steps).hasSize(2);
     assertThat(orders(steps.getFirst())).containsExactly("min-cluster-size=3");
-    assertThat(((Step.SendInfoCommands) steps.getFirst()).nodes()).hasSize(3);
-    assertThat(((Step.Scale) steps.getLast()).replicas()).isZero();
+    assertThat(((WriteStep.SendInfoCommands) steps.getFirst()).nodes()).hasSize(3);
+    assertThat(((WriteStep.Scale) steps.getLast()).replicas()).isZero();
     assertThat(cluster.operatorState().hibernation().orElseThrow().replicasOf("demo-0"))
         .as("recorded before any pod stops")
         .isEqualTo(3);
@@ -81,8 +81,8 @@ class HibernationPolicyTest {
       assertThat(cluster.replicasOf("demo-0")).isEqualTo(3);
       assertThat(file(cluster)).contains("min-cluster-size 3");
       comesBack(cluster);
-      Step.SendInfoCommands free =
-          (Step.SendInfoCommands) ScaleDowns.next(cluster, WHILE).getFirst();
+      WriteStep.SendInfoCommands free =
+          (WriteStep.SendInfoCommands) ScaleDowns.next(cluster, WHILE).getFirst();
       assertThat(orders(free)).containsExactly("min-cluster-size=1");
       assertThat(cluster.operatorState().hibernation()).isEmpty();
       cluster.reconcile();
@@ -106,7 +106,7 @@ class HibernationPolicyTest {
 
     cluster.withUnappliedSpec(changed).reconcile();
     comesBack(cluster);
-    assertThat(ScaleDowns.next(cluster, WHILE)).noneMatch(Step::disrupts);
+    assertThat(ScaleDowns.next(cluster, WHILE)).noneMatch(WriteStep::disrupts);
     assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
     assertThat(cluster.status().restarts()).as("no restarts").isEmpty();
@@ -152,9 +152,9 @@ class HibernationPolicyTest {
     assertThat(ScaleDowns.next(cluster, WHILE)).as("no override").isEmpty();
 
     cluster.annotate("acko.io/allow-data-loss", "test");
-    List<Step> steps = ScaleDowns.next(cluster, WHILE);
+    List<WriteStep> steps = ScaleDowns.next(cluster, WHILE);
 
-    assertThat(((Step.SendInfoCommands) steps.getFirst()).nodes())
+    assertThat(((WriteStep.SendInfoCommands) steps.getFirst()).nodes())
         .as("commands skip the pod that is down")
         .extracting(AerospikeEndpoint::pod)
         .containsExactly("demo-0-0", "demo-0-2");
@@ -162,7 +162,7 @@ class HibernationPolicyTest {
         .as("the pod is marked as outdated")
         .anyMatch(
             step ->
-                step instanceof Step.Annotate(var pod, String annotation, String process, var _)
+                step instanceof WriteStep.Annotate(var pod, String annotation, String process, var _)
                     && pod.name().equals("demo-0-1")
                     && annotation.equals(ObjectNames.DYNAMIC_CONFIG_RUN_ID)
                     && !process.equals("run-1"));
@@ -214,7 +214,7 @@ class HibernationPolicyTest {
     cluster.replicas("demo-1", 0).without("demo-1-0").without("demo-1-1");
     cluster.pod("demo-2-0").unreachable();
 
-    Step.Scale rescale = (Step.Scale) ScaleDowns.next(cluster, WHILE).getLast();
+    WriteStep.Scale rescale = (WriteStep.Scale) ScaleDowns.next(cluster, WHILE).getLast();
 
     assertThat(rescale.target().name()).isEqualTo("demo-2");
     assertThat(rescale.replicas()).isZero();
@@ -278,9 +278,9 @@ class HibernationPolicyTest {
         .orElseThrow();
   }
 
-  private static List<String> orders(Step step) {
+  private static List<String> orders(WriteStep step) {
     List<String> orders = new ArrayList<>();
-    ((Step.SendInfoCommands) step)
+    ((WriteStep.SendInfoCommands) step)
         .commands()
         .forEach(order -> orders.add(order.command().text().replaceFirst(".*;", "")));
     return orders;

@@ -3,6 +3,14 @@ package io.acko.domain.policy.lifecycle;
 import static io.acko.domain.Clusters.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.Statuses;
@@ -16,25 +24,17 @@ import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.ReconcileResult;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WaitReason;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.status.ClusterStatus;
-import java.util.Collections;
-import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class TemplateResyncPolicyTest {
-  private static final Reconciler RECONCILIATION =
-      new Reconciler("1.0.0", CircuitBreakerConfig.DEFAULT);
+  private static final ReconcilePlanner RECONCILIATION =
+      new ReconcilePlanner("1.0.0", CircuitBreakerConfig.DEFAULT);
   private static final JsonObject SMALL = Doc.of("{size: 3, image: \"aerospike:ce-8.1.1.1\"}");
   private static final JsonObject LARGE = SMALL.with("size", JsonValue.of(4));
 
@@ -82,8 +82,8 @@ class TemplateResyncPolicyTest {
     ReconcileDecision decision = decided(resource(ClusterStatus.NONE, false, live(SMALL)));
 
     assertThat(decision.plan().steps())
-        .filteredOn(Step.Apply.class::isInstance)
-        .extracting(step -> ((Step.Apply) step).manifest().body().at("spec", "replicas"))
+        .filteredOn(WriteStep.Apply.class::isInstance)
+        .extracting(step -> ((WriteStep.Apply) step).manifest().body().at("spec", "replicas"))
         .contains(Optional.of(JsonValue.of(3)));
     ClusterStatus status = settled(decision).status().orElseThrow();
     assertThat(status.templateSnapshot().orElseThrow().spec()).isEqualTo(SMALL);
@@ -96,7 +96,7 @@ class TemplateResyncPolicyTest {
     ReconcileDecision decision =
         decided(resource(ClusterStatus.NONE, false, new ReadResult.NotFound<>()));
 
-    assertThat(decision.plan().steps()).noneMatch(Step.Apply.class::isInstance);
+    assertThat(decision.plan().steps()).noneMatch(WriteStep.Apply.class::isInstance);
     assertThat(((ReconcileMode.Active) decision.mode()).waits())
         .anyMatch(one -> one.message().contains("AerospikeClusterTemplate small does not exist"));
     assertThat(settled(decision).status().orElseThrow().failedReconcileCount()).isZero();
@@ -149,10 +149,10 @@ class TemplateResyncPolicyTest {
         ClusterStatus.NONE, new TemplateSnapshot("small", "1", NOON, synced, spec));
   }
 
-  private static boolean removesTheAnnotation(Step step) {
+  private static boolean removesTheAnnotation(WriteStep step) {
     return step
             instanceof
-            Step.PatchMetadata(
+            WriteStep.PatchMetadata(
                 var _,
                 MetadataPatch.RemoveAnnotation(String annotation, var _),
                 var _)

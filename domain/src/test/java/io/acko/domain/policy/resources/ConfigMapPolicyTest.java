@@ -2,18 +2,18 @@ package io.acko.domain.policy.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 
 class ConfigMapPolicyTest {
 
@@ -102,11 +102,11 @@ class ConfigMapPolicyTest {
   }
 
   private static String conf(ClusterSpec spec) {
-    Step.Apply apply = (Step.Apply) steps(spec).getFirst();
+    WriteStep.Apply apply = (WriteStep.Apply) steps(spec).getFirst();
     return apply.manifest().body().text("data", "aerospike.conf").orElseThrow();
   }
 
-  private static List<Step> steps(ClusterSpec spec) {
+  private static List<WriteStep> steps(ClusterSpec spec) {
     return ((PolicyResult.Apply) examine(spec)).steps();
   }
 

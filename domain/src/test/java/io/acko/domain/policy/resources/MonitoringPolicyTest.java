@@ -2,6 +2,16 @@ package io.acko.domain.policy.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.status.Condition.Status;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.Statuses;
@@ -12,7 +22,7 @@ import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.observation.UnwatchedResources;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
@@ -22,17 +32,7 @@ import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.topology.PodSpecHash;
 import io.acko.domain.status.Condition;
-import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 class MonitoringPolicyTest {
   private static final ObjectNames NAMES = new ObjectNames(Clusters.KEY);
@@ -68,7 +68,7 @@ class MonitoringPolicyTest {
     return new MonitoringPolicy().evaluate(cluster.context()) instanceof PolicyResult.Apply act
         ? act.steps().stream()
             .map(
-                step -> (step instanceof Step.Delete ? "remove " : "apply ") + step.target().name())
+                step -> (step instanceof WriteStep.Delete ? "remove " : "apply ") + step.target().name())
             .toList()
         : List.of();
   }
@@ -78,7 +78,7 @@ class MonitoringPolicyTest {
         new MonitoringPolicy().evaluate(world(desired, new ObjectLookup.Absent()).context());
     return ((PolicyResult.Apply) result)
         .steps().stream()
-            .map(step -> ((Step.Apply) step).manifest())
+            .map(step -> ((WriteStep.Apply) step).manifest())
             .filter(manifest -> manifest.ref().equals(NAMES.prometheusRule()))
             .findFirst()
             .orElseThrow()

@@ -2,18 +2,6 @@ package io.acko.domain.policy.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Clusters;
-import io.acko.domain.Doc;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.plan.Step;
-import io.acko.domain.policy.PolicyResult;
-import io.acko.domain.policy.ReconcileContext;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.spec.Uid;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +10,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Uid;
 
 /** Covers F124 and B125. */
 class NetworkIsolationPolicyTest {
@@ -97,7 +97,7 @@ class NetworkIsolationPolicyTest {
     assertThat(steps(wanting(made, "{}")))
         .singleElement()
         .isInstanceOfSatisfying(
-            Step.Delete.class, step -> assertThat(step.target().name()).isEqualTo("demo-netpol"));
+            WriteStep.Delete.class, step -> assertThat(step.target().name()).isEqualTo("demo-netpol"));
   }
 
   /** ACKO leaves the old policy behind. */
@@ -107,13 +107,13 @@ class NetworkIsolationPolicyTest {
     assertThat(steps(switched))
         .singleElement()
         .isInstanceOfSatisfying(
-            Step.Apply.class,
+            WriteStep.Apply.class,
             step -> assertThat(step.target().kind()).isEqualTo(ObjectKind.CILIUM_NETWORK_POLICY));
 
     assertThat(steps(made(switched)))
         .singleElement()
         .isInstanceOfSatisfying(
-            Step.Delete.class,
+            WriteStep.Delete.class,
             step -> assertThat(step.target().kind()).isEqualTo(ObjectKind.NETWORK_POLICY));
   }
 
@@ -162,7 +162,7 @@ class NetworkIsolationPolicyTest {
     return Clusters.after(view, steps(view));
   }
 
-  private static List<Step> steps(ObservedCluster view) {
+  private static List<WriteStep> steps(ObservedCluster view) {
     return new NetworkIsolationPolicy().evaluate(new ReconcileContext(view, Clusters.NOON))
             instanceof PolicyResult.Apply act
         ? act.steps()
@@ -170,7 +170,7 @@ class NetworkIsolationPolicyTest {
   }
 
   private static JsonObject body(ObservedCluster view) {
-    return ((Step.Apply) steps(view).getFirst()).manifest().body();
+    return ((WriteStep.Apply) steps(view).getFirst()).manifest().body();
   }
 
   private static List<String> ports(JsonObject rule) {

@@ -2,13 +2,19 @@ package io.acko.domain.policy.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.spec.ClusterSpec;
@@ -16,15 +22,9 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.DisruptionType;
-import io.acko.domain.status.OperatorState;
 import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.RestartReason;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 class PendingPvcDeletionsTest {
   private static final ObjectRef CLAIM = ObjectNames.pvc("data", "demo-0-2");
@@ -38,15 +38,15 @@ class PendingPvcDeletionsTest {
         ClusterSpec.read(
             cluster.spec().document().with("image", JsonValue.of("aerospike:ce-8.1.2.0"))));
 
-    List<Step> steps = ScaleDowns.next(cluster, Duration.ofMinutes(2));
+    List<WriteStep> steps = ScaleDowns.next(cluster, Duration.ofMinutes(2));
 
     assertThat(steps).hasSize(2);
     assertThat(steps.getFirst())
         .isInstanceOfSatisfying(
-            Step.RestartPod.class, step -> assertThat(step.pod()).isEqualTo("demo-0-2"));
+            WriteStep.RestartPod.class, step -> assertThat(step.pod()).isEqualTo("demo-0-2"));
     assertThat(steps.getLast())
         .isInstanceOfSatisfying(
-            Step.Delete.class, step -> assertThat(step.target()).isEqualTo(CLAIM));
+            WriteStep.Delete.class, step -> assertThat(step.target()).isEqualTo(CLAIM));
   }
 
   /** The operator crashed between the two deletions. */
@@ -60,7 +60,7 @@ class PendingPvcDeletionsTest {
     ObservedObject pvc = cluster.observed().object(CLAIM).orElseThrow();
     assertThat(steps(cluster))
         .containsExactly(
-            new Step.Delete(
+            new WriteStep.Delete(
                 CLAIM,
                 new WritePrecondition(pvc.uid(), pvc.version()),
                 "its pod is restarting and deleteLocalStorageOnRestart is true"));
@@ -119,7 +119,7 @@ class PendingPvcDeletionsTest {
     ObservedObject pvc = cluster.observed().object(CLAIM).orElseThrow();
     cluster.withObject(
         PvcFixtures.labelled(pvc, Clusters.resource(cluster.spec()).names().labels()));
-    assertThat(steps(cluster)).noneMatch(Step.Delete.class::isInstance);
+    assertThat(steps(cluster)).noneMatch(WriteStep.Delete.class::isInstance);
   }
 
   private static TestCluster restarting(DisruptionType purpose, String pod, String storageClass) {
@@ -131,11 +131,11 @@ class PendingPvcDeletionsTest {
             "5EED",
             Clusters.NOON.minus(Duration.ofSeconds(20)));
     TestCluster cluster = TestCluster.stable(PvcFixtures.local(3, storageClass, true)).withPvcs();
-    OperatorState stable = cluster.context().operatorState();
+    PersistedOperatorState stable = cluster.context().operatorState();
     return cluster.operatorState(stable.withDisruption(state -> state.withCurrent(told)));
   }
 
-  private static List<Step> steps(TestCluster cluster) {
+  private static List<WriteStep> steps(TestCluster cluster) {
     return new PvcPolicy().evaluate(cluster.context()) instanceof PolicyResult.Apply act
         ? act.steps()
         : List.of();

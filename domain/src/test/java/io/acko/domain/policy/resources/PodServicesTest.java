@@ -2,21 +2,6 @@ package io.acko.domain.policy.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Clusters;
-import io.acko.domain.Doc;
-import io.acko.domain.TestCluster;
-import io.acko.domain.json.JsonArray;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.plan.Step;
-import io.acko.domain.policy.PolicyResult;
-import io.acko.domain.policy.ReconcileContext;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.spec.Uid;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +9,21 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Uid;
 
 /** Covers F122, F123 and B099. */
 class PodServicesTest {
@@ -221,11 +221,11 @@ class PodServicesTest {
     return ClusterSpec.read(TestCluster.spec(size).document().overlaidBy(Doc.of(more)));
   }
 
-  private static List<Step> steps(TestCluster cluster) {
+  private static List<WriteStep> steps(TestCluster cluster) {
     return steps(cluster.context());
   }
 
-  private static List<Step> steps(ReconcileContext context) {
+  private static List<WriteStep> steps(ReconcileContext context) {
     return switch (new ServicePolicy().evaluate(context)) {
       case PolicyResult.Apply act -> act.steps();
       case PolicyResult.InSync _ -> List.of();
@@ -236,7 +236,7 @@ class PodServicesTest {
 
   private static List<String> removed(TestCluster cluster) {
     return steps(cluster).stream()
-        .filter(Step.Delete.class::isInstance)
+        .filter(WriteStep.Delete.class::isInstance)
         .map(step -> step.target().name())
         .toList();
   }
@@ -245,7 +245,7 @@ class PodServicesTest {
     TestCluster bare = cluster.withoutObject(new ObjectRef(ObjectKind.SERVICE, name));
     return steps(bare).stream()
         .filter(step -> step.target().name().equals(name))
-        .map(step -> ((Step.Apply) step).manifest().body())
+        .map(step -> ((WriteStep.Apply) step).manifest().body())
         .findFirst()
         .orElseThrow();
   }

@@ -5,25 +5,25 @@ import static io.acko.domain.policy.ScaleDowns.next;
 import static io.acko.domain.policy.ScaleDowns.rescale;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Clusters;
-import io.acko.domain.PvcFixtures;
-import io.acko.domain.TestCluster;
-import io.acko.domain.json.JsonArray;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.plan.Step;
-import io.acko.domain.plan.WritePrecondition;
-import io.acko.domain.policy.PolicyResult;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.spec.ObjectRef;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import io.acko.domain.Clusters;
+import io.acko.domain.PvcFixtures;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
 
 class PvcPolicyTest {
   private static final ObjectRef LAST = ObjectNames.pvc("data", "demo-0-2");
@@ -40,15 +40,15 @@ class PvcPolicyTest {
     Map<String, String> peers = Clusters.resource(cluster.spec()).names().labels();
     cluster.withObject(PvcFixtures.labelled(pvc, peers));
 
-    List<Step> steps = steps(cluster);
+    List<WriteStep> steps = steps(cluster);
 
     assertThat(steps).hasSize(1);
-    JsonObject body = ((Step.Apply) steps.getFirst()).manifest().body();
+    JsonObject body = ((WriteStep.Apply) steps.getFirst()).manifest().body();
     assertThat(body.text("metadata", "labels", ObjectNames.CLUSTER_UID_LABEL))
         .contains(Clusters.UID.text());
     assertThat(body.text("metadata", "annotations", ObjectNames.CASCADE_DELETE)).contains("true");
     assertThat(body.text("spec", "resources", "requests", "storage")).contains("1Gi");
-    assertThat(((Step.Apply) steps.getFirst()).expected()).contains(pvc.uid());
+    assertThat(((WriteStep.Apply) steps.getFirst()).expected()).contains(pvc.uid());
   }
 
   @Test
@@ -80,7 +80,7 @@ class PvcPolicyTest {
 
     assertThat(steps(cluster.withObject(former)))
         .hasSize(1)
-        .allMatch(step -> step.target().equals(LAST) && step instanceof Step.Apply);
+        .allMatch(step -> step.target().equals(LAST) && step instanceof WriteStep.Apply);
     assertThat(steps(left(true).withObject(former))).isEmpty();
     assertThat(left(true).withObject(former).deleting().reconcile().plan().steps())
         .noneMatch(step -> step.target().equals(LAST));
@@ -114,7 +114,7 @@ class PvcPolicyTest {
         .allSatisfy(
             step ->
                 assertThat(
-                        ((Step.Apply) step)
+                        ((WriteStep.Apply) step)
                             .manifest()
                             .body()
                             .text("spec", "resources", "requests", "storage"))
@@ -141,15 +141,15 @@ class PvcPolicyTest {
   @Tag("F046")
   void deletesPvcAfterScaleDownOnceStable() {
     TestCluster cluster = world("1Gi", true).withSpec(spec(2, "1Gi", true));
-    Step.Scale step = rescale(cluster);
+    WriteStep.Scale step = rescale(cluster);
     completeRemoval(cluster, step, "A2");
     assertThat(next(cluster, Duration.ofMinutes(1)).getFirst())
-        .isInstanceOf(Step.SendInfoCommands.class);
+        .isInstanceOf(WriteStep.SendInfoCommands.class);
     ObservedObject pvc = claim(cluster, LAST);
 
     assertThat(next(cluster, Duration.ofMinutes(1)))
         .containsExactly(
-            new Step.Delete(
+            new WriteStep.Delete(
                 LAST,
                 new WritePrecondition(pvc.uid(), pvc.version()),
                 "its pod was scaled down and cascadeDelete is true"));
@@ -160,7 +160,7 @@ class PvcPolicyTest {
     TestCluster cluster = world("1Gi", false).withSpec(spec(2, "1Gi", false));
     completeRemoval(cluster, rescale(cluster), "A2");
     assertThat(next(cluster, Duration.ofMinutes(1)).getFirst())
-        .isInstanceOf(Step.SendInfoCommands.class);
+        .isInstanceOf(WriteStep.SendInfoCommands.class);
     assertThat(next(cluster, Duration.ofMinutes(5))).isEmpty();
   }
 
@@ -187,7 +187,7 @@ class PvcPolicyTest {
           TestCluster.stable(
                   ClusterSpec.read(TestCluster.spec(3).document().with("rackConfig", racks)))
               .withObject(former);
-      assertThat(steps(cluster)).hasSize(cascade ? 1 : 0).allMatch(Step.Delete.class::isInstance);
+      assertThat(steps(cluster)).hasSize(cascade ? 1 : 0).allMatch(WriteStep.Delete.class::isInstance);
     }
   }
 
@@ -202,24 +202,24 @@ class PvcPolicyTest {
     cluster.withObject(PvcFixtures.labelled(claim(cluster, LAST), peers));
     ObjectRef set = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
 
-    Step mark = cluster.copy().reconcile().plan().steps().getFirst();
-    assertThat(mark).isInstanceOf(Step.Apply.class);
+    WriteStep mark = cluster.copy().reconcile().plan().steps().getFirst();
+    assertThat(mark).isInstanceOf(WriteStep.Apply.class);
     assertThat(mark.target()).isEqualTo(LAST);
     cluster.withPvcs();
     assertThat(cluster.copy().reconcile().plan().steps())
         .hasSize(1)
-        .allMatch(Step.Delete.class::isInstance)
+        .allMatch(WriteStep.Delete.class::isInstance)
         .allMatch(step -> step.target().equals(set));
     cluster.withoutObject(set);
     cluster.podNames().forEach(cluster::without);
-    List<Step> pvcs = cluster.copy().reconcile().plan().steps();
-    assertThat(pvcs).hasSize(3).allMatch(Step.Delete.class::isInstance);
+    List<WriteStep> pvcs = cluster.copy().reconcile().plan().steps();
+    assertThat(pvcs).hasSize(3).allMatch(WriteStep.Delete.class::isInstance);
     pvcs.forEach(
         step -> cluster.withObject(PvcFixtures.terminating(claim(cluster, step.target()))));
     assertThat(cluster.copy().reconcile().plan().steps()).isEmpty();
     pvcs.forEach(step -> cluster.withoutObject(step.target()));
     assertThat(cluster.copy().reconcile().plan().steps().getFirst())
-        .isInstanceOf(Step.PatchMetadata.class);
+        .isInstanceOf(WriteStep.PatchMetadata.class);
   }
 
   @Test
@@ -227,7 +227,7 @@ class PvcPolicyTest {
     TestCluster cluster = world("1Gi", false).deleting();
     assertThat(cluster.reconcile().plan().steps())
         .hasSize(1)
-        .allMatch(Step.PatchMetadata.class::isInstance);
+        .allMatch(WriteStep.PatchMetadata.class::isInstance);
   }
 
   /** Returns a stable, scaled-down cluster whose last PVC still exists. */
@@ -250,7 +250,7 @@ class PvcPolicyTest {
     return cluster.observed().object(ref).orElseThrow();
   }
 
-  private static List<Step> steps(TestCluster cluster) {
+  private static List<WriteStep> steps(TestCluster cluster) {
     return new PvcPolicy().evaluate(cluster.context()) instanceof PolicyResult.Apply act
         ? act.steps()
         : List.of();

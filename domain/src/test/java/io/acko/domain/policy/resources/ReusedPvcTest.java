@@ -2,12 +2,15 @@ package io.acko.domain.policy.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
@@ -19,9 +22,6 @@ import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.scaleup.StalePvcCheck;
 import io.acko.domain.state.storage.VolumeInitMarker;
 import io.acko.domain.state.storage.VolumeInitState;
-import java.util.List;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** Tests the reuse of PVCs that a scaled-down pod left behind. */
 class ReusedPvcTest {
@@ -37,11 +37,11 @@ class ReusedPvcTest {
     assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(2);
     assertThat(StalePvcCheck.blocker(cluster.observed(), Rack.IMPLICIT, 2))
         .hasValueSatisfying(why -> assertThat(why).contains("will be wiped"));
-    Step.Annotate step = (Step.Annotate) steps(cluster).getFirst();
+    WriteStep.Annotate step = (WriteStep.Annotate) steps(cluster).getFirst();
     ObservedObject pvc = cluster.observed().object(CLAIM).orElseThrow();
     assertThat(step)
         .isEqualTo(
-            new Step.Annotate(
+            new WriteStep.Annotate(
                 CLAIM,
                 ObjectNames.VOLUME_STATE,
                 new VolumeInitState.Pending(VolumeInitState.Task.WIPE, mark(cluster)).text(),
@@ -141,7 +141,7 @@ class ReusedPvcTest {
                 PvcFixtures.storage("1Gi", false).with("filesystemVolumePolicy", policy)));
   }
 
-  private static List<Step> steps(TestCluster cluster) {
+  private static List<WriteStep> steps(TestCluster cluster) {
     return new PvcPolicy().evaluate(cluster.context()) instanceof PolicyResult.Apply act
         ? act.steps()
         : List.of();

@@ -2,17 +2,17 @@ package io.acko.domain.policy.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
-import java.util.List;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** Covers F122. */
 class SeedServiceTest {
@@ -66,13 +66,13 @@ class SeedServiceTest {
     ObservedCluster made = Clusters.after(view, steps(view));
     assertThat(steps(made)).isEmpty();
 
-    List<Step> after =
+    List<WriteStep> after =
         steps(made.withResource(Clusters.resource(ClusterSpec.read(Clusters.specDocument(1)))));
 
     assertThat(after)
         .singleElement()
         .isInstanceOfSatisfying(
-            Step.Delete.class, step -> assertThat(step.target().name()).isEqualTo("demo-lb"));
+            WriteStep.Delete.class, step -> assertThat(step.target().name()).isEqualTo("demo-lb"));
   }
 
   private static ObservedCluster view(String more) {
@@ -80,7 +80,7 @@ class SeedServiceTest {
         Clusters.resource(ClusterSpec.read(Clusters.specDocument(1).overlaidBy(Doc.of(more)))));
   }
 
-  private static List<Step> steps(ObservedCluster view) {
+  private static List<WriteStep> steps(ObservedCluster view) {
     return new ServicePolicy().evaluate(new ReconcileContext(view, Clusters.NOON))
             instanceof PolicyResult.Apply act
         ? act.steps()
@@ -94,7 +94,7 @@ class SeedServiceTest {
   private static JsonObject body(ObservedCluster view) {
     return steps(view).stream()
         .filter(step -> step.target().name().equals("demo-lb"))
-        .map(step -> ((Step.Apply) step).manifest().body())
+        .map(step -> ((WriteStep.Apply) step).manifest().body())
         .findFirst()
         .orElseThrow();
   }

@@ -2,15 +2,15 @@ package io.acko.domain.policy.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 class ServicePolicyTest {
 
@@ -59,6 +59,6 @@ class ServicePolicyTest {
             .evaluate(
                 new ReconcileContext(
                     Clusters.bare(Clusters.resource(ClusterSpec.read(document))), Clusters.NOON));
-    return ((Step.Apply) ((PolicyResult.Apply) result).steps().getFirst()).manifest().body();
+    return ((WriteStep.Apply) ((PolicyResult.Apply) result).steps().getFirst()).manifest().body();
   }
 }

@@ -2,6 +2,11 @@ package io.acko.domain.policy.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
@@ -9,16 +14,11 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 class StatefulSetPolicyTest {
 
@@ -190,7 +190,7 @@ class StatefulSetPolicyTest {
     ObservedCluster view =
         cluster.withUnappliedSpec(TestCluster.changed(cluster.spec())).observed();
 
-    Step.Apply step = (Step.Apply) ((PolicyResult.Apply) examine(view)).steps().getFirst();
+    WriteStep.Apply step = (WriteStep.Apply) ((PolicyResult.Apply) examine(view)).steps().getFirst();
 
     assertThat(step.version()).contains(view.object(step.target()).orElseThrow().version());
   }
@@ -204,7 +204,7 @@ class StatefulSetPolicyTest {
     return ((PolicyResult.Apply) examine(bare))
         .steps().stream()
             .filter(step -> step.target().kind() == ObjectKind.STATEFUL_SET)
-            .map(step -> ((Step.Apply) step).manifest().body())
+            .map(step -> ((WriteStep.Apply) step).manifest().body())
             .toList();
   }
 

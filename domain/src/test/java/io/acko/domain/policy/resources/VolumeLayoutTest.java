@@ -2,20 +2,20 @@ package io.acko.domain.policy.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Clusters;
-import io.acko.domain.Doc;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.plan.Step;
-import io.acko.domain.policy.PolicyResult;
-import io.acko.domain.policy.ReconcileContext;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectKind;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
 
 class VolumeLayoutTest {
   private static final String CONTAINERS =
@@ -118,7 +118,7 @@ class VolumeLayoutTest {
     return ((PolicyResult.Apply) result)
         .steps().stream()
             .filter(step -> step.target().kind() == ObjectKind.STATEFUL_SET)
-            .map(step -> ((Step.Apply) step).manifest().body())
+            .map(step -> ((WriteStep.Apply) step).manifest().body())
             .map(set -> set.map("spec").map("template").map("spec"))
             .findFirst()
             .orElseThrow();

@@ -2,6 +2,13 @@ package io.acko.domain.policy.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.failure.Reading;
@@ -11,19 +18,12 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.observation.UnwatchedResources;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.RestartReason;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import org.junit.jupiter.api.Test;
 
 /** Tests a pod whose local volume was lost with its Kubernetes node. */
 class LostVolumeTest {
@@ -37,10 +37,10 @@ class LostVolumeTest {
     TestCluster cluster =
         lost(true).withKubernetesNodes(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
 
-    List<Step> steps = ScaleDowns.next(cluster, WHILE);
+    List<WriteStep> steps = ScaleDowns.next(cluster, WHILE);
 
     assertThat(steps)
-        .extracting(Step::target)
+        .extracting(WriteStep::target)
         .extracting(ObjectRef::name)
         .containsExactly(CLAIM.name(), POD);
     assertThat(cluster.operatorState().disruption().current().orElseThrow().type())

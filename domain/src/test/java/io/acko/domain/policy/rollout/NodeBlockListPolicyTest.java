@@ -2,6 +2,12 @@ package io.acko.domain.policy.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
@@ -12,19 +18,13 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.plan.ReconcileDecision;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.topology.PodSpecHash;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.RestartReason;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 class NodeBlockListPolicyTest {
   private static final Set<String> NODES = Set.of("a", "b", "c", "d");
@@ -52,7 +52,7 @@ class NodeBlockListPolicyTest {
 
   private static List<String> taken(ReconcileDecision decision) {
     return decision.plan().steps().stream()
-        .filter(Step::disrupts)
+        .filter(WriteStep::disrupts)
         .map(step -> step.target().name())
         .toList();
   }

@@ -1,15 +1,15 @@
 package io.acko.domain.policy.rollout;
 
+import java.time.Duration;
+import java.util.List;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.ReconcileDecision;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.OperationKind;
 import io.acko.domain.status.OperationState;
-import java.time.Duration;
-import java.util.List;
 
 /** Requests operations on a test cluster and simulates their effect on pods. */
 final class Operations {
@@ -47,7 +47,7 @@ final class Operations {
 
   static List<String> taken(ReconcileDecision decision) {
     return decision.plan().steps().stream()
-        .filter(Step::disrupts)
+        .filter(WriteStep::disrupts)
         .map(step -> step.target().name())
         .toList();
   }

@@ -2,6 +2,16 @@ package io.acko.domain.policy.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.status.Condition.Status;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
@@ -12,25 +22,15 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcilePlan;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Condition;
-import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.PendingDisruption;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class RollingRestartPolicyTest {
   private static final Duration SOON = Duration.ofSeconds(6);
@@ -43,7 +43,7 @@ class RollingRestartPolicyTest {
 
   /** Returns the pods that a plan disrupts. */
   private static List<String> taken(ReconcilePlan plan) {
-    return plan.steps().stream().filter(Step::disrupts).map(step -> step.target().name()).toList();
+    return plan.steps().stream().filter(WriteStep::disrupts).map(step -> step.target().name()).toList();
   }
 
   /** Reconciles until pods are disrupted or the time is up. */
@@ -255,7 +255,7 @@ class RollingRestartPolicyTest {
     assertThat(takenWithin(cluster, Duration.ofMinutes(2))).isEmpty();
 
     cluster.withSpec(Clusters.spec(3));
-    Step removed = firstStep(cluster);
+    WriteStep removed = firstStep(cluster);
     assertThat(removed.target().name()).isEqualTo("demo-0-2");
     cluster.addPod("demo-0-2", 0, "0");
     cluster.joined("A1");
@@ -321,11 +321,11 @@ class RollingRestartPolicyTest {
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
   }
 
-  private static Step firstStep(TestCluster cluster) {
+  private static WriteStep firstStep(TestCluster cluster) {
     for (int i = 0; i < 20; i++) {
-      List<Step> steps =
+      List<WriteStep> steps =
           cluster.reconcile().plan().steps().stream()
-              .filter(one -> !(one instanceof Step.Apply))
+              .filter(one -> !(one instanceof WriteStep.Apply))
               .toList();
       if (!steps.isEmpty()) {
         return steps.getFirst();
@@ -340,12 +340,12 @@ class RollingRestartPolicyTest {
     TestCluster down = TestCluster.stable(3);
     down.pod("demo-0-1").down("CrashLoopBackOff");
     down.joined("5EEE").withSpec(TestCluster.changed(down.spec()));
-    assertThat(firstStep(down)).isInstanceOf(Step.Delete.class);
+    assertThat(firstStep(down)).isInstanceOf(WriteStep.Delete.class);
 
     TestCluster running = TestCluster.stable(3);
     running.pod("demo-0-1").server(ServerContainerState.RUNNING);
     running.joined("5EEE").withSpec(TestCluster.changed(running.spec()));
-    assertThat(firstStep(running)).isInstanceOf(Step.RestartPod.class);
+    assertThat(firstStep(running)).isInstanceOf(WriteStep.RestartPod.class);
   }
 
   /** With maxUnavailable 1, the only pod could never be evicted while unready. */
@@ -356,7 +356,7 @@ class RollingRestartPolicyTest {
     cluster.withSpec(TestCluster.changed(cluster.spec()));
     assertThat(takenWithin(cluster, Duration.ofMinutes(10))).isEmpty();
     cluster.annotate("acko.io/allow-data-loss", "test");
-    assertThat(firstStep(cluster)).isInstanceOf(Step.Delete.class);
+    assertThat(firstStep(cluster)).isInstanceOf(WriteStep.Delete.class);
   }
 
   @Test

@@ -6,19 +6,6 @@ import static io.acko.domain.policy.ScaleDowns.rescale;
 import static io.acko.domain.policy.ScaleDowns.scalingDown;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Clusters;
-import io.acko.domain.TestCluster;
-import io.acko.domain.json.JsonArray;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.observation.ServerContainerState;
-import io.acko.domain.plan.Step;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.DisruptionType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +14,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import io.acko.domain.Clusters;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.DisruptionType;
 
 class ScaleDownPolicyTest {
 
@@ -35,8 +35,8 @@ class ScaleDownPolicyTest {
     TestCluster cluster = TestCluster.stable(3);
     cluster.podNames().forEach(pod -> cluster.pod(pod).down("CrashLoopBackOff"));
     cluster.withUnappliedSpec(TestCluster.spec(5));
-    Step.Apply apply =
-        (Step.Apply)
+    WriteStep.Apply apply =
+        (WriteStep.Apply)
             cluster.reconcile().plan().steps().stream()
                 .filter(step -> step.target().kind() == ObjectKind.STATEFUL_SET)
                 .findFirst()
@@ -49,13 +49,13 @@ class ScaleDownPolicyTest {
   void removesOnePodAndVerifiesBeforeNext() {
     TestCluster cluster = scalingDown(5, 3);
     for (int left = 4; left >= 3; left--) {
-      Step.Scale step = rescale(cluster);
+      WriteStep.Scale step = rescale(cluster);
       assertThat(step.from()).isEqualTo(left + 1);
       assertThat(step.replicas()).isEqualTo(left);
       completeRemoval(cluster, step, "A" + left);
-      Step forget = next(cluster, Duration.ofMinutes(1)).getFirst();
-      assertThat(forget).isInstanceOf(Step.SendInfoCommands.class);
-      assertThat(((Step.SendInfoCommands) forget).nodes()).hasSize(left);
+      WriteStep forget = next(cluster, Duration.ofMinutes(1)).getFirst();
+      assertThat(forget).isInstanceOf(WriteStep.SendInfoCommands.class);
+      assertThat(((WriteStep.SendInfoCommands) forget).nodes()).hasSize(left);
     }
     assertThat(next(cluster, Duration.ofMinutes(5))).isEmpty();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
@@ -88,7 +88,7 @@ class ScaleDownPolicyTest {
     copies.withSpec(TestCluster.spec(2));
     assertThat(next(copies, Duration.ofMinutes(5)))
         .as("the replication factor is lowered first")
-        .hasOnlyElementsOfType(Step.SendInfoCommands.class);
+        .hasOnlyElementsOfType(WriteStep.SendInfoCommands.class);
 
     JsonObject config = Clusters.config();
     JsonObject service = config.map("service").with("min-cluster-size", JsonValue.of(3));
@@ -152,18 +152,18 @@ class ScaleDownPolicyTest {
     cluster.addPod("demo-1-3", 1, "0");
     cluster.joined("A0");
     for (int left = 1; left >= 0; left--) {
-      Step.Scale step = rescale(cluster);
+      WriteStep.Scale step = rescale(cluster);
       assertThat(step.target().name()).isEqualTo("demo-2");
       completeRemoval(cluster, step, "A" + (2 - left));
       assertThat(next(cluster, Duration.ofMinutes(1)))
-          .allMatch(Step.SendInfoCommands.class::isInstance);
+          .allMatch(WriteStep.SendInfoCommands.class::isInstance);
     }
     assertThat(cluster.status().phase())
         .as("a rack whose objects are still there")
         .contains(ClusterPhase.SCALING_DOWN);
-    List<Step> last = next(cluster, Duration.ofMinutes(1));
+    List<WriteStep> last = next(cluster, Duration.ofMinutes(1));
     assertThat(last).extracting(step -> step.target().name()).containsExactly("demo-2");
-    assertThat(last).allMatch(Step.Delete.class::isInstance);
+    assertThat(last).allMatch(WriteStep.Delete.class::isInstance);
     cluster.withoutObject(last.getFirst().target());
     assertThat(next(cluster, Duration.ofMinutes(1)))
         .extracting(step -> step.target().name())
@@ -194,8 +194,8 @@ class ScaleDownPolicyTest {
     assertThat(cluster.replicasOf("demo-0")).isEqualTo(5);
     assertThat(cluster.replicasOf("demo-1")).isEqualTo(3);
     cluster.replicas("demo-0", 4).without("demo-0-4").withUnappliedSpec(cluster.spec());
-    Step.Apply grown =
-        (Step.Apply)
+    WriteStep.Apply grown =
+        (WriteStep.Apply)
             cluster.reconcile().plan().steps().stream()
                 .filter(step -> step.target().name().equals("demo-1"))
                 .findFirst()
@@ -209,7 +209,7 @@ class ScaleDownPolicyTest {
   @Tag("F044")
   void waitsForNewClusterKey() {
     TestCluster cluster = scalingDown(5, 3);
-    Step.Scale step = rescale(cluster);
+    WriteStep.Scale step = rescale(cluster);
     cluster.replicas("demo-0", step.replicas());
     assertThat(next(cluster, Duration.ofMinutes(10))).isEmpty();
   }

@@ -6,19 +6,19 @@ import static io.acko.domain.policy.ScaleDowns.rescale;
 import static io.acko.domain.policy.ScaleDowns.scalingDown;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.TestCluster;
-import io.acko.domain.aerospike.info.AdminCommand;
-import io.acko.domain.aerospike.info.HostAndPort;
-import io.acko.domain.plan.ClusterEvent;
-import io.acko.domain.plan.Step;
-import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import io.acko.domain.TestCluster;
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.aerospike.info.HostAndPort;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ConditionType;
 
 class ScaleDownVerificationPolicyTest {
 
@@ -27,8 +27,8 @@ class ScaleDownVerificationPolicyTest {
   void clearsRemovedNodeFromSeeds() {
     TestCluster cluster = scalingDown(4, 3);
     completeRemoval(cluster, rescale(cluster), "A1");
-    Step.SendInfoCommands step =
-        (Step.SendInfoCommands) next(cluster, Duration.ofMinutes(1)).getFirst();
+    WriteStep.SendInfoCommands step =
+        (WriteStep.SendInfoCommands) next(cluster, Duration.ofMinutes(1)).getFirst();
     assertThat(step.commands())
         .containsExactly(
             new AdminCommand.TipClear(
@@ -46,10 +46,10 @@ class ScaleDownVerificationPolicyTest {
     for (int i = 0; i < 3; i++) {
       assertThat(cluster.reconcile(silence).plan().steps())
           .hasSize(1)
-          .allMatch(Step.SendInfoCommands.class::isInstance);
+          .allMatch(WriteStep.SendInfoCommands.class::isInstance);
     }
     assertThat(next(cluster, Duration.ofMinutes(1)))
-        .allMatch(Step.SendInfoCommands.class::isInstance);
+        .allMatch(WriteStep.SendInfoCommands.class::isInstance);
     assertThat(rescale(cluster).replicas()).isEqualTo(3);
   }
 
@@ -59,11 +59,11 @@ class ScaleDownVerificationPolicyTest {
     completeRemoval(cluster, rescale(cluster), "A1");
     cluster.pod("demo-0-0").responses().set("namespace/test/master_objects", "100");
     List<ClusterEvent> told = new ArrayList<>();
-    Step.Scale back = null;
+    WriteStep.Scale back = null;
     for (int i = 0; i < 10 && back == null; i++) {
-      List<Step> steps = cluster.reconcile().plan().steps();
+      List<WriteStep> steps = cluster.reconcile().plan().steps();
       told.addAll(cluster.lastResult().events());
-      back = steps.isEmpty() ? null : (Step.Scale) steps.getFirst();
+      back = steps.isEmpty() ? null : (WriteStep.Scale) steps.getFirst();
       cluster.later(Duration.ofSeconds(1));
     }
     assertThat(back).isNotNull();
@@ -90,7 +90,7 @@ class ScaleDownVerificationPolicyTest {
     completeRemoval(cluster, rescale(cluster), "A1");
     cluster.pod("demo-0-0").responses().set("namespace/test/master_objects", "325");
     assertThat(next(cluster, Duration.ofMinutes(1)))
-        .allMatch(Step.SendInfoCommands.class::isInstance);
+        .allMatch(WriteStep.SendInfoCommands.class::isInstance);
   }
 
   @Test
@@ -100,7 +100,7 @@ class ScaleDownVerificationPolicyTest {
     cluster.annotate("acko.io/allow-data-loss", "test");
     cluster.pod("demo-0-0").responses().set("namespace/test/master_objects", "0");
     assertThat(next(cluster, Duration.ofMinutes(1)))
-        .allMatch(Step.SendInfoCommands.class::isInstance);
+        .allMatch(WriteStep.SendInfoCommands.class::isInstance);
   }
 
   @Test
@@ -121,8 +121,8 @@ class ScaleDownVerificationPolicyTest {
     completeRemoval(cluster, rescale(cluster), "A1");
     cluster.withSpec(TestCluster.changed(TestCluster.spec(3)));
     assertThat(next(cluster, Duration.ofMinutes(1)))
-        .allMatch(Step.SendInfoCommands.class::isInstance);
-    assertThat(next(cluster, Duration.ofMinutes(1))).allMatch(Step.RestartPod.class::isInstance);
+        .allMatch(WriteStep.SendInfoCommands.class::isInstance);
+    assertThat(next(cluster, Duration.ofMinutes(1))).allMatch(WriteStep.RestartPod.class::isInstance);
   }
 
   @Test
@@ -131,13 +131,13 @@ class ScaleDownVerificationPolicyTest {
     completeRemoval(cluster, rescale(cluster), "A1");
     cluster.pod("demo-0-1").down("CrashLoopBackOff");
     cluster.joined("A2").withSpec(TestCluster.changed(TestCluster.spec(3)));
-    List<Step> repair = next(cluster, Duration.ofMinutes(1));
+    List<WriteStep> repair = next(cluster, Duration.ofMinutes(1));
     assertThat(repair).extracting(step -> step.target().name()).containsExactly("demo-0-1");
     cluster.addPod("demo-0-1", 0, "0");
     cluster.joined("A3");
     cluster.pod("demo-0-0").responses().set("namespace/test/master_objects", "0");
     assertThat(next(cluster, Duration.ofMinutes(1)))
-        .allMatch(step -> step instanceof Step.Scale back && back.replicas() == 4);
+        .allMatch(step -> step instanceof WriteStep.Scale back && back.replicas() == 4);
   }
 
   @Test

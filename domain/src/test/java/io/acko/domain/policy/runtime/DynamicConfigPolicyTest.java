@@ -2,6 +2,16 @@ package io.acko.domain.policy.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.status.Condition.Status;
+import io.acko.domain.status.DynamicConfigRollout.Stage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.info.AdminCommand;
@@ -12,25 +22,15 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ReconcileDecision;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
-import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.DynamicConfigRollout.Stage;
 import io.acko.domain.status.DynamicConfigStatus;
 import io.acko.domain.status.PodStatus;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 class DynamicConfigPolicyTest {
   private static final String FILES = "set-config:context=service;proto-fd-max=";
@@ -44,7 +44,7 @@ class DynamicConfigPolicyTest {
   /** Pods that reject the rollback. */
   private final Set<String> stuck = new TreeSet<>();
 
-  private final List<Step> all = new ArrayList<>();
+  private final List<WriteStep> all = new ArrayList<>();
 
   private static ClusterSpec live(ClusterSpec spec) {
     return ClusterSpec.read(spec.document().with("enableDynamicConfigUpdate", JsonValue.of(true)));
@@ -69,11 +69,11 @@ class DynamicConfigPolicyTest {
     }
   }
 
-  private void happens(TestCluster cluster, Step step) {
-    if (step instanceof Step.RecordConfigHash(String pod, String hash, String process, var _)) {
+  private void happens(TestCluster cluster, WriteStep step) {
+    if (step instanceof WriteStep.RecordConfigHash(String pod, String hash, String process, var _)) {
       cluster.pod(pod).marked(hash, process);
     }
-    if (step instanceof Step.SendInfoCommands(var _, var nodes, var orders)) {
+    if (step instanceof WriteStep.SendInfoCommands(var _, var nodes, var orders)) {
       nodes.forEach(node -> orders.forEach(order -> told(cluster, node.pod(), order)));
     }
   }
@@ -101,7 +101,7 @@ class DynamicConfigPolicyTest {
     return cluster.status().pods().values().stream().map(PodStatus::dynamicConfigStatus).toList();
   }
 
-  private List<Step> ofKind(Class<? extends Step> kind) {
+  private List<WriteStep> ofKind(Class<? extends WriteStep> kind) {
     return all.stream().filter(kind::isInstance).toList();
   }
 
@@ -110,8 +110,8 @@ class DynamicConfigPolicyTest {
     TestCluster cluster = wanting(world(true));
     runScenario(cluster, 8);
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("20000"));
-    assertThat(ofKind(Step.RecordConfigHash.class)).hasSize(3);
-    assertThat(ofKind(Step.RestartPod.class)).isEmpty();
+    assertThat(ofKind(WriteStep.RecordConfigHash.class)).hasSize(3);
+    assertThat(ofKind(WriteStep.RestartPod.class)).isEmpty();
     assertThat(cluster.operatorState().dynamicConfig()).isEmpty();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
     assertThat(cluster.status().condition(ConditionType.DYNAMIC_CONFIG_DEGRADED)).isEmpty();
@@ -130,7 +130,7 @@ class DynamicConfigPolicyTest {
         .containsEntry(FILES, "15000");
     assertThat(told(cluster)).containsOnly(Optional.of(DynamicConfigStatus.PENDING));
     assertThat(cluster.later(SOON).reconcile().plan().steps())
-        .hasOnlyElementsOfType(Step.SendInfoCommands.class);
+        .hasOnlyElementsOfType(WriteStep.SendInfoCommands.class);
   }
 
   @Test
@@ -157,15 +157,15 @@ class DynamicConfigPolicyTest {
     TestCluster cluster = wanting(world(true));
     refusing.add("demo-0-2");
     runScenario(cluster, 12);
-    assertThat(ofKind(Step.RecordConfigHash.class)).isEmpty();
+    assertThat(ofKind(WriteStep.RecordConfigHash.class)).isEmpty();
   }
 
   @Test
   void restartsWhenDynamicUpdatesAreDisabled() {
     TestCluster cluster = wanting(world(false));
     runScenario(cluster, 4);
-    assertThat(ofKind(Step.SendInfoCommands.class)).isEmpty();
-    assertThat(ofKind(Step.RestartPod.class)).isNotEmpty();
+    assertThat(ofKind(WriteStep.SendInfoCommands.class)).isEmpty();
+    assertThat(ofKind(WriteStep.RestartPod.class)).isNotEmpty();
   }
 
   @Test
@@ -192,10 +192,10 @@ class DynamicConfigPolicyTest {
     assertThat(told(cluster))
         .containsExactly(
             Optional.empty(), Optional.of(DynamicConfigStatus.FAILED), Optional.empty());
-    int output = ofKind(Step.SendInfoCommands.class).size();
+    int output = ofKind(WriteStep.SendInfoCommands.class).size();
     runScenario(cluster, 10);
-    assertThat(ofKind(Step.SendInfoCommands.class)).as("not tried again").hasSize(output);
-    assertThat(ofKind(Step.RestartPod.class)).isEmpty();
+    assertThat(ofKind(WriteStep.SendInfoCommands.class)).as("not tried again").hasSize(output);
+    assertThat(ofKind(WriteStep.RestartPod.class)).isEmpty();
   }
 
   @Test
@@ -241,7 +241,7 @@ class DynamicConfigPolicyTest {
             cluster.spec().document().with("enableDynamicConfigUpdate", JsonValue.of(false))));
     runScenario(cluster, 6);
     assertThat(cluster.operatorState().dynamicConfig()).isEmpty();
-    assertThat(ofKind(Step.RestartPod.class)).isNotEmpty();
+    assertThat(ofKind(WriteStep.RestartPod.class)).isNotEmpty();
   }
 
   @Test
@@ -292,7 +292,7 @@ class DynamicConfigPolicyTest {
     runScenario(cluster, 2);
     ClusterStatus before = cluster.status();
     runScenario(cluster, 1);
-    assertThat(ofKind(Step.RecordConfigHash.class)).hasSize(3);
+    assertThat(ofKind(WriteStep.RecordConfigHash.class)).hasSize(3);
     runScenario(cluster.status(before), 3);
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("20000"));
     assertThat(cluster.operatorState().dynamicConfig()).isEmpty();
@@ -307,7 +307,7 @@ class DynamicConfigPolicyTest {
     runScenario(silent, 5);
     assertThat(all)
         .noneMatch(
-            step -> step instanceof Step.SendInfoCommands || step instanceof Step.RecordConfigHash);
+            step -> step instanceof WriteStep.SendInfoCommands || step instanceof WriteStep.RecordConfigHash);
     assertThat(silent.status().phaseReason()).contains("demo-0-1 did not report proto-fd-max");
   }
 
@@ -318,7 +318,7 @@ class DynamicConfigPolicyTest {
     runScenario(cluster, 8);
     cluster.pod("demo-0-1").restartContainer().has(FILES, "15000");
     runScenario(cluster, 4);
-    assertThat(ofKind(Step.RestartPod.class))
+    assertThat(ofKind(WriteStep.RestartPod.class))
         .extracting(step -> step.target().name())
         .containsOnly("demo-0-1");
   }
@@ -331,7 +331,7 @@ class DynamicConfigPolicyTest {
     cluster.status(Statuses.applied(cluster.status(), spec.document()));
     cluster.podNames().forEach(pod -> cluster.pod(pod).has(FILES, "15000").has(COPIES, "2"));
     runScenario(cluster.withSpec(live(racks(20_000))), 8);
-    assertThat(ofKind(Step.RecordConfigHash.class))
+    assertThat(ofKind(WriteStep.RecordConfigHash.class))
         .extracting(step -> step.target().name())
         .allMatch(pod -> pod.startsWith("demo-2-"))
         .isNotEmpty();
@@ -370,12 +370,12 @@ class DynamicConfigPolicyTest {
     cluster.withSpec(TestCluster.withReplicationFactor(cluster.spec(), 3));
     runScenario(cluster, 3);
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(COPIES).equals("3"));
-    assertThat(ofKind(Step.RestartPod.class)).isEmpty();
-    assertThat(ofKind(Step.SendInfoCommands.class))
+    assertThat(ofKind(WriteStep.RestartPod.class)).isEmpty();
+    assertThat(ofKind(WriteStep.SendInfoCommands.class))
         .last()
         .satisfies(
             step ->
-                assertThat(((Step.SendInfoCommands) step).commands())
+                assertThat(((WriteStep.SendInfoCommands) step).commands())
                     .containsExactly(new AdminCommand.Recluster()));
     assertThat(cluster.operatorState().dynamicConfig()).isEmpty();
   }
@@ -389,8 +389,8 @@ class DynamicConfigPolicyTest {
                 .document()
                 .with("image", JsonValue.of("aerospike:ce-8.1.2.1"))));
     runScenario(cluster, 3);
-    assertThat(ofKind(Step.SendInfoCommands.class)).isEmpty();
-    assertThat(ofKind(Step.RestartPod.class)).isNotEmpty();
+    assertThat(ofKind(WriteStep.SendInfoCommands.class)).isEmpty();
+    assertThat(ofKind(WriteStep.RestartPod.class)).isNotEmpty();
   }
 
   @Test
@@ -400,6 +400,6 @@ class DynamicConfigPolicyTest {
     runScenario(cluster, 14);
     cluster.pod("demo-0-2").down("CrashLoopBackOff").server(ServerContainerState.ENDED);
     runScenario(cluster, 4);
-    assertThat(all).anyMatch(step -> step instanceof Step.Delete);
+    assertThat(all).anyMatch(step -> step instanceof WriteStep.Delete);
   }
 }

@@ -2,18 +2,18 @@ package io.acko.domain.policy.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ServerContainerState;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ConditionType;
-import java.time.Duration;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 
 class ReplicationFactorPolicyTest {
   private static final String COPIES =
@@ -48,8 +48,8 @@ class ReplicationFactorPolicyTest {
     return cluster;
   }
 
-  private static List<Step> steps(TestCluster cluster) {
-    List<Step> all = cluster.reconcile().plan().steps();
+  private static List<WriteStep> steps(TestCluster cluster) {
+    List<WriteStep> all = cluster.reconcile().plan().steps();
     // A PDB update takes a reconcile of its own.
     boolean alone =
         !all.isEmpty()
@@ -59,25 +59,25 @@ class ReplicationFactorPolicyTest {
         .stream().filter(step -> step.target().kind() != ObjectKind.POD_DISRUPTION_BUDGET).toList();
   }
 
-  private static List<String> sentTo(List<Step> steps) {
+  private static List<String> sentTo(List<WriteStep> steps) {
     return steps.stream()
-        .filter(Step.SendInfoCommands.class::isInstance)
-        .map(Step.SendInfoCommands.class::cast)
+        .filter(WriteStep.SendInfoCommands.class::isInstance)
+        .map(WriteStep.SendInfoCommands.class::cast)
         .filter(step -> step.commands().getFirst() instanceof AdminCommand.SetConfig)
         .flatMap(step -> step.nodes().stream())
         .map(AerospikeEndpoint::pod)
         .toList();
   }
 
-  private static List<Step> applied(List<Step> steps) {
-    return steps.stream().filter(Step.Apply.class::isInstance).toList();
+  private static List<WriteStep> applied(List<WriteStep> steps) {
+    return steps.stream().filter(WriteStep.Apply.class::isInstance).toList();
   }
 
   @Test
   void setsFactorOnNodesBeforeConfigMap() {
     TestCluster cluster = changing();
-    List<Step> steps = steps(cluster);
-    assertThat(steps).hasOnlyElementsOfType(Step.SendInfoCommands.class);
+    List<WriteStep> steps = steps(cluster);
+    assertThat(steps).hasOnlyElementsOfType(WriteStep.SendInfoCommands.class);
     assertThat(sentTo(steps)).containsExactly("demo-0-0", "demo-0-1", "demo-0-2");
     assertThat(applied(steps(told(cluster))))
         .extracting(step -> step.target().kind())
@@ -145,13 +145,13 @@ class ReplicationFactorPolicyTest {
   @Test
   void recreatesOrphanOnceFactorsAreEqual() {
     TestCluster unequal = shutOut(oneStartedAgain(), "demo-0-1");
-    assertThat(steps(unequal)).noneMatch(Step.Delete.class::isInstance);
+    assertThat(steps(unequal)).noneMatch(WriteStep.Delete.class::isInstance);
     TestCluster equal = shutOut(told(TestCluster.stable(3).withSpec(THREE_COPIES)), "demo-0-1");
-    assertThat(steps(equal)).as("awaiting confirmation").noneMatch(Step.Delete.class::isInstance);
+    assertThat(steps(equal)).as("awaiting confirmation").noneMatch(WriteStep.Delete.class::isInstance);
     assertThat(steps(equal.later(Duration.ofSeconds(6))))
         .singleElement()
         .satisfies(step -> assertThat(step.target().name()).isEqualTo("demo-0-1"))
-        .isInstanceOf(Step.Delete.class);
+        .isInstanceOf(WriteStep.Delete.class);
   }
 
   @Test
@@ -160,7 +160,7 @@ class ReplicationFactorPolicyTest {
     cluster.pod("demo-0-2").unreachable();
     steps(cluster);
     assertThat(steps(cluster.later(Duration.ofSeconds(6))))
-        .noneMatch(Step.Delete.class::isInstance);
+        .noneMatch(WriteStep.Delete.class::isInstance);
   }
 
   /** An unobserved member with a different factor would stall the cluster. */
@@ -169,8 +169,8 @@ class ReplicationFactorPolicyTest {
     TestCluster cluster = told(TestCluster.stable(4).withSpec(THREE_COPIES));
     cluster.pod("demo-0-3").down("ContainerCreating");
     assertThat(steps(cluster))
-        .filteredOn(Step.SendInfoCommands.class::isInstance)
-        .extracting(step -> ((Step.SendInfoCommands) step).commands())
+        .filteredOn(WriteStep.SendInfoCommands.class::isInstance)
+        .extracting(step -> ((WriteStep.SendInfoCommands) step).commands())
         .doesNotContain(List.<AdminCommand>of(new AdminCommand.Recluster()));
   }
 
@@ -178,8 +178,8 @@ class ReplicationFactorPolicyTest {
   void reclustersOnceAllNodesHaveNewFactor() {
     TestCluster cluster = told(TestCluster.stable(3).withSpec(THREE_COPIES));
     assertThat(steps(cluster))
-        .filteredOn(Step.SendInfoCommands.class::isInstance)
-        .extracting(step -> ((Step.SendInfoCommands) step).commands())
+        .filteredOn(WriteStep.SendInfoCommands.class::isInstance)
+        .extracting(step -> ((WriteStep.SendInfoCommands) step).commands())
         .contains(List.<AdminCommand>of(new AdminCommand.Recluster()));
     cluster
         .podNames()
@@ -190,6 +190,6 @@ class ReplicationFactorPolicyTest {
                     .responses()
                     .set("namespace/test/effective_replication_factor", "3"));
     assertThat(steps(cluster.later(Duration.ofSeconds(6))))
-        .noneMatch(Step.SendInfoCommands.class::isInstance);
+        .noneMatch(WriteStep.SendInfoCommands.class::isInstance);
   }
 }

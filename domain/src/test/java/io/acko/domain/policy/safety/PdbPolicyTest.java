@@ -2,15 +2,6 @@ package io.acko.domain.policy.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Clusters;
-import io.acko.domain.TestCluster;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.observation.ServerContainerState;
-import io.acko.domain.plan.Step;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.status.OperatorState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +13,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import io.acko.domain.Clusters;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.status.PersistedOperatorState;
 
 /** Covers B001: no pod is evicted during migrations. */
 class PdbPolicyTest {
@@ -116,10 +116,10 @@ class PdbPolicyTest {
     List<String> told = new ArrayList<>();
     int taken = 0;
     for (int second = 0; second < 80; second++) {
-      List<Step> steps = cluster.reconcile().plan().steps();
+      List<WriteStep> steps = cluster.reconcile().plan().steps();
       steps.forEach(step -> told.add(word(step)));
-      for (Step step : steps) {
-        if (step instanceof Step.RestartPod one) {
+      for (WriteStep step : steps) {
+        if (step instanceof WriteStep.RestartPod one) {
           assertThat(allowed(cluster)).contains("0");
           taken++;
           String key = "A" + taken;
@@ -134,11 +134,11 @@ class PdbPolicyTest {
             "budget 0", "takes demo-0-2", "takes demo-0-1", "takes demo-0-0", "budget 1");
   }
 
-  private static String word(Step step) {
-    if (step instanceof Step.RestartPod one) {
+  private static String word(WriteStep step) {
+    if (step instanceof WriteStep.RestartPod one) {
       return "takes " + one.pod();
     }
-    return step instanceof Step.Apply one && one.target().equals(budget())
+    return step instanceof WriteStep.Apply one && one.target().equals(budget())
         ? "budget " + one.manifest().body().map("spec").text("maxUnavailable").orElse("?")
         : step.toString();
   }
@@ -159,7 +159,7 @@ class PdbPolicyTest {
   /** A cluster that never formed has no data. */
   @Test
   void newClusterAllowsEvictions() {
-    TestCluster cluster = TestCluster.fresh(TestCluster.spec(3)).operatorState(OperatorState.EMPTY);
+    TestCluster cluster = TestCluster.fresh(TestCluster.spec(3)).operatorState(PersistedOperatorState.EMPTY);
     cluster.podNames().forEach(name -> cluster.pod(name).server(ServerContainerState.ABSENT));
     assertThat(budgets(cluster, Duration.ofMinutes(1))).isEmpty();
     assertThat(allowed(cluster)).contains("1");
@@ -192,7 +192,7 @@ class PdbPolicyTest {
     assertThat(cluster.reconcile().plan().steps())
         .singleElement()
         .isInstanceOfSatisfying(
-            Step.Delete.class, step -> assertThat(step.target()).isEqualTo(budget()));
+            WriteStep.Delete.class, step -> assertThat(step.target()).isEqualTo(budget()));
   }
 
   @ParameterizedTest
@@ -241,12 +241,12 @@ class PdbPolicyTest {
                 foreign, ours.uid(), ours.version(), Optional.empty(), false, ours.body()));
 
     assertThat(cluster.reconcile().plan().steps())
-        .extracting(Step::target)
+        .extracting(WriteStep::target)
         .containsExactly(budget());
     assertThat(cluster.reconcile().plan().steps())
         .singleElement()
         .isInstanceOfSatisfying(
-            Step.Delete.class, step -> assertThat(step.target()).isEqualTo(owned));
+            WriteStep.Delete.class, step -> assertThat(step.target()).isEqualTo(owned));
   }
 
   private static ClusterSpec wanting(int size, int most) {
@@ -266,8 +266,8 @@ class PdbPolicyTest {
         .flatMap(body -> body.map("spec").text("maxUnavailable"));
   }
 
-  private static List<Step> budgets(TestCluster cluster, Duration within) {
-    List<Step> written = new ArrayList<>();
+  private static List<WriteStep> budgets(TestCluster cluster, Duration within) {
+    List<WriteStep> written = new ArrayList<>();
     for (long time = 0; time < within.toSeconds(); time += 5) {
       cluster.reconcile().plan().steps().stream()
           .filter(step -> step.target().equals(budget()))

@@ -2,6 +2,13 @@ package io.acko.domain.policy.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.aerospike.config.ConfigValidator;
@@ -14,19 +21,12 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.Manifest;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class SpecValidationPolicyTest {
 
@@ -133,7 +133,7 @@ class SpecValidationPolicyTest {
             Map.of(),
             JsonObject.EMPTY,
             JsonObject.EMPTY);
-    Step made = new Step.Apply(set, Optional.empty());
+    WriteStep made = new WriteStep.Apply(set, Optional.empty());
     assertThat(examine(Clusters.after(bare, List.of(made))))
         .isInstanceOf(PolicyResult.InSync.class);
   }

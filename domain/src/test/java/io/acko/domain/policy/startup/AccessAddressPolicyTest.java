@@ -2,6 +2,16 @@ package io.acko.domain.policy.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.status.Condition.Status;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.Statuses;
@@ -16,7 +26,7 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
@@ -25,17 +35,7 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.Condition;
-import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Covers F121, B099 and B100. */
 class AccessAddressPolicyTest {
@@ -138,7 +138,7 @@ class AccessAddressPolicyTest {
     assertThat(decision.plan().steps())
         .last()
         .isInstanceOfSatisfying(
-            Step.Annotate.class, step -> assertThat(step.value()).contains(OUTSIDE));
+            WriteStep.Annotate.class, step -> assertThat(step.value()).contains(OUTSIDE));
   }
 
   @Test
@@ -271,12 +271,12 @@ class AccessAddressPolicyTest {
   }
 
   private static List<String> told(TestCluster cluster) {
-    List<Step> steps =
+    List<WriteStep> steps =
         new AccessAddressPolicy().evaluate(cluster.context()) instanceof PolicyResult.Apply act
             ? act.steps()
             : List.of();
     return steps.stream()
-        .map(Step.Annotate.class::cast)
+        .map(WriteStep.Annotate.class::cast)
         .map(step -> step.target().name() + " " + step.value())
         .toList();
   }

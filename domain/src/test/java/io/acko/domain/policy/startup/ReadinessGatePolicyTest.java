@@ -2,17 +2,6 @@ package io.acko.domain.policy.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Clusters;
-import io.acko.domain.Doc;
-import io.acko.domain.TestCluster;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.observation.AerospikeEndpoint;
-import io.acko.domain.observation.ServerContainerState;
-import io.acko.domain.plan.ReconcileDecision;
-import io.acko.domain.plan.Requeue;
-import io.acko.domain.plan.Step;
-import io.acko.domain.reconcile.Reconciler;
-import io.acko.domain.spec.ClusterSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +10,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.TestCluster;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.Requeue;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterSpec;
 
 class ReadinessGatePolicyTest {
   private static final String FIRST = "demo-0-0";
@@ -41,8 +41,8 @@ class ReadinessGatePolicyTest {
   /** Returns the gate updates as {@code pod=true}. */
   private static List<String> words(ReconcileDecision decision) {
     return decision.plan().steps().stream()
-        .filter(Step.SetReadinessGate.class::isInstance)
-        .map(step -> (Step.SetReadinessGate) step)
+        .filter(WriteStep.SetReadinessGate.class::isInstance)
+        .map(step -> (WriteStep.SetReadinessGate) step)
         .map(vouch -> vouch.pod() + "=" + vouch.satisfied())
         .toList();
   }
@@ -253,7 +253,7 @@ class ReadinessGatePolicyTest {
     cluster.withUnappliedSpec(
         ClusterSpec.read(gatedSpec(3).document().overlaidBy(Doc.of("{image: ''}"))));
     cluster.reconcile();
-    Reconciler operator = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+    ReconcilePlanner operator = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
     assertThat(operator.nodesToQuery(cluster.observed(), cluster.now())).isEmpty();
 
     cluster.pod(FIRST).gated(false);
@@ -274,7 +274,7 @@ class ReadinessGatePolicyTest {
     for (int i = 0; i < 8 && !taken; i++) {
       ReconcileDecision decision = cluster.reconcile();
       assertThat(words(decision)).hasSize(3);
-      taken = decision.plan().steps().stream().anyMatch(Step::disrupts);
+      taken = decision.plan().steps().stream().anyMatch(WriteStep::disrupts);
       cluster.later(Duration.ofSeconds(6));
     }
     assertThat(taken).isTrue();
@@ -287,8 +287,8 @@ class ReadinessGatePolicyTest {
     List<String> taken = new ArrayList<>();
     for (int i = 0; i < 60 && taken.size() < 3; i++) {
       ReconcileDecision decision = cluster.reconcile();
-      for (Step step : decision.plan().steps()) {
-        if (step instanceof Step.SetReadinessGate vouch) {
+      for (WriteStep step : decision.plan().steps()) {
+        if (step instanceof WriteStep.SetReadinessGate vouch) {
           cluster.pod(vouch.pod()).gated(vouch.satisfied());
         } else if (step.disrupts()) {
           taken.add(step.target().name());

@@ -259,8 +259,8 @@ record VolumeInitModel(
     return ordered.with(ordered.pod().hearing()).goingOn();
   }
 
-  private static VolumeInitProgress handover(View view, VolumeInitMethod method) {
-    return new VolumeInitProgress(
+  private static VolumeInitStateMachine handover(View view, VolumeInitMethod method) {
+    return new VolumeInitStateMachine(
         "data", VolumeInitState.read(view.claim().state()), method, method);
   }
 

@@ -2,6 +2,11 @@ package io.acko.domain.policy.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
@@ -11,8 +16,8 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
@@ -21,11 +26,6 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.VolumeInitMarker;
 import io.acko.domain.state.storage.VolumeInitState;
-import java.util.List;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class VolumeInitPolicyTest {
   private static final ObjectRef SET = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
@@ -259,24 +259,24 @@ class VolumeInitPolicyTest {
     cluster.withObject(PvcFixtures.annotated(seen, ObjectNames.VOLUME_STATE, state));
   }
 
-  private static Step state(TestCluster cluster, VolumeInitState state) {
+  private static WriteStep state(TestCluster cluster, VolumeInitState state) {
     ObservedObject pvc = cluster.observed().object(CLAIM).orElseThrow();
-    return new Step.Annotate(
+    return new WriteStep.Annotate(
         CLAIM,
         ObjectNames.VOLUME_STATE,
         state.text(),
         new WritePrecondition(pvc.uid(), pvc.version()));
   }
 
-  private static Step order(String text) {
-    return new Step.Annotate(
+  private static WriteStep order(String text) {
+    return new WriteStep.Annotate(
         POD,
         ObjectNames.VOLUME_INIT_COMMAND,
         text,
         new WritePrecondition(UID, Clusters.pod("demo-0-2", true, Clusters.spec(1)).version()));
   }
 
-  private static List<Step> steps(TestCluster cluster) {
+  private static List<WriteStep> steps(TestCluster cluster) {
     return new VolumeInitPolicy().evaluate(cluster.context()) instanceof PolicyResult.Apply act
         ? act.steps()
         : List.of();

@@ -2,20 +2,20 @@ package io.acko.domain.reconcile.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Clusters;
-import io.acko.domain.Statuses;
-import io.acko.domain.spec.OperationKind;
-import io.acko.domain.spec.Uid;
-import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.OperationState;
 import io.acko.domain.status.OperationState.Stage;
-import io.acko.domain.status.OperatorState;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import io.acko.domain.Clusters;
+import io.acko.domain.Statuses;
+import io.acko.domain.spec.OperationKind;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.OperationState;
+import io.acko.domain.status.PersistedOperatorState;
 
 class OperationEventsTest {
   @ParameterizedTest
@@ -46,6 +46,6 @@ class OperationEventsTest {
             new TreeSet<>(),
             "");
     return Statuses.withOperatorState(
-        ClusterStatus.NONE, OperatorState.EMPTY.withOperation(Optional.of(operation)));
+        ClusterStatus.NONE, PersistedOperatorState.EMPTY.withOperation(Optional.of(operation)));
   }
 }

@@ -2,15 +2,15 @@ package io.acko.domain.reconcile.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.TestCluster;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.plan.Step;
-import io.acko.domain.policy.ScaleDowns;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.status.PodRestart;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.ScaleDowns;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.PodRestart;
 
 class RestartHistoryTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -73,7 +73,7 @@ class RestartHistoryTest {
   }
 
   private void restart(TestCluster cluster) {
-    Step.RestartPod step = (Step.RestartPod) ScaleDowns.next(cluster, TIMEOUT).getLast();
+    WriteStep.RestartPod step = (WriteStep.RestartPod) ScaleDowns.next(cluster, TIMEOUT).getLast();
     recreate(cluster, step.pod());
   }
 

@@ -2,17 +2,17 @@ package io.acko.domain.reconcile.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Statuses;
-import io.acko.domain.TestCluster;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.plan.Step;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import io.acko.domain.Statuses;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ConditionType;
 
 class RolloutEventsTest {
 
@@ -100,8 +100,8 @@ class RolloutEventsTest {
   /** Runs reconciles. A restarted pod rejoins at once and migrates for two reconciles. */
   private void reconcile(int times) {
     for (int i = 0; i < times; i++) {
-      for (Step step : reconcileOnce()) {
-        if (step instanceof Step.RestartPod restart) {
+      for (WriteStep step : reconcileOnce()) {
+        if (step instanceof WriteStep.RestartPod restart) {
           String key = "AB" + ++restarts;
           cluster.addPod(restart.pod(), 0, key);
           cluster.joined(key).pod(restart.pod()).responses().set(MIGRATIONS, "90");
@@ -113,8 +113,8 @@ class RolloutEventsTest {
     }
   }
 
-  private List<Step> reconcileOnce() {
-    List<Step> steps = cluster.later(Duration.ofSeconds(6)).reconcile().plan().steps();
+  private List<WriteStep> reconcileOnce() {
+    List<WriteStep> steps = cluster.later(Duration.ofSeconds(6)).reconcile().plan().steps();
     cluster.lastResult().events().forEach(event -> reasons.add(event.reason()));
     return steps;
   }

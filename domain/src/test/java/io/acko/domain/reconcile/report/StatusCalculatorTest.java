@@ -2,6 +2,14 @@ package io.acko.domain.reconcile.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.Nodes;
 import io.acko.domain.TestCluster;
@@ -17,20 +25,12 @@ import io.acko.domain.observation.NodeInfoQuery;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.ReconcileMode;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
-import io.acko.domain.status.OperatorState;
+import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PodStatus;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class StatusCalculatorTest {
   private final StatusCalculator calculator = new StatusCalculator("test");
@@ -126,7 +126,7 @@ class StatusCalculatorTest {
 
   private static ObservedCluster stable() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
-    Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+    ReconcilePlanner reconciliation = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
     return Clusters.withPods(
         Clusters.after(bare, reconciliation.plan(bare, Clusters.NOON).plan().steps()), 3, 3);
   }
@@ -154,7 +154,7 @@ class StatusCalculatorTest {
         new ReconcileMode.Active(List.of()),
         false,
         CircuitBreaker.NEW,
-        OperatorState.EMPTY,
+        PersistedOperatorState.EMPTY,
         List.of(),
         Clusters.NOON.plus(later));
   }

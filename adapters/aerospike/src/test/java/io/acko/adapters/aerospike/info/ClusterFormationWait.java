@@ -1,13 +1,13 @@
 package io.acko.adapters.aerospike.info;
 
-import io.acko.domain.failure.Reading;
-import io.acko.domain.observation.AerospikeEndpoint;
-import io.acko.domain.observation.AerospikeNodeInfo;
-import io.acko.domain.observation.ClusterStability;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ClusterStableResponse;
 
 /** Waits until real Aerospike nodes form a stable cluster. */
 final class ClusterFormationWait {
@@ -38,7 +38,7 @@ final class ClusterFormationWait {
     return reading
         .flatMap(node -> node.membership().stability())
         .known()
-        .filter(ClusterStability.Stable.class::isInstance)
+        .filter(ClusterStableResponse.Stable.class::isInstance)
         .isPresent();
   }
 

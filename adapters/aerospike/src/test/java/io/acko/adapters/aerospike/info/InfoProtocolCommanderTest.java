@@ -2,21 +2,13 @@ package io.acko.adapters.aerospike.info;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.testkit.aerospike.ServerBehaviour;
-import io.acko.application.port.runtime.AerospikeCommander;
-import io.acko.domain.aerospike.diff.SetConfigCommand;
-import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.AdminCommand.AlumniReset;
 import io.acko.domain.aerospike.info.AdminCommand.Recluster;
 import io.acko.domain.aerospike.info.AdminCommand.SetConfig;
 import io.acko.domain.aerospike.info.AdminCommand.TipClear;
-import io.acko.domain.aerospike.info.HostAndPort;
-import io.acko.domain.aerospike.info.InfoCommandOutcome;
-import io.acko.domain.aerospike.info.InfoCommandOutcome.Done;
-import io.acko.domain.aerospike.info.InfoCommandOutcome.Rejected;
-import io.acko.domain.aerospike.info.InfoCommandOutcome.Unknown;
-import io.acko.domain.aerospike.info.InfoErrorCode;
-import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.aerospike.info.AdminCommandOutcome.Done;
+import io.acko.domain.aerospike.info.AdminCommandOutcome.Rejected;
+import io.acko.domain.aerospike.info.AdminCommandOutcome.Unknown;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +17,14 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.testkit.aerospike.ServerBehaviour;
+import io.acko.application.port.runtime.AerospikeCommander;
+import io.acko.domain.aerospike.diff.SetConfigCommand;
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.aerospike.info.AdminCommandOutcome;
+import io.acko.domain.aerospike.info.HostAndPort;
+import io.acko.domain.aerospike.info.InfoErrorCode;
+import io.acko.domain.observation.AerospikeEndpoint;
 
 class InfoProtocolCommanderTest {
   private static final Duration WITHIN = Duration.ofMillis(700);
@@ -39,7 +39,7 @@ class InfoProtocolCommanderTest {
     servers.close();
   }
 
-  private InfoCommandOutcome change(AerospikeEndpoint node) {
+  private AdminCommandOutcome change(AerospikeEndpoint node) {
     return control.execute(List.of(node), CHANGE, WITHIN).get(node.pod());
   }
 

@@ -1,17 +1,5 @@
 package io.acko.adapters.cli.command;
 
-import io.acko.adapters.cli.output.ValidationPrinter;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.adapters.ui.file.InputCluster;
-import io.acko.adapters.ui.file.ValidationResult;
-import io.acko.adapters.ui.text.TextWriter;
-import io.acko.application.plan.RenderedManifests;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.failure.Failure;
-import io.acko.domain.plan.Manifest;
-import io.acko.domain.reconcile.Reconciler;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectKind;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +9,18 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import io.acko.adapters.cli.output.ValidationPrinter;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.ui.file.InputCluster;
+import io.acko.adapters.ui.file.ValidationResult;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.application.plan.RenderedManifests;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
 
 /** Prints the manifests that the first reconcile of a cluster would apply. */
 @Command(
@@ -65,7 +65,7 @@ public final class RenderCommand implements Callable<Integer> {
     ClusterSpec desired = cluster.spec(Optional.empty());
     RenderedManifests rendered =
         RenderedManifests.of(
-            new Reconciler(env.version(), CircuitBreakerConfig.DEFAULT),
+            new ReconcilePlanner(env.version(), CircuitBreakerConfig.DEFAULT),
             cluster.key(),
             desired,
             cluster.validator()::template,

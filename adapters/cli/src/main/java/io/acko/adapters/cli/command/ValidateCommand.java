@@ -1,15 +1,5 @@
 package io.acko.adapters.cli.command;
 
-import io.acko.adapters.cli.output.ValidationPrinter;
-import io.acko.adapters.crd.yaml.ParsedResource;
-import io.acko.adapters.crd.yaml.PrettyJson;
-import io.acko.adapters.ui.file.InputFiles;
-import io.acko.adapters.ui.file.OfflineValidator;
-import io.acko.adapters.ui.file.UsageException;
-import io.acko.adapters.ui.file.ValidationResult;
-import io.acko.adapters.ui.text.TextWriter;
-import io.acko.domain.admission.rules.ResourceKind;
-import io.acko.domain.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +10,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import io.acko.adapters.cli.output.ValidationPrinter;
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.crd.yaml.PrettyJson;
+import io.acko.adapters.ui.file.InputFiles;
+import io.acko.adapters.ui.file.OfflineValidator;
+import io.acko.adapters.ui.file.UsageException;
+import io.acko.adapters.ui.file.ValidationResult;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
+import io.acko.domain.json.JsonObject;
 
 /** Validates files offline, with the checks of the API server and the webhook. */
 @Command(
@@ -65,7 +65,7 @@ public final class ValidateCommand implements Callable<Integer> {
     List<ValidationResult> results = new ArrayList<>();
     List<String> others = new ArrayList<>();
     for (ParsedResource one : given) {
-      Optional<ResourceKind> kind = OfflineValidator.kind(one);
+      Optional<ValidatedResourceKind> kind = OfflineValidator.kind(one);
       kind.ifPresentOrElse(
           ours -> results.add(validator.validate(one, ours, before(validator, stored, one, ours))),
           () -> others.add(one.kind() + "/" + one.name()));
@@ -106,7 +106,7 @@ public final class ValidateCommand implements Callable<Integer> {
       OfflineValidator validator,
       List<ParsedResource> stored,
       ParsedResource after,
-      ResourceKind kind) {
+      ValidatedResourceKind kind) {
     return stored(after, stored)
         .filter(old -> OfflineValidator.kind(old).equals(Optional.of(kind)))
         .map(old -> validator.withDefaults(old, kind, Optional.empty()));

@@ -1,15 +1,15 @@
 package io.acko.adapters.cli.explain;
 
-import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.crd.schema.CrdField;
-import io.acko.adapters.crd.schema.SchemaFieldList;
-import io.acko.adapters.ui.text.TextWriter;
-import io.acko.domain.aerospike.parameter.ConfigSection;
-import io.acko.domain.aerospike.parameter.RemovedParameter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.crd.schema.CrdField;
+import io.acko.adapters.crd.schema.SchemaFieldList;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.aerospike.parameter.ConfigSectionDefinition;
+import io.acko.domain.aerospike.parameter.RemovedParameter;
 
 /**
  * Looks a name up for {@code acko explain}: first among CRD fields, then Aerospike parameters,
@@ -73,7 +73,7 @@ public final class Explanation {
   private boolean printParameters(TextWriter writer) {
     List<String> written = written();
     SortedSet<String> places = names.matching(written);
-    List<ConfigSection> sections = names.sections(written);
+    List<ConfigSectionDefinition> sections = names.sections(written);
     List<RemovedParameter> removed = places.isEmpty() ? names.removed(written) : List.of();
     List<Runnable> pages = new ArrayList<>();
     sections.forEach(one -> pages.add(() -> new SectionPrinter(names, one).print(writer)));

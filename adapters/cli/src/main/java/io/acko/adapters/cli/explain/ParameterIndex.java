@@ -1,17 +1,17 @@
 package io.acko.adapters.cli.explain;
 
-import io.acko.domain.aerospike.parameter.ConfigParameter;
-import io.acko.domain.aerospike.parameter.ConfigSection;
-import io.acko.domain.aerospike.parameter.NameSuggestions;
-import io.acko.domain.aerospike.parameter.ParameterTable;
-import io.acko.domain.aerospike.parameter.RemovedParameter;
-import io.acko.domain.aerospike.parameter.ServerVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import io.acko.domain.aerospike.parameter.ConfigParameter;
+import io.acko.domain.aerospike.parameter.ConfigSectionDefinition;
+import io.acko.domain.aerospike.parameter.NameSuggestions;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.aerospike.parameter.RemovedParameter;
+import io.acko.domain.aerospike.parameter.ServerVersion;
 
 /** Finds Aerospike parameters by path suffix, across all known server versions. */
 final class ParameterIndex {
@@ -49,7 +49,7 @@ final class ParameterIndex {
   }
 
   /** Returns the newest version's sections whose path has this suffix. Plural names match too. */
-  List<ConfigSection> sections(List<String> written) {
+  List<ConfigSectionDefinition> sections(List<String> written) {
     ParameterTable newest = tables.lastEntry().getValue();
     String last = written.getLast();
     return newest.sections().stream()

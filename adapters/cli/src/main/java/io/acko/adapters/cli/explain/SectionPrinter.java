@@ -1,15 +1,15 @@
 package io.acko.adapters.cli.explain;
 
-import io.acko.adapters.ui.text.TextWriter;
-import io.acko.domain.aerospike.parameter.ConfigSection;
 import java.util.List;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.aerospike.parameter.ConfigSectionDefinition;
 
 /** Prints the contents of a section of {@code aerospike.conf}. */
 final class SectionPrinter {
   private final ParameterIndex names;
-  private final ConfigSection section;
+  private final ConfigSectionDefinition section;
 
-  SectionPrinter(ParameterIndex names, ConfigSection section) {
+  SectionPrinter(ParameterIndex names, ConfigSectionDefinition section) {
     this.names = names;
     this.section = section;
   }
@@ -24,21 +24,21 @@ final class SectionPrinter {
       return;
     }
     switch (section.kind()) {
-      case ConfigSection.Typed(List<String> types) ->
+      case ConfigSectionDefinition.Typed(List<String> types) ->
           types.forEach(type -> inside(writer, type, section.innerContext(type)));
-      case ConfigSection.Plain _, ConfigSection.Named _, ConfigSection.Ignored _ ->
+      case ConfigSectionDefinition.Plain _, ConfigSectionDefinition.Named _, ConfigSectionDefinition.Ignored _ ->
           inside(writer, "inside", section.innerContext());
     }
   }
 
   private String kind() {
     return switch (section.kind()) {
-      case ConfigSection.Plain _ -> "";
-      case ConfigSection.Named(int shortest, int longest) ->
+      case ConfigSectionDefinition.Plain _ -> "";
+      case ConfigSectionDefinition.Named(int shortest, int longest) ->
           ", with a name of " + shortest + " to " + longest + " characters";
-      case ConfigSection.Typed(List<String> types) ->
+      case ConfigSectionDefinition.Typed(List<String> types) ->
           ", with one of the types " + String.join(", ", types);
-      case ConfigSection.Ignored _ -> ", ignored by the server";
+      case ConfigSectionDefinition.Ignored _ -> ", ignored by the server";
     };
   }
 

@@ -1,5 +1,10 @@
 package io.acko.adapters.cli.output;
 
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.CrdField;
 import io.acko.adapters.crd.schema.SchemaFieldList;
@@ -17,13 +22,8 @@ import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.WaitReason;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
+import io.acko.domain.plan.WriteStep;
 
 /** Prints a change preview: the spec diff, the planned steps, the effect on pods and the risks. */
 public final class PlanPrinter {
@@ -146,7 +146,7 @@ public final class PlanPrinter {
   }
 
   private void printSteps(TextWriter writer, ReconcileDecision decision, List<WaitReason> awaited) {
-    List<Step> steps = decision.plan().steps();
+    List<WriteStep> steps = decision.plan().steps();
     for (int i = 0; i < steps.size(); i++) {
       writer.item("  " + (i + 1) + "  ", text(steps.get(i)));
     }
@@ -169,27 +169,27 @@ public final class PlanPrinter {
     return then.plan().steps().isEmpty() && then.mode().equals(preview.next().mode());
   }
 
-  private String text(Step step) {
+  private String text(WriteStep step) {
     return switch (step) {
-      case Step.Apply(Manifest manifest, var _, var _) -> applied(manifest);
-      case Step.PatchMetadata(var target, MetadataPatch patch, _) -> text(patch) + target;
-      case Step.Delete(var target, _, String why) -> "delete " + target + ": " + why;
-      case Step.Scale(var target, int from, int replicas, _, String why) ->
+      case WriteStep.Apply(Manifest manifest, var _, var _) -> applied(manifest);
+      case WriteStep.PatchMetadata(var target, MetadataPatch patch, _) -> text(patch) + target;
+      case WriteStep.Delete(var target, _, String why) -> "delete " + target + ": " + why;
+      case WriteStep.Scale(var target, int from, int replicas, _, String why) ->
           "scale " + target + " from " + from + " to " + replicas + ": " + why;
-      case Step.RecordConfigHash(String pod, _, _, _) ->
+      case WriteStep.RecordConfigHash(String pod, _, _, _) ->
           "record that pod " + pod + " runs with the new configuration";
-      case Step.Annotate(var target, String annotation, String value, _) ->
+      case WriteStep.Annotate(var target, String annotation, String value, _) ->
           "annotate " + target + ": " + annotation + "=" + value;
-      case Step.SetReadinessGate(String pod, boolean holds, _, _, _, _) ->
+      case WriteStep.SetReadinessGate(String pod, boolean holds, _, _, _, _) ->
           "set the readiness gate of pod " + pod + (holds ? " to True" : " to False");
-      case Step.SendInfoCommands(_, var nodes, var orders) ->
+      case WriteStep.SendInfoCommands(_, var nodes, var orders) ->
           "send to "
               + nodes.stream().map(AerospikeEndpoint::pod).collect(Collectors.joining(", "))
               + ": "
               + orders.stream()
                   .map(order -> order.command().text())
                   .collect(Collectors.joining(", "));
-      case Step.RestartPod(String pod, _, String why, _) -> "restart pod " + pod + ": " + why;
+      case WriteStep.RestartPod(String pod, _, String why, _) -> "restart pod " + pod + ": " + why;
     };
   }
 

@@ -3,20 +3,7 @@ package io.acko.adapters.cli.bundle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.acko.adapters.crd.yaml.InvalidYamlException;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.adapters.simulation.operator.OperatorProcess;
-import io.acko.adapters.simulation.scenario.demo.PlanSimulation;
-import io.acko.application.plan.PreviewResult;
 import io.acko.application.port.kubernetes.ClusterReader.Event;
-import io.acko.application.usecase.PlanCluster;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.plan.ClusterEvent;
-import io.acko.domain.reconcile.Reconciler;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ClusterSpec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -34,6 +21,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.simulation.operator.OperatorProcess;
+import io.acko.adapters.simulation.scenario.demo.PlanSimulation;
+import io.acko.application.plan.PreviewResult;
+import io.acko.application.usecase.PlanCluster;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
 
 class SupportBundleTest {
   private static final ClusterKey KEY = new ClusterKey("data", "memory-3");
@@ -169,7 +169,7 @@ class SupportBundleTest {
     OperatorProcess ports = simulation.readOnlyPorts();
     PreviewResult outlook =
         new PlanCluster(
-                new Reconciler("test", CircuitBreakerConfig.DEFAULT),
+                new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT),
                 ports.observer(),
                 ports.templates(),
                 ports.infoReader(),

@@ -2,20 +2,6 @@ package io.acko.adapters.cli.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.crd.schema.CrdField;
-import io.acko.adapters.crd.schema.SchemaFieldList;
-import io.acko.adapters.ui.text.TextWriter;
-import io.acko.domain.admission.rules.RuleCatalog;
-import io.acko.domain.admission.rules.ValidationRule;
-import io.acko.domain.aerospike.parameter.ConfigParameter;
-import io.acko.domain.aerospike.parameter.ConfigSection;
-import io.acko.domain.aerospike.parameter.ParameterTable;
-import io.acko.domain.aerospike.parameter.RemovedParameter;
-import io.acko.domain.aerospike.parameter.ServerVersion;
-import io.acko.domain.breaker.BreakerOpenCause;
-import io.acko.domain.disruption.SafetyCheck;
-import io.acko.domain.status.ConditionType;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -27,6 +13,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.crd.schema.CrdField;
+import io.acko.adapters.crd.schema.SchemaFieldList;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.admission.rules.RuleCatalog;
+import io.acko.domain.admission.rules.ValidationRule;
+import io.acko.domain.aerospike.parameter.ConfigParameter;
+import io.acko.domain.aerospike.parameter.ConfigSectionDefinition;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.aerospike.parameter.RemovedParameter;
+import io.acko.domain.aerospike.parameter.ServerVersion;
+import io.acko.domain.breaker.BreakerOpenCause;
+import io.acko.domain.disruption.SafetyCheck;
+import io.acko.domain.status.ConditionType;
 
 class ExplanationTest {
   private static final ParameterTable NEWEST = ParameterTable.of(ServerVersion.NEWEST);
@@ -89,7 +89,7 @@ class ExplanationTest {
           .contains(one.name())
           .contains("on change");
     }
-    for (ConfigSection one : NEWEST.sections()) {
+    for (ConfigSectionDefinition one : NEWEST.sections()) {
       assertThat(explanation(one.innerContext())).as(one.innerContext()).contains(one.name());
     }
     for (RemovedParameter one : NEWEST.obsolete()) {

@@ -1,5 +1,18 @@
 package io.acko.adapters.crd.mapping;
 
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerState;
@@ -29,27 +42,14 @@ import io.acko.domain.status.LastRestart;
 import io.acko.domain.status.LostNode;
 import io.acko.domain.status.MigrationStatus;
 import io.acko.domain.status.OperationState;
-import io.acko.domain.status.OperatorState;
 import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PodRestart;
 import io.acko.domain.status.PodStatus;
 import io.acko.domain.status.RestartReason;
 import io.acko.domain.status.ScaleDownProgress;
 import io.acko.domain.status.ScaleDownRollback;
 import io.acko.domain.status.StableClusterSnapshot;
-import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.time.Instant;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Random;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Generates random statuses and JSON documents from a seed. */
 final class RandomStatusGenerator {
@@ -95,10 +95,10 @@ final class RandomStatusGenerator {
         JsonObject.build().put("size", count()).put("image", text()).build());
   }
 
-  private OperatorState operatorState() {
+  private PersistedOperatorState operatorState() {
     TreeMap<String, LostNode> lost = new TreeMap<>();
     some(this::text).forEach(name -> lost.put(name, new LostNode(new Uid(text()), text(), time())));
-    return new OperatorState(
+    return new PersistedOperatorState(
         new DisruptionState(
             maybe(() -> new StableClusterSnapshot(text(), uids(), time())),
             lost,

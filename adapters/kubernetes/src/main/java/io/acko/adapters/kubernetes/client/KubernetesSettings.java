@@ -1,11 +1,11 @@
 package io.acko.adapters.kubernetes.client;
 
-import io.acko.domain.spec.ClusterSelector;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import io.acko.domain.spec.ManagedClusterSelector;
 
 /**
  * The settings of the Kubernetes adapter.
@@ -24,7 +24,7 @@ import java.util.Set;
 public record KubernetesSettings(
     Optional<Path> kubeconfig,
     Set<String> namespaces,
-    ClusterSelector selector,
+    ManagedClusterSelector selector,
     LeaseSettings lease,
     Duration requestTimeout,
     int requestsInFlight,
@@ -52,7 +52,7 @@ public record KubernetesSettings(
     return new KubernetesSettings(
         kubeconfig,
         Set.of(),
-        ClusterSelector.ALL,
+        ManagedClusterSelector.ALL,
         lease,
         Duration.ofSeconds(10),
         DEFAULT_IN_FLIGHT,

@@ -1,9 +1,5 @@
 package io.acko.adapters.kubernetes.informer;
 
-import io.acko.application.port.runtime.TimeSource;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ClusterSelector;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,13 +13,17 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import io.acko.application.port.runtime.TimeSource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ManagedClusterSelector;
 
 /** The informers of all watched namespaces. */
 public final class InformerClusterWatch implements ClusterWatch {
   private static final String ALL_NAMESPACES = "";
 
   private final Map<String, NamespaceInformers> scopes = new TreeMap<>();
-  private final ClusterSelector selector;
+  private final ManagedClusterSelector selector;
   private final ConversionCache conversions;
   private final TimeSource time;
   private final WatchHealthChecker healthChecker;
@@ -31,7 +31,7 @@ public final class InformerClusterWatch implements ClusterWatch {
   public InformerClusterWatch(
       KubernetesClient client,
       Set<String> namespaces,
-      ClusterSelector selector,
+      ManagedClusterSelector selector,
       ConversionCache conversions,
       TimeSource time) {
     this.selector = selector;

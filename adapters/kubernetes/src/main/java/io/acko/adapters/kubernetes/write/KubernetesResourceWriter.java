@@ -1,14 +1,21 @@
 package io.acko.adapters.kubernetes.write;
 
-import io.acko.adapters.crd.mapping.JsonConverter;
-import io.acko.adapters.kubernetes.client.ApiPath;
-import io.acko.adapters.kubernetes.client.ApiResponse;
 import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
 import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
 import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
+import io.acko.adapters.kubernetes.client.RestClient.ContentType;
+import io.fabric8.kubernetes.api.model.DeleteOptions;
+import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
+import io.fabric8.kubernetes.api.model.PreconditionsBuilder;
+import io.fabric8.kubernetes.api.model.policy.v1.Eviction;
+import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
+import java.util.Map;
+import java.util.Optional;
+import io.acko.adapters.crd.mapping.JsonConverter;
+import io.acko.adapters.kubernetes.client.ApiPath;
+import io.acko.adapters.kubernetes.client.ApiResponse;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.RestClient;
-import io.acko.adapters.kubernetes.client.RestClient.ContentType;
 import io.acko.adapters.kubernetes.read.ControllingOwner;
 import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.domain.failure.Failure;
@@ -17,19 +24,12 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.MetadataPatch;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
-import io.fabric8.kubernetes.api.model.DeleteOptions;
-import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
-import io.fabric8.kubernetes.api.model.PreconditionsBuilder;
-import io.fabric8.kubernetes.api.model.policy.v1.Eviction;
-import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
-import java.util.Map;
-import java.util.Optional;
 
 /**
  * Executes each step as a write with a precondition, so that a stale cache cannot cause a change.
@@ -53,22 +53,22 @@ public final class KubernetesResourceWriter implements ResourceWriter {
   }
 
   @Override
-  public StepOutcome write(ClusterResource owner, Step.ApiWrite step) {
+  public StepOutcome write(ClusterResource owner, WriteStep.ApiWrite step) {
     try {
       return switch (step) {
-        case Step.Apply(var manifest, var expected, var version) ->
+        case WriteStep.Apply(var manifest, var expected, var version) ->
             expected.isPresent()
                 ? change(owner, step, inVersion(manifest.body(), version), expected.get())
                 : create(owner, step, manifest.body());
-        case Step.PatchMetadata(_, var metadataPatch, var seen) ->
+        case WriteStep.PatchMetadata(_, var metadataPatch, var seen) ->
             patchMetadata(owner, metadataPatch, seen);
-        case Step.Delete(var target, var seen, _) -> remove(ApiPath.of(owner.key(), target), seen);
-        case Step.Scale(_, _, int replicas, var seen, _) -> scale(owner, step, replicas, seen);
-        case Step.RecordConfigHash recordConfigHash -> recordConfigHash(owner, recordConfigHash);
-        case Step.Annotate(_, var annotation, var value, var seen) ->
+        case WriteStep.Delete(var target, var seen, _) -> remove(ApiPath.of(owner.key(), target), seen);
+        case WriteStep.Scale(_, _, int replicas, var seen, _) -> scale(owner, step, replicas, seen);
+        case WriteStep.RecordConfigHash recordConfigHash -> recordConfigHash(owner, recordConfigHash);
+        case WriteStep.Annotate(_, var annotation, var value, var seen) ->
             annotate(owner, step, Map.of(annotation, value), seen);
-        case Step.SetReadinessGate setReadinessGate -> setReadinessGate(owner, setReadinessGate);
-        case Step.RestartPod(var pod, var seen, _, Step.RemovalMethod method) ->
+        case WriteStep.SetReadinessGate setReadinessGate -> setReadinessGate(owner, setReadinessGate);
+        case WriteStep.RestartPod(var pod, var seen, _, WriteStep.RemovalMethod method) ->
             switch (method) {
               case EVICT -> evict(owner, pod, seen);
               case DELETE -> delete(owner, pod, seen);
@@ -84,7 +84,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
    * without dry-run support causes a 400 that is not permanent.
    */
   @Override
-  public Optional<Failure> dryRun(ClusterResource owner, Step.Apply step) {
+  public Optional<Failure> dryRun(ClusterResource owner, WriteStep.Apply step) {
     ApiPath path = path(owner, step).with("dryRun", "All");
     JsonObject body = step.manifest().body();
     try {
@@ -102,7 +102,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
     }
   }
 
-  private StepOutcome change(ClusterResource owner, Step step, JsonObject body, Uid expected) {
+  private StepOutcome change(ClusterResource owner, WriteStep step, JsonObject body, Uid expected) {
     ApiPath path = path(owner, step);
     Optional<StepOutcome> migrationError =
         handover(path)
@@ -130,7 +130,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
         path, ContentType.APPLY, withMetadata(body, "resourceVersion", MUST_NOT_EXIST));
   }
 
-  private StepOutcome create(ClusterResource owner, Step step, JsonObject body) {
+  private StepOutcome create(ClusterResource owner, WriteStep step, JsonObject body) {
     ApiResponse answer = patchMissing(path(owner, step), body);
     return answer instanceof Rejected conflict && conflict.code() == 409
         ? classifyCollision(owner, step, conflict)
@@ -138,7 +138,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
   }
 
   /** Classifies a name collision: a conflict for this cluster's own object, else a failure. */
-  private StepOutcome classifyCollision(ClusterResource owner, Step step, Rejected conflict) {
+  private StepOutcome classifyCollision(ClusterResource owner, WriteStep step, Rejected conflict) {
     return switch (api.get(ApiPath.of(owner.key(), step.target()))) {
       case Accepted(JsonObject existing)
           when ControllingOwner.uid(existing).equals(Optional.of(owner.uid())) ->
@@ -165,7 +165,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
   }
 
   /** Restores only the label that the informers select. The next reconcile then sees the object. */
-  private StepOutcome restoreLabel(ClusterResource owner, Step step, JsonObject existing) {
+  private StepOutcome restoreLabel(ClusterResource owner, WriteStep step, JsonObject existing) {
     JsonObject label = JsonObject.ofTexts(Map.of(ObjectNames.NAME_LABEL, ObjectNames.APPLICATION));
     JsonObject metadata =
         JsonObject.build()
@@ -208,7 +208,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
   }
 
   private StepOutcome scale(
-      ClusterResource owner, Step step, int replicas, WritePrecondition seen) {
+      ClusterResource owner, WriteStep step, int replicas, WritePrecondition seen) {
     return merge(
         owner,
         step,
@@ -219,7 +219,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
   }
 
   private StepOutcome recordConfigHash(
-      ClusterResource owner, Step.RecordConfigHash recordConfigHash) {
+      ClusterResource owner, WriteStep.RecordConfigHash recordConfigHash) {
     return annotate(
         owner,
         recordConfigHash,
@@ -232,14 +232,14 @@ public final class KubernetesResourceWriter implements ResourceWriter {
   }
 
   private StepOutcome annotate(
-      ClusterResource owner, Step step, Map<String, String> annotations, WritePrecondition seen) {
+      ClusterResource owner, WriteStep step, Map<String, String> annotations, WritePrecondition seen) {
     JsonObject metadata = preconditions(seen).with("annotations", JsonObject.ofTexts(annotations));
     return merge(owner, step, JsonObject.EMPTY.with("metadata", metadata));
   }
 
   /** Patches one pod condition and keeps the kubelet's conditions. */
   private StepOutcome setReadinessGate(
-      ClusterResource owner, Step.SetReadinessGate setReadinessGate) {
+      ClusterResource owner, WriteStep.SetReadinessGate setReadinessGate) {
     JsonObject condition =
         JsonObject.build()
             .put("type", ObjectNames.READINESS_GATE)
@@ -268,11 +268,11 @@ public final class KubernetesResourceWriter implements ResourceWriter {
         .build();
   }
 
-  private StepOutcome merge(ClusterResource owner, Step step, JsonObject patch) {
+  private StepOutcome merge(ClusterResource owner, WriteStep step, JsonObject patch) {
     return unlessGone(step, api.patch(path(owner, step), ContentType.MERGE_PATCH, patch));
   }
 
-  private StepOutcome unlessGone(Step step, ApiResponse answer) {
+  private StepOutcome unlessGone(WriteStep step, ApiResponse answer) {
     return answer instanceof Rejected gone && gone.code() == 404
         ? new StepOutcome.Conflict(step.target() + " is gone")
         : written(answer);
@@ -321,7 +321,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
     };
   }
 
-  private ApiPath path(ClusterResource owner, Step step) {
+  private ApiPath path(ClusterResource owner, WriteStep step) {
     return ApiPath.of(owner.key(), step.target()).with("fieldManager", fieldManager);
   }
 

@@ -3,6 +3,19 @@ package io.acko.adapters.kubernetes.informer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.StatefulSets;
 import io.acko.adapters.kubernetes.client.KubernetesClients;
@@ -20,20 +33,7 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ClusterSelector;
-import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import io.acko.domain.spec.ManagedClusterSelector;
 
 @WithControlPlane
 class InformerClusterObserverTest extends ClusterObserverContract {
@@ -58,10 +58,10 @@ class InformerClusterObserverTest extends ClusterObserverContract {
   }
 
   private void follow(Set<String> namespaces) {
-    follow(namespaces, ClusterSelector.ALL);
+    follow(namespaces, ManagedClusterSelector.ALL);
   }
 
-  private void follow(Set<String> namespaces, ClusterSelector selector) {
+  private void follow(Set<String> namespaces, ManagedClusterSelector selector) {
     client =
         KubernetesClients.create(
             Optional.of(controlPlane.kubeconfig()),
@@ -124,7 +124,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
   void observesUnselectedClusterAndSelectsItByLabel() {
     KubernetesClient started = client;
     InformerClusterWatch running = watch;
-    follow(Set.of(world.namespace()), ClusterSelector.parse("shard=east").orElseThrow());
+    follow(Set.of(world.namespace()), ManagedClusterSelector.parse("shard=east").orElseThrow());
     watch.start(dirty::add);
     ClusterKey key = world.createCluster().key();
 

@@ -2,6 +2,17 @@ package io.acko.adapters.kubernetes.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.ApiResponse;
@@ -22,23 +33,12 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.Manifest;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
-import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.ServicePort;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.time.Duration;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 @WithControlPlane
 class KubernetesResourceWriterTest extends ResourceWriterContract {
@@ -139,7 +139,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
   @Test
   void restoresApplicationLabel() {
     ClusterResource owner = world.createCluster();
-    Step.ApiWrite step = service(owner, "clusterIP", JsonValue.of("None"));
+    WriteStep.ApiWrite step = service(owner, "clusterIP", JsonValue.of("None"));
     writer().write(owner, step);
     String name = owner.names().headlessService().name();
     var services = world.client().services().inNamespace(owner.key().namespace()).withName(name);
@@ -160,14 +160,14 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
   void firstApplyRemovesAckoFieldsAndKeepsOthers() {
     ClusterResource owner = world.createCluster();
     ApiPath path = ApiPath.of(owner.key(), owner.names().headlessService());
-    Step.Apply before = service(owner, "publishNotReadyAddresses", JsonValue.of(true));
+    WriteStep.Apply before = service(owner, "publishNotReadyAddresses", JsonValue.of(true));
     ApiPath all = ApiPath.collection(owner.key().namespace(), "v1", "services");
     api().create(all.with("fieldManager", "manager"), before.manifest().body());
     annotate(path, "somebody-else", "theirs");
     Service made = serviceOf(owner);
     JsonObject port = JsonObject.build().put("name", "service").put("port", 4000).build();
-    Step.Apply change =
-        new Step.Apply(
+    WriteStep.Apply change =
+        new WriteStep.Apply(
             service(owner, "ports", JsonArray.of(port)).manifest(),
             Optional.of(new Uid(made.getMetadata().getUid())));
 
@@ -185,12 +185,12 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
   @Test
   void doesNotMigrateFieldsAfterFirstApply() {
     ClusterResource owner = world.createCluster();
-    Step.Apply step = service(owner, "clusterIP", JsonValue.of("None"));
+    WriteStep.Apply step = service(owner, "clusterIP", JsonValue.of("None"));
     writer().write(owner, step);
     annotate(ApiPath.of(owner.key(), owner.names().headlessService()), "manager", "theirs");
 
     Uid uid = new Uid(serviceOf(owner).getMetadata().getUid());
-    writer().write(owner, new Step.Apply(step.manifest(), Optional.of(uid)));
+    writer().write(owner, new WriteStep.Apply(step.manifest(), Optional.of(uid)));
 
     assertThat(serviceOf(owner).getMetadata().getAnnotations()).containsKey("theirs");
   }
@@ -220,9 +220,9 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
     return new RestClient(client, Duration.ofSeconds(10));
   }
 
-  private static Step.Apply service(ClusterResource owner, String field, JsonValue value) {
+  private static WriteStep.Apply service(ClusterResource owner, String field, JsonValue value) {
     JsonObject content = serviceContent();
-    return new Step.Apply(
+    return new WriteStep.Apply(
         Manifest.owned(
             owner,
             owner.names().headlessService(),

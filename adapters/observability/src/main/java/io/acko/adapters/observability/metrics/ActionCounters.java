@@ -1,13 +1,13 @@
 package io.acko.adapters.observability.metrics;
 
-import io.acko.adapters.observability.summary.ReconcileSummary;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
+import io.acko.adapters.observability.summary.ReconcileSummary;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.ReconcileResult;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterPhase;
 
@@ -46,10 +46,10 @@ final class ActionCounters {
   private void countStep(ClusterKey key, StepRun run) {
 
     if (run.outcome() instanceof StepOutcome.Done) {
-      if (run.step() instanceof Step.RestartPod) {
+      if (run.step() instanceof WriteStep.RestartPod) {
         series.count(Metric.COLD_RESTARTS, key, 1);
       }
-      if (run.step() instanceof Step.RecordConfigHash) {
+      if (run.step() instanceof WriteStep.RecordConfigHash) {
         series.count(Metric.DYNAMIC_CONFIG_UPDATES, key, 1);
       }
     }

@@ -2,8 +2,8 @@ package io.acko.adapters.observability.metrics;
 
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectKind;
 
 /** ACKO's values of the {@code reason} label: the part of the reconcile that failed. */
@@ -43,16 +43,16 @@ enum ErrorReasonLabel {
                     : OTHER);
   }
 
-  private static ErrorReasonLabel of(Step step) {
+  private static ErrorReasonLabel of(WriteStep step) {
     return switch (step) {
-      case Step.RestartPod _, Step.RecordConfigHash _ -> RESTART;
-      case Step.SendInfoCommands _ -> OPERATIONS;
-      case Step.Apply _,
-          Step.PatchMetadata _,
-          Step.Delete _,
-          Step.Scale _,
-          Step.Annotate _,
-          Step.SetReadinessGate _ ->
+      case WriteStep.RestartPod _, WriteStep.RecordConfigHash _ -> RESTART;
+      case WriteStep.SendInfoCommands _ -> OPERATIONS;
+      case WriteStep.Apply _,
+          WriteStep.PatchMetadata _,
+          WriteStep.Delete _,
+          WriteStep.Scale _,
+          WriteStep.Annotate _,
+          WriteStep.SetReadinessGate _ ->
           of(step.target().kind());
     };
   }

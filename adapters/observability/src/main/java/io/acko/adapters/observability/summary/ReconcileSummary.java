@@ -2,14 +2,14 @@ package io.acko.adapters.observability.summary;
 
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
-import io.acko.domain.failure.Failure;
-import io.acko.domain.plan.ReconcileMode;
-import io.acko.domain.plan.Step;
-import io.acko.domain.plan.StepOutcome;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
 
 /**
  * A summary of one reconcile.
@@ -88,7 +88,7 @@ public record ReconcileSummary(
     return verb(run.step()) + " " + run.step().target() + " " + outcomeText(run.outcome());
   }
 
-  public static String verb(Step step) {
+  public static String verb(WriteStep step) {
     return step.getClass().getSimpleName().toLowerCase(Locale.ROOT);
   }
 

@@ -4,20 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
-import io.acko.domain.Clusters;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.FailureReason;
-import io.acko.domain.plan.ReconcileDecision;
-import io.acko.domain.plan.Step;
-import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.plan.WritePrecondition;
-import io.acko.domain.reconcile.Reconciler;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.spec.ResourceVersion;
-import io.acko.domain.spec.Uid;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.ByteArrayOutputStream;
@@ -28,6 +14,20 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import io.acko.domain.Clusters;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
 
 class ActionCountersTest {
   private static final WritePrecondition SEEN =
@@ -49,7 +49,7 @@ class ActionCountersTest {
 
   @Test
   void countsOnlySuccessfulRestarts() throws IOException {
-    Step restart = new Step.RestartPod("demo-0-0", SEEN, "image", Step.RemovalMethod.DELETE);
+    WriteStep restart = new WriteStep.RestartPod("demo-0-0", SEEN, "image", WriteStep.RemovalMethod.DELETE);
     passed(
         Clusters.KEY,
         new StepRun(restart, DONE),
@@ -60,7 +60,7 @@ class ActionCountersTest {
   @Test
   void countsDynamicConfigUpdates() throws IOException {
     passed(
-        Clusters.KEY, new StepRun(new Step.RecordConfigHash("demo-0-0", "h1", "p1", SEEN), DONE));
+        Clusters.KEY, new StepRun(new WriteStep.RecordConfigHash("demo-0-0", "h1", "p1", SEEN), DONE));
     assertThat(scrape())
         .contains("acko_dynamic_config_updates_total{name=\"demo\",namespace=\"data\"} 1.0");
   }
@@ -73,7 +73,7 @@ class ActionCountersTest {
     passed(
         Clusters.KEY,
         new StepRun(
-            new Step.Delete(service, SEEN, "no longer desired"), new StepOutcome.Failed(rejected)));
+            new WriteStep.Delete(service, SEEN, "no longer desired"), new StepOutcome.Failed(rejected)));
     assertThat(scrape())
         .contains(
             "acko_reconcile_errors_total{name=\"demo\",namespace=\"data\",reason=\"Service\"} 1.0")
@@ -86,7 +86,7 @@ class ActionCountersTest {
     long before = scrape().lines().count();
     for (int i = 0; i < 1000; i++) {
       ClusterKey key = new ClusterKey("data", "c-" + i);
-      passed(key, new StepRun(new Step.RecordConfigHash("p", "h1", "p1", SEEN), DONE));
+      passed(key, new StepRun(new WriteStep.RecordConfigHash("p", "h1", "p1", SEEN), DONE));
       listener.onRemoved(key);
     }
     assertThat(scrape().lines().count()).isEqualTo(before);
@@ -102,7 +102,7 @@ class ActionCountersTest {
   }
 
   private void passed(ClusterKey key, StepRun... runs) {
-    Reconciler reconciler = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+    ReconcilePlanner reconciler = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
     ReconcileDecision decision =
         reconciler.plan(Clusters.bare(Clusters.resource(Clusters.spec(3))), Clusters.NOON);
     listener.onReconciled(

@@ -3,18 +3,10 @@ package io.acko.adapters.observability.tracing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.CallTime;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.CallType;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
-import io.acko.domain.Clusters;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.failure.Failure;
-import io.acko.domain.plan.ReconcileDecision;
-import io.acko.domain.plan.Step;
-import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.reconcile.Reconciler;
 import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.data.SpanData;
@@ -35,6 +27,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import io.acko.application.port.runtime.ReconcileListener;
+import io.acko.domain.Clusters;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.reconcile.ReconcilePlanner;
 
 class TracingListenerTest {
   private static final Instant NOON = Clusters.NOON;
@@ -128,12 +128,12 @@ class TracingListenerTest {
   }
 
   private static ReconcileReport failedReconcile() {
-    Reconciler reconciler = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+    ReconcilePlanner reconciler = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
     ReconcileDecision decision =
         reconciler.plan(Clusters.bare(Clusters.resource(Clusters.spec(3))), NOON);
-    Step first =
+    WriteStep first =
         decision.plan().steps().stream()
-            .filter(Step.Apply.class::isInstance)
+            .filter(WriteStep.Apply.class::isInstance)
             .findFirst()
             .orElseThrow();
     Instant seen = NOON.plusMillis(2);

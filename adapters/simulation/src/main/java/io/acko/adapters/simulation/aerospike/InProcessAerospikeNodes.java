@@ -1,12 +1,18 @@
 package io.acko.adapters.simulation.aerospike;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.domain.aerospike.info.AdminCommand;
-import io.acko.domain.aerospike.info.ConfigContext;
+import io.acko.domain.aerospike.info.AdminCommandOutcome;
 import io.acko.domain.aerospike.info.ConfigInfoCommands;
+import io.acko.domain.aerospike.info.GetConfigContext;
 import io.acko.domain.aerospike.info.InfoCommand;
-import io.acko.domain.aerospike.info.InfoCommandOutcome;
 import io.acko.domain.aerospike.info.InfoFields;
 import io.acko.domain.aerospike.info.InfoRequest;
 import io.acko.domain.aerospike.info.OkResponse;
@@ -14,12 +20,6 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.NodeInfoQuery;
-import java.time.Duration;
-import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /** Implements the Aerospike ports in memory, using the production parsers for info responses. */
 public final class InProcessAerospikeNodes implements AerospikeInfoReader, AerospikeCommander {
@@ -44,18 +44,18 @@ public final class InProcessAerospikeNodes implements AerospikeInfoReader, Aeros
   }
 
   @Override
-  public SortedMap<String, InfoCommandOutcome> execute(
+  public SortedMap<String, AdminCommandOutcome> execute(
       List<AerospikeEndpoint> nodes, AdminCommand order, Duration within) {
     InfoCommand<OkResponse> command = order.command();
-    SortedMap<String, InfoCommandOutcome> outcomes = new TreeMap<>();
+    SortedMap<String, AdminCommandOutcome> outcomes = new TreeMap<>();
     each(nodes, within, server -> InfoRequest.of(command).runAgainst(server).to(command))
-        .forEach((pod, answer) -> outcomes.put(pod, InfoCommandOutcome.of(answer)));
+        .forEach((pod, answer) -> outcomes.put(pod, AdminCommandOutcome.of(answer)));
     return outcomes;
   }
 
   @Override
   public SortedMap<String, Reading<InfoFields>> getConfig(
-      List<AerospikeEndpoint> nodes, ConfigContext context, Duration within) {
+      List<AerospikeEndpoint> nodes, GetConfigContext context, Duration within) {
     InfoCommand<InfoFields> command = ConfigInfoCommands.getConfig(context);
     SortedMap<String, Reading<InfoFields>> settings = new TreeMap<>();
     each(nodes, within, server -> InfoRequest.of(command).runAgainst(server).reading(command))

@@ -1,5 +1,10 @@
 package io.acko.adapters.simulation.command;
 
+import java.io.InputStream;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.simulation.scenario.script.Script;
 import io.acko.adapters.simulation.scenario.script.file.ClusterLoader;
@@ -10,13 +15,8 @@ import io.acko.adapters.ui.file.InputFiles;
 import io.acko.adapters.ui.file.OfflineValidator;
 import io.acko.adapters.ui.file.UsageException;
 import io.acko.adapters.ui.file.ValidationResult;
-import io.acko.domain.admission.rules.ResourceKind;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.json.JsonObject;
-import java.io.InputStream;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
 
 /** A scenario file. The files that it references are resolved relative to it. */
 final class ScriptFile implements ClusterLoader {
@@ -66,11 +66,11 @@ final class ScriptFile implements ClusterLoader {
 
   @Override
   public ValidationResult validate(ParsedResource cluster, Optional<JsonObject> before) {
-    return validator.validate(cluster, ResourceKind.CLUSTER, before);
+    return validator.validate(cluster, ValidatedResourceKind.CLUSTER, before);
   }
 
   @Override
   public JsonObject withDefaults(ParsedResource cluster, Optional<JsonObject> before) {
-    return validator.withDefaults(cluster, ResourceKind.CLUSTER, before);
+    return validator.withDefaults(cluster, ValidatedResourceKind.CLUSTER, before);
   }
 }

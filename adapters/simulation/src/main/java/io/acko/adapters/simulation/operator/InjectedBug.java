@@ -1,26 +1,26 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
 import java.util.List;
 import java.util.Optional;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
 
 /** A bug injected into the operator to verify that an oracle detects it. */
 public interface InjectedBug {
   InjectedBug NONE = new InjectedBug() {};
 
   /** Returns the request to send instead. */
-  default PortRequest onRequest(PortRequest call) {
+  default IoRequest onRequest(IoRequest call) {
     return call;
   }
 
   /** Returns a fake response, in which case the request is not sent. */
-  default Optional<PortResponse> fakeResponse(PortRequest call) {
+  default Optional<IoResponse> fakeResponse(IoRequest call) {
     return Optional.empty();
   }
 
   /** Returns additional requests to send after this one. */
-  default List<PortRequest> extraRequests(PortRequest call) {
+  default List<IoRequest> extraRequests(IoRequest call) {
     return List.of();
   }
 
@@ -30,7 +30,7 @@ public interface InjectedBug {
   }
 
   /** Returns the response that the reconcile receives instead. */
-  default PortResponse onResponse(PortRequest call, PortResponse response) {
+  default IoResponse onResponse(IoRequest call, IoResponse response) {
     return response;
   }
 }

@@ -1,24 +1,24 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.engine.SimulationEngine;
-import io.acko.application.port.runtime.ReconcileExecutor;
-import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
-import io.acko.application.queue.ReconcileLoop;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
-import io.acko.application.reconcile.ReconcileRun;
-import io.acko.application.reconcile.ReconcileRunResult;
-import io.acko.application.usecase.ReconcileCluster;
-import io.acko.domain.reconcile.Reconciler;
-import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.application.port.runtime.ReconcileExecutor;
+import io.acko.application.port.runtime.ReconcileListener;
+import io.acko.application.queue.ReconcileLoop;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.application.reconcile.ReconcileRun;
+import io.acko.application.reconcile.ReconcileRunResult;
+import io.acko.application.usecase.ReconcileCluster;
+import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterKey;
 
 /**
  * One operator process. Runs the real reconcile loop with each port request as a separate event, so
@@ -34,13 +34,13 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   private final KubernetesPorts process;
   private final ReconcileCluster reconcile;
   private final ReconcileLoop loop;
-  private final Map<ClusterKey, PortRequest> pendingRequests = new TreeMap<>();
+  private final Map<ClusterKey, IoRequest> pendingRequests = new TreeMap<>();
   private Instant pausedUntil = Instant.MIN;
   private boolean alive = true;
   private boolean replaced;
   private long wakes;
 
-  OperatorInstance(SimulatedOperator operator, Reconciler reconciliation, OperatorWiring wiring) {
+  OperatorInstance(SimulatedOperator operator, ReconcilePlanner reconciliation, OperatorWiring wiring) {
     this.operator = operator;
     this.world = operator.world();
     this.random = world.seed().stream("latency" + operator.kubernetes().api().calls());
@@ -57,7 +57,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
     this.loop = new ReconcileLoop(reconcile, this, operator.clock(), this);
   }
 
-  List<PortRequest> pendingRequests() {
+  List<IoRequest> pendingRequests() {
     return List.copyOf(pendingRequests.values());
   }
 
@@ -107,8 +107,8 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   }
 
   private void proceed(ClusterKey key, ReconcileRun reconcileRun) {
-    PortRequest call = reconcileRun.next();
-    if (call instanceof PortRequest.Finish finish) {
+    IoRequest call = reconcileRun.next();
+    if (call instanceof IoRequest.Finish finish) {
       finished(key, new ReconcileRunResult(finish, reconcileRun.memory()));
       return;
     }
@@ -116,7 +116,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
     later(() -> send(key, reconcileRun, operator.injectedBug().onRequest(call)));
   }
 
-  private void send(ClusterKey key, ReconcileRun reconcileRun, PortRequest call) {
+  private void send(ClusterKey key, ReconcileRun reconcileRun, IoRequest call) {
     pendingRequests.remove(key);
     CrashPlan.CrashPoint moment =
         isWrite(call) ? operator.crashAtNextWrite() : CrashPlan.CrashPoint.NOT_NOW;
@@ -124,8 +124,8 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
       operator.crash();
       return;
     }
-    Optional<PortResponse> madeUp = operator.injectedBug().fakeResponse(call);
-    PortResponse response =
+    Optional<IoResponse> madeUp = operator.injectedBug().fakeResponse(call);
+    IoResponse response =
         madeUp.map(reported -> noted(key, call, reported)).orElseGet(() -> perform(key, call));
     if (moment == CrashPlan.CrashPoint.AFTER) {
       operator.crash();
@@ -142,24 +142,24 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
     }
   }
 
-  private PortResponse perform(ClusterKey key, PortRequest call) {
+  private IoResponse perform(ClusterKey key, IoRequest call) {
     return noted(key, call, reconcile.perform(key, call));
   }
 
-  private PortResponse noted(ClusterKey key, PortRequest call, PortResponse response) {
+  private IoResponse noted(ClusterKey key, IoRequest call, IoResponse response) {
     world.addTrace("operator", call.getClass().getSimpleName(), subject(key, call));
     operator.listeners().forEach(watch -> watch.onResponse(key, call, response));
     return response;
   }
 
-  private Duration queued(PortRequest call) {
-    return call instanceof PortRequest.ReadNodes(var nodes, var within)
+  private Duration queued(IoRequest call) {
+    return call instanceof IoRequest.ReadNodes(var nodes, var within)
         ? operator.aerospike().queryDuration(nodes, within)
         : Duration.ZERO;
   }
 
   private void deliver(
-      ClusterKey key, ReconcileRun reconcileRun, PortRequest call, PortResponse response) {
+      ClusterKey key, ReconcileRun reconcileRun, IoRequest call, IoResponse response) {
     try {
       reconcileRun.feed(response, operator.clock().now());
     } catch (RuntimeException error) {
@@ -218,34 +218,34 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
     }
   }
 
-  private static boolean isWrite(PortRequest call) {
+  private static boolean isWrite(IoRequest call) {
     return switch (call) {
-      case PortRequest.Write _,
-          PortRequest.SendCommands _,
-          PortRequest.UpdateStatus _,
-          PortRequest.RecordEvent _ ->
+      case IoRequest.Write _,
+          IoRequest.SendCommands _,
+          IoRequest.UpdateStatus _,
+          IoRequest.RecordEvent _ ->
           true;
-      case PortRequest.Observe _, PortRequest.ReadNodes _, PortRequest.ReadConfig _ -> false;
-      case PortRequest.DryRunApply _, PortRequest.VerifyVersions _, PortRequest.Finish _ -> false;
+      case IoRequest.Observe _, IoRequest.ReadNodes _, IoRequest.ReadConfig _ -> false;
+      case IoRequest.DryRunApply _, IoRequest.VerifyVersions _, IoRequest.Finish _ -> false;
     };
   }
 
-  private static String subject(ClusterKey key, PortRequest call) {
+  private static String subject(ClusterKey key, IoRequest call) {
     return switch (call) {
-      case PortRequest.Write(var _, var step) -> step.target().toString();
-      case PortRequest.SendCommands(var step, var _) -> step.commands().toString();
-      case PortRequest.RecordEvent(var _, var event) -> event.reason();
-      case PortRequest.UpdateStatus(var _, var _, var status) ->
+      case IoRequest.Write(var _, var step) -> step.target().toString();
+      case IoRequest.SendCommands(var step, var _) -> step.commands().toString();
+      case IoRequest.RecordEvent(var _, var event) -> event.reason();
+      case IoRequest.UpdateStatus(var _, var _, var status) ->
           status.phase().map(phase -> phase.text()).orElse("")
               + ' '
               + status.health()
               + " failures="
               + status.failedReconcileCount();
 
-      case PortRequest.DryRunApply(var _, var steps) -> steps.size() + " objects";
-      case PortRequest.Observe _, PortRequest.ReadNodes _, PortRequest.ReadConfig _ ->
+      case IoRequest.DryRunApply(var _, var steps) -> steps.size() + " objects";
+      case IoRequest.Observe _, IoRequest.ReadNodes _, IoRequest.ReadConfig _ ->
           key.toString();
-      case PortRequest.VerifyVersions _, PortRequest.Finish _ -> key.toString();
+      case IoRequest.VerifyVersions _, IoRequest.Finish _ -> key.toString();
     };
   }
 }

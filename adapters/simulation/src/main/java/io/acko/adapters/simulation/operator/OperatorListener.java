@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.spec.ClusterKey;
 
@@ -10,7 +10,7 @@ public interface OperatorListener {
   default void onReconcileStart(ClusterKey key) {}
 
   /** Called when a port request has been executed. */
-  default void onResponse(ClusterKey key, PortRequest call, PortResponse response) {}
+  default void onResponse(ClusterKey key, IoRequest call, IoResponse response) {}
 
   default void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {}
 

@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.observer.EnrichingObserver;
 import io.acko.application.observer.TemplateResolvingObserver;
+import io.acko.application.observer.UnwatchedResourceObserver;
 import io.acko.application.usecase.ReconcileCluster;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.reconcile.ReconcilePlanner;
 
 /** Connects the reconcile use case to simulated adapters. Called at every start of the operator. */
 public interface OperatorWiring {
@@ -12,7 +12,7 @@ public interface OperatorWiring {
       (reconciliation, ports) ->
           new ReconcileCluster(
               reconciliation,
-              new EnrichingObserver(
+              new UnwatchedResourceObserver(
                   new TemplateResolvingObserver(
                       ports.kubernetes().observer(), ports.kubernetes().templates(), ports.time()),
                   ports.kubernetes().unwatchedReader()),
@@ -25,5 +25,5 @@ public interface OperatorWiring {
               ports.leadership(),
               ports.time());
 
-  ReconcileCluster wire(Reconciler reconciliation, OperatorPorts ports);
+  ReconcileCluster wire(ReconcilePlanner reconciliation, OperatorPorts ports);
 }

@@ -1,20 +1,20 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
-import io.acko.adapters.simulation.engine.SimulationEngine;
-import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
-import io.acko.application.port.runtime.AerospikeInfoReader;
-import io.acko.application.port.runtime.LeaderStatus;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.reconcile.Reconciler;
-import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
+import io.acko.application.port.runtime.AerospikeInfoReader;
+import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterKey;
 
 /** Runs the operator in the simulation, with crashes, pauses, upgrades and leader changes. */
 public final class SimulatedOperator {
@@ -77,7 +77,7 @@ public final class SimulatedOperator {
   public void start() {
     if (instance.isEmpty()) {
       world.addTrace("operator", "started", "");
-      Reconciler reconciliation = new Reconciler(version, CircuitBreakerConfig.DEFAULT);
+      ReconcilePlanner reconciliation = new ReconcilePlanner(version, CircuitBreakerConfig.DEFAULT);
       instance = Optional.of(new OperatorInstance(this, reconciliation, wiring));
     }
   }
@@ -162,7 +162,7 @@ public final class SimulatedOperator {
   }
 
   /** Returns the requests that the process is about to send. */
-  public List<PortRequest> pendingRequests() {
+  public List<IoRequest> pendingRequests() {
     return instance.map(OperatorInstance::pendingRequests).orElse(List.of());
   }
 

@@ -1,8 +1,13 @@
 package io.acko.adapters.simulation.operator;
 
+import io.acko.adapters.simulation.kubernetes.FaultInjectingApi.Verb;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import io.acko.adapters.simulation.kubernetes.EvictionApi;
 import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
-import io.acko.adapters.simulation.kubernetes.FaultInjectingApi.Verb;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.PodState;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
@@ -17,15 +22,10 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.MetadataPatch;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectNames;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 
 /** Runs the operator's steps against the store. */
 final class StoreResourceWriter implements ResourceWriter {
@@ -39,37 +39,37 @@ final class StoreResourceWriter implements ResourceWriter {
   }
 
   @Override
-  public StepOutcome write(ClusterResource owner, Step.ApiWrite step) {
+  public StepOutcome write(ClusterResource owner, WriteStep.ApiWrite step) {
     ObjectKey key = ObjectKey.of(owner.key().namespace(), step.target());
     return switch (step) {
-      case Step.Apply(var manifest, var uid, var version) ->
+      case WriteStep.Apply(var manifest, var uid, var version) ->
           checkOwner(owner, key, apply(key, manifest.body(), new WriteCondition(uid, version)));
-      case Step.PatchMetadata(var _, MetadataPatch patch, WritePrecondition precondition) ->
+      case WriteStep.PatchMetadata(var _, MetadataPatch patch, WritePrecondition precondition) ->
           conflictIfUnchanged(
               patch,
               ifNotFound(WriteResponseMapper.of(amend(key, patch, precondition)), superseded(key)));
-      case Step.Delete(var _, WritePrecondition precondition, var _) ->
+      case WriteStep.Delete(var _, WritePrecondition precondition, var _) ->
           ifNotFound(
               WriteResponseMapper.of(delete(key, precondition)), new StepOutcome.Unchanged());
-      case Step.Scale(var _, var _, int replicas, WritePrecondition precondition, var _) ->
+      case WriteStep.Scale(var _, var _, int replicas, WritePrecondition precondition, var _) ->
           ifNotFound(WriteResponseMapper.of(rescale(key, replicas, precondition)), superseded(key));
-      case Step.RecordConfigHash mark ->
+      case WriteStep.RecordConfigHash mark ->
           ifNotFound(WriteResponseMapper.of(mark(key, mark)), superseded(key));
-      case Step.Annotate annotate ->
+      case WriteStep.Annotate annotate ->
           ifNotFound(WriteResponseMapper.of(annotate(key, annotate)), superseded(key));
-      case Step.SetReadinessGate setGate ->
+      case WriteStep.SetReadinessGate setGate ->
           ifNotFound(WriteResponseMapper.of(setGate(key, setGate)), superseded(key));
-      case Step.RestartPod(
+      case WriteStep.RestartPod(
               var _,
               WritePrecondition precondition,
               var _,
-              Step.RemovalMethod method) ->
+              WriteStep.RemovalMethod method) ->
           ifNotFound(disrupt(key, precondition, method), superseded(key));
     };
   }
 
   @Override
-  public Optional<Failure> dryRun(ClusterResource owner, Step.Apply step) {
+  public Optional<Failure> dryRun(ClusterResource owner, WriteStep.Apply step) {
     ObjectKey key = ObjectKey.of(owner.key().namespace(), step.target());
     if (!api.store().get(key).map(StoredObject::uid).equals(step.expected())) {
       return Optional.empty(); // The API server reports a conflict before it validates.
@@ -121,7 +121,7 @@ final class StoreResourceWriter implements ResourceWriter {
             written.with("spec", written.map("spec").with("replicas", JsonValue.of(replicas))));
   }
 
-  private WriteResponse mark(ObjectKey key, Step.RecordConfigHash mark) {
+  private WriteResponse mark(ObjectKey key, WriteStep.RecordConfigHash mark) {
     return edit(key, mark.precondition(), written -> marked(written, mark));
   }
 
@@ -135,12 +135,12 @@ final class StoreResourceWriter implements ResourceWriter {
         () -> api.store().edit(StoreWriter.OPERATOR, key, expected, change));
   }
 
-  private WriteResponse annotate(ObjectKey key, Step.Annotate step) {
+  private WriteResponse annotate(ObjectKey key, WriteStep.Annotate step) {
     return edit(
         key, step.precondition(), written -> annotated(written, step.annotation(), step.value()));
   }
 
-  private WriteResponse setGate(ObjectKey key, Step.SetReadinessGate setGate) {
+  private WriteResponse setGate(ObjectKey key, WriteStep.SetReadinessGate setGate) {
     WriteCondition same = new WriteCondition(Optional.of(setGate.uid()), Optional.empty());
     return api.write(
         Verb.STATUS,
@@ -159,7 +159,7 @@ final class StoreResourceWriter implements ResourceWriter {
                         .gated(setGate.satisfied())));
   }
 
-  private static JsonObject marked(JsonObject pod, Step.RecordConfigHash mark) {
+  private static JsonObject marked(JsonObject pod, WriteStep.RecordConfigHash mark) {
     JsonObject hashed = annotated(pod, ObjectNames.CONFIG_HASH, mark.configHash());
     return annotated(hashed, ObjectNames.DYNAMIC_CONFIG_RUN_ID, mark.containerRunId());
   }
@@ -172,7 +172,7 @@ final class StoreResourceWriter implements ResourceWriter {
   }
 
   private StepOutcome disrupt(
-      ObjectKey key, WritePrecondition precondition, Step.RemovalMethod method) {
+      ObjectKey key, WritePrecondition precondition, WriteStep.RemovalMethod method) {
     return switch (method) {
       case EVICT -> deferIfProtected(evict(key, precondition));
       case DELETE -> WriteResponseMapper.of(delete(key, precondition));

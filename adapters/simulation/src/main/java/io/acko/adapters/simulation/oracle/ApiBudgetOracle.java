@@ -1,7 +1,14 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.FaultInjectingApi.Verb;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
@@ -11,8 +18,8 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.WatchHub;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.adapters.simulation.operator.OperatorClock;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.breaker.CircuitBreakerState;
 import io.acko.domain.breaker.OpenState;
@@ -20,13 +27,6 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Limits the operator's API server load per cluster and hour.
@@ -169,8 +169,8 @@ public final class ApiBudgetOracle implements Oracle {
 
   /** A user edit also counts when the operator observes it late. */
   @Override
-  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
-    if (response instanceof PortResponse.Observed(ReadResult.Found(ObservedCluster view))) {
+  public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
+    if (response instanceof IoResponse.Observed(ReadResult.Found(ObservedCluster view))) {
       UserInput now = UserInput.in(view.resource());
       UserInput before = inputs.put(key, now);
       // A force-reconcile annotation that could not be removed looks the same as a new one.

@@ -1,5 +1,8 @@
 package io.acko.adapters.simulation.oracle;
 
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -8,13 +11,10 @@ import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterKey;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Checks that the operator disrupts a pod only while all other Aerospike nodes are available:
@@ -47,8 +47,8 @@ public final class AvailabilityOracle implements Oracle {
   }
 
   @Override
-  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
-    if (response instanceof PortResponse.NodesRead) {
+  public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
+    if (response instanceof IoResponse.NodesRead) {
       asked.put(key, snapshot());
     }
   }

@@ -1,20 +1,5 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.engine.SimulationEngine;
-import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.kubernetes.ObjectStore;
-import io.acko.adapters.simulation.kubernetes.StoreChange;
-import io.acko.adapters.simulation.kubernetes.StoreWriter;
-import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.operator.OperatorClock;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.Uid;
-import io.acko.domain.status.HibernationState;
-import io.acko.domain.status.OperatorState;
-import io.acko.domain.status.PendingDisruption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -23,6 +8,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.operator.OperatorClock;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.HibernationState;
+import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.PersistedOperatorState;
 
 /**
  * Checks that every disruption was recorded in the status first, and that the two observations it
@@ -62,9 +62,9 @@ public final class ConfirmationOracle implements Oracle {
   }
 
   @Override
-  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
+  public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
     // Without Aerospike nodes to query, the Kubernetes read is the only observation.
-    if (response instanceof PortResponse.NodesRead || response instanceof PortResponse.Observed) {
+    if (response instanceof IoResponse.NodesRead || response instanceof IoResponse.Observed) {
       observedAt = world.now();
       clockChangesAtObservation = clock.changeCount();
     }
@@ -87,7 +87,7 @@ public final class ConfirmationOracle implements Oracle {
     }
   }
 
-  private void recorded(OperatorState operatorState) {
+  private void recorded(PersistedOperatorState operatorState) {
     // A hibernating pod is listed first in the pending disruption, then in the hibernation state.
     List<String> now =
         Stream.concat(

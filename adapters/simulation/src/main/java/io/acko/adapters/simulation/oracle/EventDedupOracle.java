@@ -1,19 +1,6 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.engine.SimulationEngine;
-import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.kubernetes.StoreChange;
-import io.acko.adapters.simulation.kubernetes.StoreWriter;
-import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ResourceVersion;
-import io.acko.domain.spec.Uid;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -21,6 +8,19 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
 
 /**
  * Checks that each breaker opening emits one event, that no event repeats for an unchanged state,
@@ -64,15 +64,15 @@ public final class EventDedupOracle implements Oracle {
 
   /** A generation that the operator observes late is also a state change. */
   @Override
-  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
-    if (response instanceof PortResponse.Observed(ReadResult.Found(var view))
+  public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
+    if (response instanceof IoResponse.Observed(ReadResult.Found(var view))
         && view.resource().generation() != generation) {
       generation = view.resource().generation();
       recent.clear();
       state++;
     }
     // So is a new opening of the breaker.
-    if (response instanceof PortResponse.Observed(ReadResult.Found(var view))
+    if (response instanceof IoResponse.Observed(ReadResult.Found(var view))
         && view.resource().status().breaker().openCount() != openingsSeen) {
       openingsSeen = view.resource().status().breaker().openCount();
       state++;
@@ -86,16 +86,16 @@ public final class EventDedupOracle implements Oracle {
    * Events are best effort, so the operator may repeat one while its cached status may be outdated:
    * after a status write did not succeed, after an uncached read failed, or when a cache regressed.
    */
-  private boolean mayHaveOutdatedStatus(ClusterKey key, PortRequest call, PortResponse response) {
-    if (response instanceof PortResponse.Observed(ReadResult.Found(var view))) {
+  private boolean mayHaveOutdatedStatus(ClusterKey key, IoRequest call, IoResponse response) {
+    if (response instanceof IoResponse.Observed(ReadResult.Found(var view))) {
       ResourceVersion seen = view.resource().version();
       return !seen.equals(newestSeen.merge(key, seen, (a, b) -> b.isAtLeast(a) ? b : a));
     }
-    if (call instanceof PortRequest.UpdateStatus
-        && response instanceof PortResponse.Executed(StepOutcome outcome)) {
+    if (call instanceof IoRequest.UpdateStatus
+        && response instanceof IoResponse.Executed(StepOutcome outcome)) {
       return !(outcome instanceof StepOutcome.Done || outcome instanceof StepOutcome.Unchanged);
     }
-    return response instanceof PortResponse.VersionsRead(Failed _);
+    return response instanceof IoResponse.VersionsRead(Failed _);
   }
 
   /** After a crash, the operator may repeat an event whose status update was not written. */

@@ -1,17 +1,17 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.observation.AerospikeNodeInfo;
-import io.acko.domain.plan.Step;
-import io.acko.domain.spec.ClusterKey;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ClusterKey;
 
 /** Checks that a reconcile disrupts nothing while any Aerospike node's state is unknown. */
 public final class NoDisruptionOnUnknownOracle implements Oracle {
@@ -29,16 +29,16 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
   }
 
   @Override
-  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
-    if (response instanceof PortResponse.NodesRead(var nodes)) {
+  public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
+    if (response instanceof IoResponse.NodesRead(var nodes)) {
       answers.put(key, nodes);
     }
-    if (call instanceof PortRequest.Write(var _, Step step) && step.disrupts()) {
+    if (call instanceof IoRequest.Write(var _, WriteStep step) && step.disrupts()) {
       evaluate(step, answers.getOrDefault(key, Collections.emptySortedMap()));
     }
   }
 
-  private void evaluate(Step step, SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {
+  private void evaluate(WriteStep step, SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {
     if (nodes.isEmpty()) {
       violations.report(this, step + " without querying any Aerospike node");
     }

@@ -1,8 +1,10 @@
 package io.acko.adapters.simulation.oracle;
 
+import java.util.Map;
+import java.util.TreeMap;
 import io.acko.adapters.simulation.operator.OperatorClock;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.breaker.OpenState;
 import io.acko.domain.observation.ClusterResource;
@@ -10,11 +12,9 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.ReconcileMode;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Checks that an invalid spec opens the breaker on the first attempt, and that an open breaker
@@ -43,7 +43,7 @@ public final class PermanentFailureOracle implements Oracle {
   }
 
   @Override
-  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
+  public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
     boolean shut =
         views
             .of(key)
@@ -56,8 +56,8 @@ public final class PermanentFailureOracle implements Oracle {
         && !protects(call)) {
       violations.report(this, "request while the breaker is open: " + call);
     }
-    if (call instanceof PortRequest.UpdateStatus publish
-        && response instanceof PortResponse.Executed(StepOutcome.Done _)
+    if (call instanceof IoRequest.UpdateStatus publish
+        && response instanceof IoResponse.Executed(StepOutcome.Done _)
         && isInvalid(publish.resource())) {
       published(publish);
     }
@@ -79,7 +79,7 @@ public final class PermanentFailureOracle implements Oracle {
             });
   }
 
-  private void published(PortRequest.UpdateStatus publish) {
+  private void published(IoRequest.UpdateStatus publish) {
     if (publish.status().breaker().state() instanceof OpenState) {
       return;
     }
@@ -104,39 +104,39 @@ public final class PermanentFailureOracle implements Oracle {
   }
 
   /** The readiness gate of a restarted pod is set even if the spec is invalid. */
-  private boolean isForAGate(ClusterKey key, PortRequest call) {
+  private boolean isForAGate(ClusterKey key, IoRequest call) {
     boolean waits =
         views
             .view(key)
             .filter(view -> view.pods().stream().anyMatch(ObservedPod::waitsForGate))
             .isPresent();
     return waits
-        && (call instanceof PortRequest.ReadNodes
-            || (call instanceof PortRequest.Write write
-                && write.step() instanceof Step.SetReadinessGate));
+        && (call instanceof IoRequest.ReadNodes
+            || (call instanceof IoRequest.Write write
+                && write.step() instanceof WriteStep.SetReadinessGate));
   }
 
-  private static boolean protects(PortRequest call) {
+  private static boolean protects(IoRequest call) {
     return call
             instanceof
-            PortRequest.Write(
+            IoRequest.Write(
                 var owner,
-                Step.PatchMetadata(var _, MetadataPatch.AddFinalizer _, var _))
+                WriteStep.PatchMetadata(var _, MetadataPatch.AddFinalizer _, var _))
         && owner.lifecycle().isProtected();
   }
 
-  private static boolean isRemoteCall(PortRequest call) {
+  private static boolean isRemoteCall(IoRequest call) {
     return switch (call) {
-      case PortRequest.Write _,
-          PortRequest.DryRunApply _,
-          PortRequest.SendCommands _,
-          PortRequest.ReadNodes _ ->
+      case IoRequest.Write _,
+          IoRequest.DryRunApply _,
+          IoRequest.SendCommands _,
+          IoRequest.ReadNodes _ ->
           true;
-      case PortRequest.ReadConfig _, PortRequest.VerifyVersions _ -> true;
-      case PortRequest.Observe _,
-          PortRequest.RecordEvent _,
-          PortRequest.UpdateStatus _,
-          PortRequest.Finish _ ->
+      case IoRequest.ReadConfig _, IoRequest.VerifyVersions _ -> true;
+      case IoRequest.Observe _,
+          IoRequest.RecordEvent _,
+          IoRequest.UpdateStatus _,
+          IoRequest.Finish _ ->
           false;
     };
   }

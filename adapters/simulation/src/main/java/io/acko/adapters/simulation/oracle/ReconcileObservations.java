@@ -1,14 +1,5 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.operator.OperatorListener;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
-import io.acko.domain.breaker.OpenState;
-import io.acko.domain.breaker.ReconcileInputHash;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import io.acko.adapters.simulation.operator.OperatorListener;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.breaker.OpenState;
+import io.acko.domain.breaker.ReconcileInputHash;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterKey;
 
 /**
  * Stores the state that each running reconcile observed. Register it before the oracles that use
@@ -29,8 +29,8 @@ public final class ReconcileObservations implements OperatorListener {
   private final List<String> formerBuilds = new ArrayList<>();
 
   @Override
-  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
-    if (response instanceof PortResponse.Observed(var sighting)) {
+  public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
+    if (response instanceof IoResponse.Observed(var sighting)) {
       if (sighting instanceof ReadResult.Found(var cluster)) {
         shown.put(key, cluster);
       } else {

@@ -1,13 +1,20 @@
 package io.acko.adapters.simulation.oracle;
 
+import io.acko.domain.status.Condition.Status;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -19,14 +26,7 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Checks that the status reports Completed, Ready or Available only if the observed state supports
@@ -69,18 +69,18 @@ public final class StatusAccuracyOracle implements Oracle {
   }
 
   @Override
-  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
-    if (response instanceof PortResponse.NodesRead(var nodes)) {
+  public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
+    if (response instanceof IoResponse.NodesRead(var nodes)) {
       probed.put(key, nodes.values());
     }
-    if (!(response instanceof PortResponse.Executed(StepOutcome.Done _))) {
+    if (!(response instanceof IoResponse.Executed(StepOutcome.Done _))) {
       return;
     }
-    if (call instanceof PortRequest.Write(var _, var step)) {
+    if (call instanceof IoRequest.Write(var _, var step)) {
       claimed
           .computeIfAbsent(key, _ -> new ArrayList<>())
           .add(ObjectKey.of(key.namespace(), step.target()));
-    } else if (call instanceof PortRequest.UpdateStatus(var _, var _, var status)) {
+    } else if (call instanceof IoRequest.UpdateStatus(var _, var _, var status)) {
       claimed.getOrDefault(key, List.of()).forEach(object -> requireWritten(key, object));
       views.view(key).ifPresent(view -> requireShown(status, view));
       if (status.phase().equals(Optional.of(ClusterPhase.COMPLETED))) {

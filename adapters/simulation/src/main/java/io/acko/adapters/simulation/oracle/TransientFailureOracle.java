@@ -1,13 +1,19 @@
 package io.acko.adapters.simulation.oracle;
 
+import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.operator.OperatorClock;
-import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
-import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.CircuitBreaker;
@@ -22,12 +28,6 @@ import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.CircuitBreakerOverrides;
 import io.acko.domain.spec.ClusterKey;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Checks that transient failures back off exponentially (by default from 1 s to 5 min, with 10%
@@ -68,26 +68,26 @@ public final class TransientFailureOracle implements Oracle {
   }
 
   @Override
-  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
+  public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
     boolean stepFailed =
-        isStep(call) && response instanceof PortResponse.Executed(StepOutcome.Failed _);
-    if (stepFailed || response instanceof PortResponse.VersionsRead(Failed _)) {
+        isStep(call) && response instanceof IoResponse.Executed(StepOutcome.Failed _);
+    if (stepFailed || response instanceof IoResponse.VersionsRead(Failed _)) {
       failing.add(key);
     }
   }
 
-  private static boolean isStep(PortRequest call) {
+  private static boolean isStep(IoRequest call) {
     return switch (call) {
-      case PortRequest.Write _, PortRequest.SendCommands _ -> true;
-      case PortRequest.Observe _,
-          PortRequest.ReadNodes _,
-          PortRequest.UpdateStatus _,
-          PortRequest.RecordEvent _ ->
+      case IoRequest.Write _, IoRequest.SendCommands _ -> true;
+      case IoRequest.Observe _,
+          IoRequest.ReadNodes _,
+          IoRequest.UpdateStatus _,
+          IoRequest.RecordEvent _ ->
           false;
-      case PortRequest.ReadConfig _,
-          PortRequest.DryRunApply _,
-          PortRequest.VerifyVersions _,
-          PortRequest.Finish _ ->
+      case IoRequest.ReadConfig _,
+          IoRequest.DryRunApply _,
+          IoRequest.VerifyVersions _,
+          IoRequest.Finish _ ->
           false;
     };
   }

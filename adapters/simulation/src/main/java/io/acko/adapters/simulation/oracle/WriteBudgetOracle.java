@@ -1,20 +1,5 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.kubernetes.ObjectStore;
-import io.acko.adapters.simulation.kubernetes.StoreChange;
-import io.acko.adapters.simulation.kubernetes.StoreWriter;
-import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.spec.Rack;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +7,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
 
 /**
  * Counts the operator's creates and deletes for comparison with a fault-free run. Also checks that
@@ -44,8 +44,8 @@ public final class WriteBudgetOracle implements Oracle {
   }
 
   @Override
-  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
-    if (response instanceof PortResponse.Observed(ReadResult.Found(ObservedCluster view))) {
+  public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
+    if (response instanceof IoResponse.Observed(ReadResult.Found(ObservedCluster view))) {
       seen.put(key, view.resource());
     }
   }

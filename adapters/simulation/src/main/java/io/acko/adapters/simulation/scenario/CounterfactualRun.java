@@ -1,14 +1,14 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.operator.InjectedBug;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
-import io.acko.domain.plan.Step;
-import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.spec.ObjectKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import io.acko.adapters.simulation.operator.InjectedBug;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ObjectKind;
 
 /**
  * Repeats a run that lost records with all operator disruptions disabled. The result is only a hint
@@ -42,17 +42,17 @@ public record CounterfactualRun(int lost, List<String> spared) {
 
   private record NoDisruptionWriter() implements InjectedBug {
     @Override
-    public Optional<PortResponse> fakeResponse(PortRequest call) {
-      return call instanceof PortRequest.Write(var _, Step step) && removesPod(step)
+    public Optional<IoResponse> fakeResponse(IoRequest call) {
+      return call instanceof IoRequest.Write(var _, WriteStep step) && removesPod(step)
           ? Optional.of(
-              new PortResponse.Executed(
+              new IoResponse.Executed(
                   new StepOutcome.Deferred("disruptions are disabled", Duration.ofMinutes(1))))
           : Optional.empty();
     }
 
-    private static boolean removesPod(Step step) {
+    private static boolean removesPod(WriteStep step) {
       return step.disrupts()
-          || (step instanceof Step.Delete && step.target().kind() == ObjectKind.POD);
+          || (step instanceof WriteStep.Delete && step.target().kind() == ObjectKind.POD);
     }
   }
 }

@@ -1,5 +1,7 @@
 package io.acko.adapters.simulation.scenario;
 
+import java.util.SortedMap;
+import java.util.TreeMap;
 import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -7,12 +9,10 @@ import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.adapters.simulation.operator.OperatorListener;
 import io.acko.application.port.kubernetes.LiveVersionReader;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
-import io.acko.domain.plan.Step;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Counts the situations that a run exercised, so that tests can detect vacuous runs. */
 final class RunCoverage
@@ -64,10 +64,10 @@ final class RunCoverage
   }
 
   @Override
-  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
-    if (response instanceof PortResponse.VersionsRead(LiveVersionReader.Failed _)) {
+  public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
+    if (response instanceof IoResponse.VersionsRead(LiveVersionReader.Failed _)) {
       count("failed reads");
-    } else if (call instanceof PortRequest.Write(var _, Step.Annotate note) && note.isFence()) {
+    } else if (call instanceof IoRequest.Write(var _, WriteStep.Annotate note) && note.isFence()) {
       count("fencing writes");
     }
   }

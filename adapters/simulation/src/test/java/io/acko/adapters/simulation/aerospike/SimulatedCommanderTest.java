@@ -2,14 +2,14 @@ package io.acko.adapters.simulation.aerospike;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.application.port.runtime.AerospikeCommanderContract;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.observation.AerospikeEndpoint;
-import io.acko.domain.observation.ClusterStability;
-import java.time.Duration;
-import java.util.List;
-import org.junit.jupiter.api.Test;
+import io.acko.domain.observation.ClusterStableResponse;
 
 /** Runs the port contract against the simulated servers. */
 class SimulatedCommanderTest extends AerospikeCommanderContract {
@@ -35,7 +35,7 @@ class SimulatedCommanderTest extends AerospikeCommanderContract {
     return ThreePods.none();
   }
 
-  private List<ClusterStability> stability() {
+  private List<ClusterStableResponse> stability() {
     return pods.fabric().nodes().read(threeServers(), within()).values().stream()
         .map(reading -> reading.flatMap(node -> node.membership().stability()))
         .map(reading -> reading.known().orElseThrow())
@@ -45,8 +45,8 @@ class SimulatedCommanderTest extends AerospikeCommanderContract {
 
   @Test
   void reclusterIsUnstableUntilNewKeyForms() {
-    List<ClusterStability> before = stability();
-    assertThat(before).hasSize(1).hasOnlyElementsOfType(ClusterStability.Stable.class);
+    List<ClusterStableResponse> before = stability();
+    assertThat(before).hasSize(1).hasOnlyElementsOfType(ClusterStableResponse.Stable.class);
 
     control().execute(threeServers(), new AdminCommand.Recluster(), within());
     assertThat(stability()).doesNotContainAnyElementsOf(before);
@@ -54,7 +54,7 @@ class SimulatedCommanderTest extends AerospikeCommanderContract {
     pods.reconcileRun(Duration.ofSeconds(5));
     assertThat(stability())
         .hasSize(1)
-        .hasOnlyElementsOfType(ClusterStability.Stable.class)
+        .hasOnlyElementsOfType(ClusterStableResponse.Stable.class)
         .doesNotContainAnyElementsOf(before);
   }
 }

@@ -1,5 +1,9 @@
 package io.acko.adapters.simulation.aerospike;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -11,13 +15,9 @@ import io.acko.domain.Clusters;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeEndpoint;
-import io.acko.domain.plan.Step;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ObjectKind;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 
 /** A simulated, stable cluster of three pods. */
 final class ThreePods {
@@ -28,10 +28,10 @@ final class ThreePods {
 
   ThreePods() {
     fabric.mute(pod -> muted.contains(pod.key().name()));
-    Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+    ReconcilePlanner reconciliation = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
     var bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
-    for (Step step : reconciliation.plan(bare, Clusters.NOON).plan().steps()) {
-      if (step instanceof Step.Apply apply && isNeeded(apply.target().kind())) {
+    for (WriteStep step : reconciliation.plan(bare, Clusters.NOON).plan().steps()) {
+      if (step instanceof WriteStep.Apply apply && isNeeded(apply.target().kind())) {
         ObjectKey key = ObjectKey.of(Clusters.KEY.namespace(), apply.target());
         var _ =
             kubernetes

@@ -2,19 +2,19 @@ package io.acko.adapters.simulation.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.operator.InjectedBug;
-import io.acko.adapters.simulation.operator.OperatorWiring;
-import io.acko.adapters.simulation.scenario.Scenario;
-import io.acko.adapters.simulation.scenario.timeline.RunRecording;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
-import io.acko.domain.failure.Failure;
-import io.acko.domain.plan.StepOutcome;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.simulation.operator.InjectedBug;
+import io.acko.adapters.simulation.operator.OperatorWiring;
+import io.acko.adapters.simulation.scenario.Scenario;
+import io.acko.adapters.simulation.scenario.timeline.RunRecording;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.plan.StepOutcome;
 
 class ProfileRunnerTest {
   private static final long NOISY = 44;
@@ -23,10 +23,10 @@ class ProfileRunnerTest {
   private static final InjectedBug FAULT =
       new InjectedBug() {
         @Override
-        public PortResponse onResponse(PortRequest call, PortResponse response) {
-          return call instanceof PortRequest.Write
-                  && response instanceof PortResponse.Executed(StepOutcome.Conflict(String why))
-              ? new PortResponse.Executed(new StepOutcome.Failed(new Failure.Unexpected(why)))
+        public IoResponse onResponse(IoRequest call, IoResponse response) {
+          return call instanceof IoRequest.Write
+                  && response instanceof IoResponse.Executed(StepOutcome.Conflict(String why))
+              ? new IoResponse.Executed(new StepOutcome.Failed(new Failure.Unexpected(why)))
               : response;
         }
       };

@@ -6,6 +6,11 @@ import com.google.inject.AbstractModule;
 import com.google.inject.Guice;
 import com.google.inject.Provides;
 import com.google.inject.util.Modules;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import io.acko.adapters.simulation.SimulationModule;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
@@ -21,14 +26,9 @@ import io.acko.application.usecase.PlanCluster;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
-import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
-import java.time.Duration;
-import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
 
 /** Runs a use case and the simulated operator with a custom adapter. */
 class CustomAdapterTest {
@@ -47,7 +47,7 @@ class CustomAdapterTest {
         AerospikeCommander control,
         TimeSource time) {
       return new PlanCluster(
-          new Reconciler("example", CircuitBreakerConfig.DEFAULT),
+          new ReconcilePlanner("example", CircuitBreakerConfig.DEFAULT),
           observer,
           templates,
           probe,

@@ -1,5 +1,10 @@
 package io.acko.adapters.simulation.scenario;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.SchemaDefaults;
 import io.acko.adapters.simulation.scenario.driver.FieldVariation;
@@ -7,15 +12,10 @@ import io.acko.domain.admission.AdmissionOperation;
 import io.acko.domain.admission.AdmissionRequest;
 import io.acko.domain.admission.AdmissionResult;
 import io.acko.domain.admission.SpecValidator;
-import io.acko.domain.admission.rules.ResourceKind;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The admission results for a change.
@@ -44,7 +44,7 @@ record AdmissionResults(AdmissionResult admission, AdmissionResult before) {
 
   private static AdmissionResults of(FieldVariation variation, JsonObject first, JsonObject then) {
     boolean cluster = variation.leaf().kind() == CustomResourceDefinitions.CLUSTERS;
-    ResourceKind kind = cluster ? ResourceKind.CLUSTER : ResourceKind.TEMPLATE;
+    ValidatedResourceKind kind = cluster ? ValidatedResourceKind.CLUSTER : ValidatedResourceKind.TEMPLATE;
     Map<String, ReadResult<JsonObject>> templates = new TreeMap<>();
     variation
         .initialSpec()

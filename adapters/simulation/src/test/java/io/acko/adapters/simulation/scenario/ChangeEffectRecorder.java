@@ -1,20 +1,20 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.kubernetes.StoreChange;
-import io.acko.adapters.simulation.kubernetes.StoreWriter;
-import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.operator.OperatorListener;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.ConditionType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.operator.OperatorListener;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.ConditionType;
 
 /** Records what the operator does to a cluster from now on. */
 final class ChangeEffectRecorder implements StoreChange.Listener, OperatorListener {
@@ -54,8 +54,8 @@ final class ChangeEffectRecorder implements StoreChange.Listener, OperatorListen
   }
 
   @Override
-  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
-    sentCommands |= call instanceof PortRequest.SendCommands;
+  public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
+    sentCommands |= call instanceof IoRequest.SendCommands;
   }
 
   /** Returns the most disruptive effect. */

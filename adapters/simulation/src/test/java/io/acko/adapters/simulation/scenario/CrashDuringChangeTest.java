@@ -2,18 +2,9 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.kubernetes.StoreChange;
-import io.acko.adapters.simulation.kubernetes.StoreWriter;
-import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
-import io.acko.adapters.simulation.operator.InjectedBug;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
-import io.acko.domain.plan.Step;
-import io.acko.domain.plan.StepOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +17,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.operator.CrashPlan;
+import io.acko.adapters.simulation.operator.InjectedBug;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
 
 /** Crashes the operator, or drops the response, at every write of every type of change. */
 @Tag("slow")
@@ -99,17 +99,17 @@ class CrashDuringChangeTest {
         .map(Scenario.change(SEED, change)::with);
   }
 
-  private static List<PortRequest> parts(PortRequest.SendCommands call) {
-    Step.SendInfoCommands step = call.step();
+  private static List<IoRequest> parts(IoRequest.SendCommands call) {
+    WriteStep.SendInfoCommands step = call.step();
     return step.commands().stream()
         .flatMap(
             order ->
                 step.nodes().stream()
                     .map(
                         node ->
-                            new Step.SendInfoCommands(
+                            new WriteStep.SendInfoCommands(
                                 step.target(), List.of(node), List.of(order))))
-        .<PortRequest>map(part -> new PortRequest.SendCommands(part, call.timeout()))
+        .<IoRequest>map(part -> new IoRequest.SendCommands(part, call.timeout()))
         .toList();
   }
 
@@ -126,24 +126,24 @@ class CrashDuringChangeTest {
     }
 
     @Override
-    public Optional<PortResponse> fakeResponse(PortRequest call) {
-      return call instanceof PortRequest.SendCommands && --ahead == 0
+    public Optional<IoResponse> fakeResponse(IoRequest call) {
+      return call instanceof IoRequest.SendCommands && --ahead == 0
           ? Optional.of(
-              new PortResponse.Executed(
+              new IoResponse.Executed(
                   new StepOutcome.Deferred("no answer", Duration.ofSeconds(1))))
           : Optional.empty();
     }
 
     @Override
-    public List<PortRequest> extraRequests(PortRequest call) {
-      return call instanceof PortRequest.SendCommands order && ahead == 0
+    public List<IoRequest> extraRequests(IoRequest call) {
+      return call instanceof IoRequest.SendCommands order && ahead == 0
           ? parts(order).stream().limit(sent).toList()
           : List.of();
     }
 
     @Override
-    public PortResponse onResponse(PortRequest call, PortResponse response) {
-      if (call instanceof PortRequest.SendCommands && ahead == 0) {
+    public IoResponse onResponse(IoRequest call, IoResponse response) {
+      if (call instanceof IoRequest.SendCommands && ahead == 0) {
         then.run();
       }
       return response;
@@ -169,8 +169,8 @@ class CrashDuringChangeTest {
     private InjectedBug orders() {
       return new InjectedBug() {
         @Override
-        public PortRequest onRequest(PortRequest call) {
-          if (call instanceof PortRequest.SendCommands order) {
+        public IoRequest onRequest(IoRequest call) {
+          if (call instanceof IoRequest.SendCommands order) {
             orders.now++;
             parts.add(parts(order).size());
           }

@@ -2,15 +2,15 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.aerospike.server.MeshSettings;
-import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.oracle.DurabilityOracle;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.domain.plan.Step;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.oracle.DurabilityOracle;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.domain.plan.WriteStep;
 
 /**
  * A leader is paused just before evicting a pod, and its successor has a different plan (ADR 0047).
@@ -50,7 +50,7 @@ class DelayedWriteTest {
             env.operator().pendingRequests().stream()
                 .anyMatch(
                     call ->
-                        call instanceof PortRequest.Write(var _, Step.RestartPod step)
+                        call instanceof IoRequest.Write(var _, WriteStep.RestartPod step)
                             && step.pod().equals("demo-0-1"));
     env.engine().runUntil(about::getAsBoolean, SETTLE_TIME);
     assertThat(about.getAsBoolean()).isTrue();

@@ -2,15 +2,15 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.operator.InjectedBug;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
-import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.operator.InjectedBug;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.status.ClusterPhase;
 
 /** Hibernation under client writes. {@link CrashDuringChangeTest} covers operator crashes. */
 class HibernationTest {
@@ -66,9 +66,9 @@ class HibernationTest {
   /** Drops all Aerospike commands and reports success. */
   private static final class DroppedCommands implements InjectedBug {
     @Override
-    public Optional<PortResponse> fakeResponse(PortRequest call) {
-      return call instanceof PortRequest.SendCommands
-          ? Optional.of(new PortResponse.Executed(new StepOutcome.Unchanged()))
+    public Optional<IoResponse> fakeResponse(IoRequest call) {
+      return call instanceof IoRequest.SendCommands
+          ? Optional.of(new IoResponse.Executed(new StepOutcome.Unchanged()))
           : Optional.empty();
     }
   }

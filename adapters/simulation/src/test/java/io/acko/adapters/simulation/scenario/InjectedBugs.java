@@ -1,12 +1,18 @@
 package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.simulation.kubernetes.FaultInjectingApi.Verb;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.operator.InjectedBug;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.Statuses;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.ClosedState;
@@ -24,12 +30,6 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import java.time.Duration;
-import java.util.Map;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 
 /** Bugs to inject into the operator. */
 final class InjectedBugs {
@@ -39,10 +39,10 @@ final class InjectedBugs {
   static InjectedBug fakingWrites(String kind) {
     return new InjectedBug() {
       @Override
-      public Optional<PortResponse> fakeResponse(PortRequest call) {
-        return call instanceof PortRequest.Write(var _, var step)
+      public Optional<IoResponse> fakeResponse(IoRequest call) {
+        return call instanceof IoRequest.Write(var _, var step)
                 && step.target().kind().kind().equals(kind)
-            ? Optional.of(new PortResponse.Executed(new StepOutcome.Done(new ResourceVersion("1"))))
+            ? Optional.of(new IoResponse.Executed(new StepOutcome.Done(new ResourceVersion("1"))))
             : Optional.empty();
       }
     };
@@ -52,9 +52,9 @@ final class InjectedBugs {
   static InjectedBug alteringStatus(UnaryOperator<ClusterStatus> change) {
     return new InjectedBug() {
       @Override
-      public PortRequest onRequest(PortRequest call) {
-        return call instanceof PortRequest.UpdateStatus(var resource, var version, var status)
-            ? new PortRequest.UpdateStatus(resource, version, change.apply(status))
+      public IoRequest onRequest(IoRequest call) {
+        return call instanceof IoRequest.UpdateStatus(var resource, var version, var status)
+            ? new IoRequest.UpdateStatus(resource, version, change.apply(status))
             : call;
       }
     };
@@ -95,10 +95,10 @@ final class InjectedBugs {
   static InjectedBug countingConflicts() {
     return new InjectedBug() {
       @Override
-      public PortResponse onResponse(PortRequest call, PortResponse response) {
-        return call instanceof PortRequest.Write
-                && response instanceof PortResponse.Executed(StepOutcome.Conflict(String why))
-            ? new PortResponse.Executed(new StepOutcome.Failed(new Failure.Unexpected(why)))
+      public IoResponse onResponse(IoRequest call, IoResponse response) {
+        return call instanceof IoRequest.Write
+                && response instanceof IoResponse.Executed(StepOutcome.Conflict(String why))
+            ? new IoResponse.Executed(new StepOutcome.Failed(new Failure.Unexpected(why)))
             : response;
       }
     };
@@ -108,9 +108,9 @@ final class InjectedBugs {
   static InjectedBug blindToChanges() {
     return new InjectedBug() {
       @Override
-      public PortResponse onResponse(PortRequest call, PortResponse response) {
-        return response instanceof PortResponse.Observed(ReadResult.Found(ObservedCluster view))
-            ? new PortResponse.Observed(new ReadResult.Found<>(blinded(view)))
+      public IoResponse onResponse(IoRequest call, IoResponse response) {
+        return response instanceof IoResponse.Observed(ReadResult.Found(ObservedCluster view))
+            ? new IoResponse.Observed(new ReadResult.Found<>(blinded(view)))
             : response;
       }
     };
@@ -141,9 +141,9 @@ final class InjectedBugs {
       private int tellings;
 
       @Override
-      public PortRequest onRequest(PortRequest call) {
-        return call instanceof PortRequest.RecordEvent(var about, var event)
-            ? new PortRequest.RecordEvent(
+      public IoRequest onRequest(IoRequest call) {
+        return call instanceof IoRequest.RecordEvent(var about, var event)
+            ? new IoRequest.RecordEvent(
                 about,
                 new ClusterEvent(
                     event.severity(), "PermanentError", event.message(), "told " + tellings++))
@@ -156,9 +156,9 @@ final class InjectedBugs {
   static InjectedBug wrongResponseType() {
     return new InjectedBug() {
       @Override
-      public PortResponse onResponse(PortRequest call, PortResponse response) {
-        return call instanceof PortRequest.Observe
-            ? new PortResponse.Executed(new StepOutcome.Unchanged())
+      public IoResponse onResponse(IoRequest call, IoResponse response) {
+        return call instanceof IoRequest.Observe
+            ? new IoResponse.Executed(new StepOutcome.Unchanged())
             : response;
       }
     };
@@ -168,9 +168,9 @@ final class InjectedBugs {
   static InjectedBug ignoringUnknownNodes() {
     return new InjectedBug() {
       @Override
-      public PortResponse onResponse(PortRequest call, PortResponse response) {
-        return response instanceof PortResponse.NodesRead(var nodes)
-            ? new PortResponse.NodesRead(believed(nodes))
+      public IoResponse onResponse(IoRequest call, IoResponse response) {
+        return response instanceof IoResponse.NodesRead(var nodes)
+            ? new IoResponse.NodesRead(believed(nodes))
             : response;
       }
     };

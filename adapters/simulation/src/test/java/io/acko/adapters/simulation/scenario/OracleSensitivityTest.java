@@ -2,18 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.kubernetes.ApiFault;
-import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.kubernetes.StoreWriter;
-import io.acko.adapters.simulation.operator.InjectedBug;
-import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
-import io.acko.domain.Statuses;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.plan.StepOutcome;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +11,17 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import io.acko.adapters.simulation.kubernetes.ApiFault;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.operator.InjectedBug;
+import io.acko.adapters.simulation.oracle.OracleViolation;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.Statuses;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.StepOutcome;
 
 /** Checks that every oracle detects a bug injected for it. */
 @Tag("slow")
@@ -184,9 +184,9 @@ class OracleSensitivityTest {
     InjectedBug untold =
         new InjectedBug() {
           @Override
-          public Optional<PortResponse> fakeResponse(PortRequest call) {
-            return call instanceof PortRequest.SendCommands
-                ? Optional.of(new PortResponse.Executed(new StepOutcome.Unchanged()))
+          public Optional<IoResponse> fakeResponse(IoRequest call) {
+            return call instanceof IoRequest.SendCommands
+                ? Optional.of(new IoResponse.Executed(new StepOutcome.Unchanged()))
                 : Optional.empty();
           }
         };

@@ -2,16 +2,8 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
-import io.acko.application.observer.TemplateResolvingObserver;
-import io.acko.application.reconcile.ReconcileMemory;
-import io.acko.application.usecase.ReconcileCluster;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.reconcile.Reconciler;
-import io.acko.domain.status.OperatorState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +12,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.operator.OperatorProcess;
+import io.acko.application.observer.TemplateResolvingObserver;
+import io.acko.application.reconcile.ReconcileMemory;
+import io.acko.application.usecase.ReconcileCluster;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.status.PersistedOperatorState;
 
 /**
  * Stops a run at many points and checks that the second of two consecutive reconciles writes
@@ -87,11 +87,11 @@ class RepeatedReconcileTest {
 
   /** Returns the recorded intents and the disruptions in progress. */
   private static List<?> intents(SimulationEnvironment env) {
-    Optional<OperatorState> operatorState =
+    Optional<PersistedOperatorState> operatorState =
         env.user().cluster().map(one -> one.clusterStatus().operatorState());
     return List.of(
         operatorState.flatMap(state -> state.disruption().current()),
-        operatorState.flatMap(OperatorState::dynamicConfig),
+        operatorState.flatMap(PersistedOperatorState::dynamicConfig),
         env.user().pods().stream().map(pod -> pod.terminating()).toList(),
         env.kubernetes().store().list(Kinds.STATEFUL_SET).stream()
             .map(set -> set.spec().get("replicas"))
@@ -100,7 +100,7 @@ class RepeatedReconcileTest {
 
   private static ReconcileCluster reconcile(OperatorProcess process) {
     return new ReconcileCluster(
-        new Reconciler("simulated", CircuitBreakerConfig.DEFAULT),
+        new ReconcilePlanner("simulated", CircuitBreakerConfig.DEFAULT),
         new TemplateResolvingObserver(process.observer(), process.templates(), process.time()),
         process.versionReader(),
         process.infoReader(),

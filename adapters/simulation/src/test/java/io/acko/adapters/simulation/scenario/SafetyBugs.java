@@ -1,33 +1,33 @@
 package io.acko.adapters.simulation.scenario;
 
+import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
+import java.time.Duration;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.operator.InjectedBug;
 import io.acko.adapters.simulation.operator.OperatorListener;
-import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.Statuses;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.ClosedState;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
-import io.acko.domain.observation.ClusterStability;
+import io.acko.domain.observation.ClusterStableResponse;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedMembership;
 import io.acko.domain.observation.ObservedMigrations;
 import io.acko.domain.observation.ObservedNamespace;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.OperatorState;
 import io.acko.domain.status.PendingDisruption;
-import java.time.Duration;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
+import io.acko.domain.status.PersistedOperatorState;
 
 /** Injected bugs in the operator's safety logic. */
 final class SafetyBugs {
@@ -43,14 +43,14 @@ final class SafetyBugs {
         _ ->
             new InjectedBug() {
               @Override
-              public PortRequest onRequest(PortRequest call) {
+              public IoRequest onRequest(IoRequest call) {
                 return atOnce().onRequest(call);
               }
 
               @Override
-              public PortResponse onResponse(PortRequest call, PortResponse response) {
-                return response instanceof PortResponse.NodesRead(var nodes)
-                    ? new PortResponse.NodesRead(allStable(nodes))
+              public IoResponse onResponse(IoRequest call, IoResponse response) {
+                return response instanceof IoResponse.NodesRead(var nodes)
+                    ? new IoResponse.NodesRead(allStable(nodes))
                     : response;
               }
             });
@@ -107,7 +107,7 @@ final class SafetyBugs {
             new Reading.Known<>(true),
             new Reading.Known<>(true),
             new Reading.Known<>(ObservedMembership.NO_DUPLICATES),
-            new Reading.Known<>(new ClusterStability.Stable(size, key))),
+            new Reading.Known<>(new ClusterStableResponse.Stable(size, key))),
         node.migrations(),
         node.host(),
         node.namespaces().map(namespaces -> everywhere(namespaces, size)));
@@ -159,10 +159,10 @@ final class SafetyBugs {
 
   /** Never persists the operator state. */
   static SetupHook stateNotPersisted() {
-    return planted(_ -> remembering(_ -> OperatorState.EMPTY));
+    return planted(_ -> remembering(_ -> PersistedOperatorState.EMPTY));
   }
 
-  private static InjectedBug remembering(UnaryOperator<OperatorState> change) {
+  private static InjectedBug remembering(UnaryOperator<PersistedOperatorState> change) {
     return InjectedBugs.alteringStatus(
         status -> with(status, status.breaker(), change.apply(status.operatorState())));
   }
@@ -173,8 +173,8 @@ final class SafetyBugs {
         env ->
             new InjectedBug() {
               @Override
-              public PortResponse onResponse(PortRequest call, PortResponse response) {
-                if (call instanceof PortRequest.Write(var _, Step.RestartPod one)) {
+              public IoResponse onResponse(IoRequest call, IoResponse response) {
+                if (call instanceof IoRequest.Write(var _, WriteStep.RestartPod one)) {
                   env.user().pods().stream()
                       .filter(pod -> !pod.key().name().equals(one.pod()))
                       .findFirst()
@@ -195,13 +195,13 @@ final class SafetyBugs {
         _ ->
             new InjectedBug() {
               @Override
-              public PortRequest onRequest(PortRequest call) {
-                return call instanceof PortRequest.Write(var owner, Step.Scale one)
+              public IoRequest onRequest(IoRequest call) {
+                return call instanceof IoRequest.Write(var owner, WriteStep.Scale one)
                         && one.replicas() < one.from()
                         && one.replicas() > 0
-                    ? new PortRequest.Write(
+                    ? new IoRequest.Write(
                         owner,
-                        new Step.Scale(
+                        new WriteStep.Scale(
                             one.target(),
                             one.from(),
                             one.replicas() - 1,
@@ -230,12 +230,12 @@ final class SafetyBugs {
     }
 
     @Override
-    public PortResponse onResponse(PortRequest call, PortResponse response) {
+    public IoResponse onResponse(IoRequest call, IoResponse response) {
       if (young
-          && response instanceof PortResponse.Observed(ReadResult.Found(ObservedCluster view))) {
+          && response instanceof IoResponse.Observed(ReadResult.Found(ObservedCluster view))) {
         young = false;
         ClusterStatus status = view.resource().status();
-        return new PortResponse.Observed(
+        return new IoResponse.Observed(
             new ReadResult.Found<>(
                 view.withResource(
                     view.resource()
@@ -276,7 +276,7 @@ final class SafetyBugs {
   }
 
   private static ClusterStatus with(
-      ClusterStatus status, CircuitBreaker breaker, OperatorState operatorState) {
+      ClusterStatus status, CircuitBreaker breaker, PersistedOperatorState operatorState) {
     return Statuses.withOperatorState(
         Statuses.showing(status, status.phase(), breaker), operatorState);
   }

@@ -1,7 +1,14 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.kubernetes.EvictionApi;
 import io.acko.adapters.simulation.kubernetes.FaultInjectingApi.Verb;
+import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import io.acko.adapters.simulation.kubernetes.EvictionApi;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
@@ -9,9 +16,8 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.adapters.simulation.operator.InjectedBug;
-import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.Statuses;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.ClosedState;
@@ -20,16 +26,10 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.ClusterEvent;
-import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterStatus;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
 
 /** Injected bugs in the operator's writes, backoff and events. */
 final class WritePathBugs {
@@ -45,15 +45,15 @@ final class WritePathBugs {
         env ->
             new InjectedBug() {
               @Override
-              public Optional<PortResponse> fakeResponse(PortRequest call) {
-                return call instanceof PortRequest.Write(var owner, Step.RestartPod one)
+              public Optional<IoResponse> fakeResponse(IoRequest call) {
+                return call instanceof IoRequest.Write(var owner, WriteStep.RestartPod one)
                     ? Optional.of(evicted(env, ObjectKey.of(owner.key().namespace(), one.target())))
                     : Optional.empty();
               }
             });
   }
 
-  private static PortResponse evicted(SimulationEnvironment env, ObjectKey pod) {
+  private static IoResponse evicted(SimulationEnvironment env, ObjectKey pod) {
     WriteResponse response =
         env.kubernetes()
             .api()
@@ -64,7 +64,7 @@ final class WritePathBugs {
                 () ->
                     new EvictionApi(env.kubernetes().store())
                         .evict(StoreWriter.OPERATOR, pod, WriteCondition.ANY));
-    return new PortResponse.Executed(
+    return new IoResponse.Executed(
         response instanceof WriteResponse.Accepted(StoredObject object, var _)
             ? new StepOutcome.Done(object.resourceVersion())
             : new StepOutcome.Conflict(response.toString()));
@@ -109,25 +109,25 @@ final class WritePathBugs {
     return planted(
         env ->
             new InjectedBug() {
-              private final List<PortRequest> due = new ArrayList<>();
+              private final List<IoRequest> due = new ArrayList<>();
 
               @Override
-              public Optional<PortResponse> fakeResponse(PortRequest call) {
-                if (!(call instanceof PortRequest.Write) || due.contains(call)) {
+              public Optional<IoResponse> fakeResponse(IoRequest call) {
+                if (!(call instanceof IoRequest.Write) || due.contains(call)) {
                   return Optional.empty();
                 }
                 due.add(call);
                 String version = Long.toString(env.kubernetes().store().version());
                 return Optional.of(
-                    new PortResponse.Executed(new StepOutcome.Done(new ResourceVersion(version))));
+                    new IoResponse.Executed(new StepOutcome.Done(new ResourceVersion(version))));
               }
 
               @Override
-              public List<PortRequest> extraRequests(PortRequest call) {
-                if (!(call instanceof PortRequest.UpdateStatus)) {
+              public List<IoRequest> extraRequests(IoRequest call) {
+                if (!(call instanceof IoRequest.UpdateStatus)) {
                   return List.of();
                 }
-                List<PortRequest> now = List.copyOf(due);
+                List<IoRequest> now = List.copyOf(due);
                 due.clear();
                 return now;
               }
@@ -142,15 +142,15 @@ final class WritePathBugs {
               private String pods = "";
 
               @Override
-              public PortResponse onResponse(PortRequest call, PortResponse response) {
+              public IoResponse onResponse(IoRequest call, IoResponse response) {
                 if (response
-                    instanceof PortResponse.Observed(ReadResult.Found(ObservedCluster view))) {
+                    instanceof IoResponse.Observed(ReadResult.Found(ObservedCluster view))) {
                   pods =
                       Integer.toHexString(
                           view.pods().stream().map(ObservedPod::uid).toList().hashCode());
                 }
-                return response instanceof PortResponse.NodesRead(var nodes)
-                    ? new PortResponse.NodesRead(SafetyBugs.joined(nodes, pods))
+                return response instanceof IoResponse.NodesRead(var nodes)
+                    ? new IoResponse.NodesRead(SafetyBugs.joined(nodes, pods))
                     : response;
               }
             });
@@ -162,8 +162,8 @@ final class WritePathBugs {
         env ->
             new InjectedBug() {
               @Override
-              public PortRequest onRequest(PortRequest call) {
-                if (call instanceof PortRequest.Write(var owner, Step.RestartPod one)) {
+              public IoRequest onRequest(IoRequest call) {
+                if (call instanceof IoRequest.Write(var owner, WriteStep.RestartPod one)) {
                   dropClaims(env, ObjectKey.of(owner.key().namespace(), one.target()));
                 }
                 return call;
@@ -212,23 +212,23 @@ final class WritePathBugs {
               private int looks;
 
               @Override
-              public PortResponse onResponse(PortRequest call, PortResponse response) {
+              public IoResponse onResponse(IoRequest call, IoResponse response) {
                 if (response
-                    instanceof PortResponse.Observed(ReadResult.Found(ObservedCluster view))) {
+                    instanceof IoResponse.Observed(ReadResult.Found(ObservedCluster view))) {
                   seen = Optional.of(view.resource());
                 }
                 return response;
               }
 
               @Override
-              public List<PortRequest> extraRequests(PortRequest call) {
-                return call instanceof PortRequest.Observe
-                    ? seen.stream().map(this::look).map(PortRequest.class::cast).toList()
+              public List<IoRequest> extraRequests(IoRequest call) {
+                return call instanceof IoRequest.Observe
+                    ? seen.stream().map(this::look).map(IoRequest.class::cast).toList()
                     : List.of();
               }
 
-              private PortRequest look(ClusterResource resource) {
-                return new PortRequest.RecordEvent(
+              private IoRequest look(ClusterResource resource) {
+                return new IoRequest.RecordEvent(
                     resource,
                     new ClusterEvent(
                         ClusterEvent.Severity.NORMAL, "Looked", "looked at it", "look " + looks++));

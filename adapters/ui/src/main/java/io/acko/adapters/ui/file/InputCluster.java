@@ -1,12 +1,12 @@
 package io.acko.adapters.ui.file;
 
+import java.util.List;
+import java.util.Optional;
 import io.acko.adapters.crd.yaml.ParsedResource;
-import io.acko.domain.admission.rules.ResourceKind;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
-import java.util.List;
-import java.util.Optional;
 
 /** An AerospikeCluster read from an input file. */
 public record InputCluster(ClusterKey key, ParsedResource resource, OfflineValidator validator) {
@@ -22,7 +22,7 @@ public record InputCluster(ClusterKey key, ParsedResource resource, OfflineValid
     OfflineValidator judging = new OfflineValidator(files);
     List<InputCluster> clusters =
         files.stream()
-            .filter(given -> OfflineValidator.kind(given).equals(Optional.of(ResourceKind.CLUSTER)))
+            .filter(given -> OfflineValidator.kind(given).equals(Optional.of(ValidatedResourceKind.CLUSTER)))
             .map(given -> new InputCluster(key(given, namespace), given, judging))
             .toList();
     if (clusters.isEmpty()) {
@@ -48,12 +48,12 @@ public record InputCluster(ClusterKey key, ParsedResource resource, OfflineValid
 
   /** Validates the cluster, as an update if {@code before} is present. */
   public ValidationResult validate(Optional<JsonObject> before) {
-    return validator.validate(resource, ResourceKind.CLUSTER, before);
+    return validator.validate(resource, ValidatedResourceKind.CLUSTER, before);
   }
 
   /** Returns the object with defaults applied. */
   public JsonObject withDefaults(Optional<JsonObject> before) {
-    return validator.withDefaults(resource, ResourceKind.CLUSTER, before);
+    return validator.withDefaults(resource, ValidatedResourceKind.CLUSTER, before);
   }
 
   /** Returns the spec with defaults applied. */

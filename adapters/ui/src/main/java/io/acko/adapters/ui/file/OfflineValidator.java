@@ -1,19 +1,6 @@
 package io.acko.adapters.ui.file;
 
-import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.crd.schema.SchemaDefaults;
-import io.acko.adapters.crd.schema.SchemaValidator;
-import io.acko.adapters.crd.schema.SchemaViolation;
-import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.ui.file.ValidationResult.Problem;
-import io.acko.application.usecase.AdmitResource;
-import io.acko.domain.admission.AdmissionOperation;
-import io.acko.domain.admission.AdmissionRequest;
-import io.acko.domain.admission.AdmissionResult;
-import io.acko.domain.admission.rules.ResourceKind;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.failure.ValidationFinding;
-import io.acko.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -22,6 +9,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.crd.schema.SchemaDefaults;
+import io.acko.adapters.crd.schema.SchemaValidator;
+import io.acko.adapters.crd.schema.SchemaViolation;
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.application.usecase.AdmitResource;
+import io.acko.domain.admission.AdmissionOperation;
+import io.acko.domain.admission.AdmissionRequest;
+import io.acko.domain.admission.AdmissionResult;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonObject;
 
 /**
  * Validates resources as the API server and the webhook would: defaults, CRD schema and admission
@@ -36,7 +36,7 @@ public final class OfflineValidator {
 
   public OfflineValidator(List<ParsedResource> files) {
     files.stream()
-        .filter(given -> kind(given).equals(Optional.of(ResourceKind.TEMPLATE)))
+        .filter(given -> kind(given).equals(Optional.of(ValidatedResourceKind.TEMPLATE)))
         .forEach(template -> templates.put(template.name(), template.object()));
     admission =
         new AdmitResource(
@@ -45,9 +45,9 @@ public final class OfflineValidator {
   }
 
   /** Returns the resource's kind, or empty if it is not an {@code acko.io} kind. */
-  public static Optional<ResourceKind> kind(ParsedResource given) {
+  public static Optional<ValidatedResourceKind> kind(ParsedResource given) {
     boolean ours = given.apiVersion().startsWith("acko.io/");
-    for (ResourceKind kind : ResourceKind.values()) {
+    for (ValidatedResourceKind kind : ValidatedResourceKind.values()) {
       if (ours && kind.text().equals(given.kind())) {
         return Optional.of(kind);
       }
@@ -61,7 +61,7 @@ public final class OfflineValidator {
    * @param before the object that it would replace
    */
   public ValidationResult validate(
-      ParsedResource given, ResourceKind kind, Optional<JsonObject> before) {
+      ParsedResource given, ValidatedResourceKind kind, Optional<JsonObject> before) {
     List<Problem> remarks = new ArrayList<>(basics(given));
     AdmissionRequest request = request(given, kind, before);
     switch (admission.validate(request)) {
@@ -85,12 +85,12 @@ public final class OfflineValidator {
 
   /** Returns the object with defaults applied. */
   public JsonObject withDefaults(
-      ParsedResource given, ResourceKind kind, Optional<JsonObject> before) {
+      ParsedResource given, ValidatedResourceKind kind, Optional<JsonObject> before) {
     return request(given, kind, before).after();
   }
 
   private AdmissionRequest request(
-      ParsedResource given, ResourceKind kind, Optional<JsonObject> before) {
+      ParsedResource given, ValidatedResourceKind kind, Optional<JsonObject> before) {
     JsonObject object = SchemaDefaults.apply(definition(kind), given.object());
     AdmissionRequest request =
         AdmissionRequest.of(
@@ -119,7 +119,7 @@ public final class OfflineValidator {
     return values;
   }
 
-  private static CustomResourceDefinitions definition(ResourceKind kind) {
+  private static CustomResourceDefinitions definition(ValidatedResourceKind kind) {
     return switch (kind) {
       case CLUSTER -> CustomResourceDefinitions.CLUSTERS;
       case TEMPLATE -> CustomResourceDefinitions.TEMPLATES;

@@ -3,9 +3,6 @@ package io.acko.adapters.webhook.server;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import io.acko.adapters.webhook.certificate.CertificateReloader;
-import io.acko.adapters.webhook.certificate.ReloadableKeyStore;
-import io.acko.domain.admission.rules.ResourceKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -18,6 +15,9 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
+import io.acko.adapters.webhook.certificate.CertificateReloader;
+import io.acko.adapters.webhook.certificate.ReloadableKeyStore;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
 
 /** Serves the webhook with the JDK's HTTPS server, on one virtual thread per request. */
 public final class AdmissionServer implements WebhookServer {
@@ -74,7 +74,7 @@ public final class AdmissionServer implements WebhookServer {
       ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
       https.setExecutor(executor);
       for (WebhookPath.Task task : WebhookPath.Task.values()) {
-        for (ResourceKind kind : ResourceKind.values()) {
+        for (ValidatedResourceKind kind : ValidatedResourceKind.values()) {
           WebhookPath target = new WebhookPath(task, kind);
           https.createContext(
               target.path(), new ReviewHandler(target, handler, bodies, reviewExecutor));

@@ -1,12 +1,12 @@
 package io.acko.adapters.webhook.server;
 
-import io.acko.domain.admission.rules.ResourceKind;
 import java.util.Locale;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
 
 /**
  * A webhook endpoint. The paths are the same as ACKO's, so its webhook configurations keep working.
  */
-record WebhookPath(Task task, ResourceKind kind) {
+record WebhookPath(Task task, ValidatedResourceKind kind) {
 
   /** The type of webhook. */
   enum Task {

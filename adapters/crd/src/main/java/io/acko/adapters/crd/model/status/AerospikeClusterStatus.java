@@ -1,14 +1,6 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.acko.adapters.crd.model.spec.FreeForm;
-import io.acko.adapters.crd.model.spec.SchemaEnums;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition;
-import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.OperatorState;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.kubernetes.model.annotation.LabelSelector;
 import io.fabric8.kubernetes.model.annotation.StatusReplicas;
@@ -18,6 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import io.acko.adapters.crd.model.spec.FreeForm;
+import io.acko.adapters.crd.model.spec.SchemaEnums;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.PersistedOperatorState;
 
 /**
  * The JSON form of {@code status}. This record and those it contains are the only place that names
@@ -140,7 +140,7 @@ public record AerospikeClusterStatus(
         .operatorState(
             disruption
                 .map(DisruptionStatus::toDomain)
-                .orElse(OperatorState.EMPTY)
+                .orElse(PersistedOperatorState.EMPTY)
                 .withOperation(operationStatus.flatMap(OperationStatusEntry::toDomain)))
         .templateSnapshot(templateSnapshot.flatMap(TemplateSnapshotStatus::toDomain))
         .seedsEndpoint(seedsEndpoint)

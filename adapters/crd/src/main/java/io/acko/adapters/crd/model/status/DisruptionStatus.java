@@ -1,14 +1,14 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.acko.domain.status.DisruptionState;
-import io.acko.domain.status.OperatorState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.PersistedOperatorState;
 
 /**
- * The stored {@link OperatorState}, except for the on-demand operation, which has its own field.
+ * The stored {@link PersistedOperatorState}, except for the on-demand operation, which has its own field.
  */
 record DisruptionStatus(
     @JsonPropertyDescription(
@@ -35,8 +35,8 @@ record DisruptionStatus(
         List<PendingDisruptionStatus> cancelled) {
 
   /** Returns nothing if there is nothing to store. */
-  static Optional<DisruptionStatus> of(OperatorState stored) {
-    if (stored.withOperation(Optional.empty()).equals(OperatorState.EMPTY)) {
+  static Optional<DisruptionStatus> of(PersistedOperatorState stored) {
+    if (stored.withOperation(Optional.empty()).equals(PersistedOperatorState.EMPTY)) {
       return Optional.empty();
     }
     DisruptionState state = stored.disruption();
@@ -52,7 +52,7 @@ record DisruptionStatus(
             state.cancelled().stream().map(PendingDisruptionStatus::of).toList()));
   }
 
-  OperatorState toDomain() {
+  PersistedOperatorState toDomain() {
     DisruptionState state =
         new DisruptionState(
             lastStable.map(StableSnapshotStatus::toDomain),
@@ -61,7 +61,7 @@ record DisruptionStatus(
             scaleDown.flatMap(PendingDisruptionStatus::toScaleDown),
             scaleDownRollback.map(ScaleDownRollbackStatus::toDomain),
             cancelled.stream().flatMap(entry -> entry.toDomain().stream()).toList());
-    return OperatorState.EMPTY
+    return PersistedOperatorState.EMPTY
         .withDisruption(_ -> state)
         .withDynamicConfig(dynamicConfig.flatMap(DynamicConfigRolloutStatus::toDomain))
         .withHibernation(hibernation.map(HibernationStatus::toDomain));

@@ -9,12 +9,12 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.OperatorListener;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Actor;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
-import io.acko.application.reconcile.PortRequest;
-import io.acko.application.reconcile.PortResponse;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.breaker.ClosedState;
 import io.acko.domain.breaker.HalfOpenState;
 import io.acko.domain.breaker.OpenState;
-import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterStatus;
@@ -59,9 +59,9 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
   }
 
   @Override
-  public void onResponse(ClusterKey key, PortRequest call, PortResponse response) {
-    if (call instanceof PortRequest.Write(var _, var step)
-        && response instanceof PortResponse.Executed(StepOutcome outcome)) {
+  public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
+    if (call instanceof IoRequest.Write(var _, var step)
+        && response instanceof IoResponse.Executed(StepOutcome outcome)) {
       switch (outcome) {
         case StepOutcome.Done _ -> add(Actor.OPERATOR, verb(step) + " " + step.target());
         case StepOutcome.Failed(var failure) ->
@@ -121,10 +121,10 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
             ready));
   }
 
-  private static String verb(Step step) {
-    if (step instanceof Step.RestartPod restart) {
-      return restart.method() == Step.RemovalMethod.EVICT ? "evicted" : "deleted";
+  private static String verb(WriteStep step) {
+    if (step instanceof WriteStep.RestartPod restart) {
+      return restart.method() == WriteStep.RemovalMethod.EVICT ? "evicted" : "deleted";
     }
-    return step instanceof Step.Delete ? "deleted" : "wrote";
+    return step instanceof WriteStep.Delete ? "deleted" : "wrote";
   }
 }

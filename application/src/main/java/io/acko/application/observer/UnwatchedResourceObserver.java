@@ -1,0 +1,31 @@
+package io.acko.application.observer;
+
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.UnwatchedResourceReader;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.UnwatchedResourceQuery;
+import io.acko.domain.spec.ClusterKey;
+
+/** Adds the unwatched resources (Nodes, PVs, Prometheus objects) that a reconcile needs. */
+public final class UnwatchedResourceObserver implements ClusterObserver {
+  private final ClusterObserver clusters;
+  private final UnwatchedResourceReader unwatched;
+
+  public UnwatchedResourceObserver(ClusterObserver clusters, UnwatchedResourceReader unwatched) {
+    this.clusters = clusters;
+    this.unwatched = unwatched;
+  }
+
+  @Override
+  public ReadResult<ObservedCluster> observe(ClusterKey key) {
+    return clusters.observe(key).map(this::enriched);
+  }
+
+  private ObservedCluster enriched(ObservedCluster cluster) {
+    UnwatchedResourceQuery query = UnwatchedResourceQuery.of(cluster);
+    return query.isEmpty()
+        ? cluster
+        : cluster.withUnwatched(unwatched.read(cluster.resource().key(), query));
+  }
+}

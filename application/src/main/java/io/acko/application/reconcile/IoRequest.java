@@ -1,0 +1,78 @@
+package io.acko.application.reconcile;
+
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.CallType;
+import java.time.Duration;
+import java.util.List;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedResourceVersions;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.Requeue;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.state.dynamicconfig.GetConfigQuery;
+import io.acko.domain.status.ClusterStatus;
+
+/**
+ * An I/O operation that a {@link ReconcileRun} needs next.
+ *
+ * <p>Requests are values, so the simulator can advance time or crash the operator between any two.
+ */
+public sealed interface IoRequest {
+
+  /** Returns the request that executes a step. */
+  static IoRequest of(ClusterResource owner, WriteStep step) {
+    return switch (step) {
+      case WriteStep.ApiWrite write -> new Write(owner, write);
+      case WriteStep.SendInfoCommands commands ->
+          new SendCommands(commands, ReconcileTimeouts.NODE_REQUEST);
+    };
+  }
+
+  /** Returns the call type for the reconcile report. */
+  default CallType callType() {
+    return switch (this) {
+      case Observe _ -> CallType.OBSERVE;
+      case ReadNodes _ -> CallType.READ_NODES;
+      case ReadConfig _ -> CallType.READ_CONFIG;
+      case DryRunApply _ -> CallType.DRY_RUN;
+      case VerifyVersions _ -> CallType.VERIFY_VERSIONS;
+      case Write _, SendCommands _ -> CallType.STEP;
+      case RecordEvent _ -> CallType.RECORD_EVENT;
+      case UpdateStatus _ -> CallType.UPDATE_STATUS;
+      case Finish _ -> throw new IllegalStateException("Finish is not a port call");
+    };
+  }
+
+  /** Reads the informer caches. The response is {@link IoResponse.Observed}. */
+  record Observe() implements IoRequest {}
+
+  /** Reads the state of the Aerospike nodes. The response is {@link IoResponse.NodesRead}. */
+  record ReadNodes(List<AerospikeEndpoint> nodes, Duration timeout) implements IoRequest {}
+
+  /** Reads the runtime configuration. The response is {@link IoResponse.ConfigRead}. */
+  record ReadConfig(GetConfigQuery query, Duration timeout) implements IoRequest {}
+
+  /** Runs a server-side dry run. The response is {@link IoResponse.DryRunCompleted}. */
+  record DryRunApply(ClusterResource owner, List<WriteStep.Apply> steps) implements IoRequest {}
+
+  /** Reads resource versions without a cache. The response is {@link IoResponse.VersionsRead}. */
+  record VerifyVersions(ObservedResourceVersions seen) implements IoRequest {}
+
+  /** Executes a step against the API server. The response is {@link IoResponse.Executed}. */
+  record Write(ClusterResource owner, WriteStep.ApiWrite step) implements IoRequest {}
+
+  /** Sends commands to Aerospike nodes. The response is {@link IoResponse.Executed}. */
+  record SendCommands(WriteStep.SendInfoCommands step, Duration timeout) implements IoRequest {}
+
+  /** Records an Event. The response is {@link IoResponse.EventRecorded}. */
+  record RecordEvent(ClusterResource about, ClusterEvent event) implements IoRequest {}
+
+  /** Updates the status. The response is {@link IoResponse.Executed}. */
+  record UpdateStatus(ClusterResource resource, ResourceVersion version, ClusterStatus status)
+      implements IoRequest {}
+
+  /** Ends the reconcile. There is no response. */
+  record Finish(Requeue requeue, ReconcileReport report) implements IoRequest {}
+}

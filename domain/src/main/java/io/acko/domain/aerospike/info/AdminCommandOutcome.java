@@ -1,0 +1,33 @@
+package io.acko.domain.aerospike.info;
+
+import io.acko.domain.failure.Reading;
+
+/** The outcome of a command that changes the state of a server. */
+public sealed interface AdminCommandOutcome {
+
+  /** The server responded {@code ok}, which it also does for some invalid values. */
+  record Done() implements AdminCommandOutcome {}
+
+  /** The server rejected the command. */
+  record Rejected(InfoErrorCode code, String text) implements AdminCommandOutcome {}
+
+  /** There was no usable response. The command may have run, or may still run. */
+  record Unknown(String why) implements AdminCommandOutcome {}
+
+  /** Converts a response, which is unknown if the server was unreachable. */
+  static AdminCommandOutcome of(Reading<InfoResponse<OkResponse>> response) {
+    return switch (response) {
+      case Reading.Known<InfoResponse<OkResponse>>(InfoResponse<OkResponse> answer) -> of(answer);
+      case Reading.Unknown<InfoResponse<OkResponse>>(String why) -> new Unknown(why);
+    };
+  }
+
+  private static AdminCommandOutcome of(InfoResponse<OkResponse> answer) {
+    return switch (answer) {
+      case InfoResponse.Value<OkResponse> _ -> new Done();
+      case InfoResponse.Rejected<OkResponse>(InfoErrorCode code, String text) ->
+          new Rejected(code, text);
+      case InfoResponse.Unparsable<OkResponse>(String _, String why) -> new Unknown(why);
+    };
+  }
+}

@@ -1,0 +1,53 @@
+package io.acko.domain.aerospike.parameter;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A section in the parameter table.
+ *
+ * @param context the enclosing sections; empty at the top level
+ * @param plural the key under which the spec lists several of these sections, if any
+ * @param since the first server version that supports it; empty if all versions of the table do
+ */
+public record ConfigSectionDefinition(
+    String context,
+    String name,
+    Kind kind,
+    Edition edition,
+    Optional<String> plural,
+    Optional<ServerVersion> since) {
+
+  /** The kind of label between the section name and its opening brace. */
+  public sealed interface Kind {}
+
+  /** No label. */
+  public record Plain() implements Kind {}
+
+  /** A user-defined name with a length in this range. */
+  public record Named(int minLength, int maxLength) implements Kind {}
+
+  /** One of several types, which determines the allowed parameters. */
+  public record Typed(List<String> types) implements Kind {
+    public Typed {
+      types = List.copyOf(types);
+    }
+  }
+
+  /** The server ignores the whole section. */
+  public record Ignored() implements Kind {}
+
+  /** Returns the context of the section's contents. */
+  public String innerContext() {
+    return context.isEmpty() ? name : context + "/" + name;
+  }
+
+  /** Returns the context of the contents for one type of this section. */
+  public String innerContext(String type) {
+    return innerContext() + "-" + type;
+  }
+
+  public boolean isEnterpriseOnly() {
+    return edition == Edition.ENTERPRISE;
+  }
+}

@@ -1,0 +1,93 @@
+package io.acko.domain.disruption;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.PersistedOperatorState;
+
+/**
+ * The result of the two-phase check of a disruption. {@code DisruptionPlanner} describes the
+ * protocol.
+ */
+public sealed interface DisruptionCheckResult {
+  /** Both phases have passed. The disruption is already recorded in the status. */
+  record Granted() implements DisruptionCheckResult {}
+
+  /** The first phase has passed. Store the state and check again after {@code remaining}. */
+  record AwaitingConfirmation(PersistedOperatorState state, Duration remaining)
+      implements DisruptionCheckResult {}
+
+  /** At least one safety check has failed. */
+  record Denied(List<FailedSafetyCheck> blockers) implements DisruptionCheckResult {
+    public Denied {
+      blockers = List.copyOf(blockers);
+    }
+  }
+
+  /** Runs the safety checks and compares the result with the recorded disruption. */
+  static DisruptionCheckResult of(
+      ObservedCluster observed,
+      PersistedOperatorState storedState,
+      DisruptionRequest request,
+      Instant now,
+      ReconcileDelays delays) {
+    SafetyContext context = SafetyContext.of(observed, storedState, request, now);
+    return switch (DisruptionGuard.runChecks(context, SafetyCheckProfile.of(request, context))) {
+      case SafetyResult.Unsafe(List<FailedSafetyCheck> found) -> new Denied(found);
+      case SafetyResult.Safe(String key) ->
+          confirm(pending(context, request, key), delay(request.type(), context, delays), context);
+    };
+  }
+
+  private static DisruptionCheckResult confirm(
+      PendingDisruption requested, Duration delay, SafetyContext context) {
+    PersistedOperatorState storedState = context.operatorState();
+    Optional<PendingDisruption> recorded =
+        storedState
+            .disruption()
+            .current()
+            .filter(one -> one.isSameAs(requested))
+            .filter(one -> !one.startTime().isAfter(context.now()))
+            .filter(one -> !DisruptionProgress.hasStarted(one, context.observed()));
+    if (recorded.isEmpty()) {
+      return new AwaitingConfirmation(
+          storedState.withDisruption(state -> state.withCurrent(requested)), delay);
+    }
+    Duration remaining = delay.minus(Duration.between(recorded.get().startTime(), context.now()));
+    return remaining.isPositive()
+        ? new AwaitingConfirmation(storedState, remaining)
+        : new Granted();
+  }
+
+  private static PendingDisruption pending(
+      SafetyContext context, DisruptionRequest request, String key) {
+    TreeMap<String, Uid> pods = new TreeMap<>();
+    request.pods().forEach(name -> context.pod(name).ifPresent(pod -> pods.put(name, pod.uid())));
+    DisruptionType type =
+        request.type() instanceof DisruptionType.ScaleDown(String set, int replicas, var _)
+            ? new DisruptionType.ScaleDown(
+                set, replicas, NamespaceHealthChecks.recordCounts(context))
+            : request.type();
+    return new PendingDisruption(
+        type, pods, !context.targetIsDown(), key, context.now().truncatedTo(ChronoUnit.MILLIS));
+  }
+
+  private static Duration delay(
+      DisruptionType type, SafetyContext context, ReconcileDelays delays) {
+    return switch (type) {
+      case DisruptionType.Restart _ ->
+          StalledMigrations.isStalledWithAllReplicas(context)
+              ? StalledMigrations.STALL_THRESHOLD
+              : delays.stabilityWindow();
+      case DisruptionType.Repair _, DisruptionType.Hibernation _ -> delays.stabilityWindow();
+      case DisruptionType.ScaleDown _ -> delays.scaleDownDelay();
+    };
+  }
+}

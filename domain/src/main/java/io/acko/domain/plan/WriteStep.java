@@ -1,0 +1,214 @@
+package io.acko.domain.plan;
+
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** A write to the API server or a command to Aerospike nodes, as part of a plan. */
+public sealed interface WriteStep {
+
+  /** Returns the object that the step changes or concerns. */
+  ObjectRef target();
+
+  /** Returns whether the step takes an Aerospike node out of the cluster. */
+  default boolean disrupts() {
+    return false;
+  }
+
+  /**
+   * Returns whether an uncached read must confirm the observation before the step runs (ADR 0036).
+   * This applies to steps that disrupt a pod, delete an object, change {@code aerospike.conf} or
+   * send commands. A scale-up cannot be recognized from the step alone.
+   */
+  default boolean requiresFreshRead() {
+    return disrupts();
+  }
+
+  /**
+   * Returns whether the step is best effort. Its failure is reported, but blocks no other step and
+   * is not counted by the circuit breaker.
+   */
+  default boolean isBestEffort() {
+    return target().kind().isUnwatched();
+  }
+
+  /**
+   * Turns the failure of a best-effort step into a retry, so that the breaker does not count it.
+   */
+  default StepOutcome effectiveOutcome(StepOutcome outcome) {
+    return isBestEffort() && outcome instanceof StepOutcome.Failed(var failure)
+        ? new StepOutcome.Deferred(target() + ": " + failure.message(), Duration.ofMinutes(1))
+        : outcome;
+  }
+
+  /** A write to the API server. */
+  sealed interface ApiWrite extends WriteStep {}
+
+  /**
+   * Applies an object with server-side apply.
+   *
+   * @param expected the UID of the object to update; empty to create it
+   * @param version the required resourceVersion, if the manifest repeats observed values
+   */
+  record Apply(Manifest manifest, Optional<Uid> expected, Optional<ResourceVersion> version)
+      implements ApiWrite {
+    /** Creates the step without a resourceVersion precondition. */
+    public Apply(Manifest manifest, Optional<Uid> expected) {
+      this(manifest, expected, Optional.empty());
+    }
+
+    @Override
+    public ObjectRef target() {
+      return manifest.ref();
+    }
+
+    /** A pod that starts with a configuration from a stale cache would need another restart. */
+    @Override
+    public boolean requiresFreshRead() {
+      return expected.isPresent() && target().kind() == ObjectKind.CONFIG_MAP;
+    }
+  }
+
+  /** Patches the metadata of the cluster resource. */
+  record PatchMetadata(ObjectRef target, MetadataPatch patch, WritePrecondition precondition)
+      implements ApiWrite {
+    /** Once the finalizer is gone, a PVC that the cache missed would never be deleted. */
+    @Override
+    public boolean requiresFreshRead() {
+      return patch instanceof MetadataPatch.RemoveFinalizer;
+    }
+  }
+
+  /**
+   * Deletes an object without causing a further disruption: a PDB, an empty StatefulSet, a pod
+   * whose Aerospike node is down, or the PVC of a pod that was just deleted.
+   */
+  record Delete(ObjectRef target, WritePrecondition precondition, String reason)
+      implements ApiWrite {
+    @Override
+    public boolean requiresFreshRead() {
+      return true;
+    }
+  }
+
+  /**
+   * Changes only the replica count of a StatefulSet.
+   *
+   * @param from the current replica count
+   */
+  record Scale(
+      ObjectRef target, int from, int replicas, WritePrecondition precondition, String reason)
+      implements ApiWrite {
+    @Override
+    public boolean disrupts() {
+      return replicas < from;
+    }
+  }
+
+  /**
+   * Removes a pod, so that its StatefulSet recreates it.
+   *
+   * @param method whether the pod is evicted or deleted
+   */
+  record RestartPod(String pod, WritePrecondition precondition, String reason, RemovalMethod method)
+      implements ApiWrite {
+    @Override
+    public ObjectRef target() {
+      return new ObjectRef(ObjectKind.POD, pod);
+    }
+
+    @Override
+    public boolean disrupts() {
+      return true;
+    }
+  }
+
+  /** How a pod is removed. */
+  enum RemovalMethod {
+    /** Uses the eviction API, which respects a PDB that the user manages. */
+    EVICT,
+    /** Deletes the pod directly, because the operator's own PDB blocks all evictions by then. */
+    DELETE
+  }
+
+  /**
+   * Annotates a pod with the configuration hash after its Aerospike node has applied a dynamic
+   * change.
+   *
+   * @param configHash the hash of the new configuration
+   * @param containerRunId the container run that has the change; the next run starts from the old
+   *     file again
+   */
+  record RecordConfigHash(
+      String pod, String configHash, String containerRunId, WritePrecondition precondition)
+      implements ApiWrite {
+    @Override
+    public ObjectRef target() {
+      return new ObjectRef(ObjectKind.POD, pod);
+    }
+  }
+
+  /**
+   * Sets an annotation on a pod, PVC or StatefulSet. It requires the observed UID and
+   * resourceVersion, because a concurrent change may invalidate the value.
+   */
+  record Annotate(ObjectRef target, String annotation, String value, WritePrecondition precondition)
+      implements ApiWrite {
+
+    /** Returns whether the only purpose is to bump the resourceVersion as a fence (ADR 0047). */
+    public boolean isFence() {
+      return annotation.equals(ObjectNames.FENCED_VERSION);
+    }
+  }
+
+  /**
+   * Sets the pod's {@code acko.io/aerospike-ready} readiness gate condition.
+   *
+   * @param satisfied whether the gate is satisfied
+   * @param reason the CamelCase condition reason
+   * @param message the condition message; may be empty
+   * @param at the transition time, in whole seconds
+   * @param uid the pod's UID. There is no resourceVersion precondition, because the kubelet updates
+   *     the pod often
+   */
+  record SetReadinessGate(
+      String pod, boolean satisfied, String reason, String message, Instant at, Uid uid)
+      implements ApiWrite {
+    @Override
+    public ObjectRef target() {
+      return new ObjectRef(ObjectKind.POD, pod);
+    }
+
+    @Override
+    public boolean isBestEffort() {
+      return true;
+    }
+  }
+
+  /**
+   * Sends info commands to running Aerospike nodes.
+   *
+   * @param target the cluster resource that the nodes belong to
+   */
+  record SendInfoCommands(
+      ObjectRef target, List<AerospikeEndpoint> nodes, List<AdminCommand> commands)
+      implements WriteStep {
+    public SendInfoCommands {
+      nodes = List.copyOf(nodes);
+      commands = List.copyOf(commands);
+    }
+
+    @Override
+    public boolean requiresFreshRead() {
+      return true;
+    }
+  }
+}

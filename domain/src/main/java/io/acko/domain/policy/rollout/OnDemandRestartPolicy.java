@@ -1,0 +1,114 @@
+package io.acko.domain.policy.rollout;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import io.acko.domain.disruption.DisruptionRequest;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.WaitReason;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.DisruptionPlanner;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.OperationState;
+import io.acko.domain.status.RestartReason;
+
+/**
+ * Restarts the pods of an on-demand operation, one at a time and after the safety checks.
+ *
+ * <p>A pod that is down goes first, because no other pod passes the checks meanwhile. Rollouts,
+ * repairs and scale-downs take priority. {@code WarmRestart} is also a clean restart, because
+ * ACKO's signal crashes a Community Edition server (8.1.2).
+ */
+public final class OnDemandRestartPolicy implements ReconcilePolicy {
+
+  @Override
+  public PolicyResult evaluate(ReconcileContext context) {
+    return context
+        .operatorState()
+        .operation()
+        .filter(OperationState::isInProgress)
+        .map(run -> advance(context, run))
+        .orElseGet(PolicyResult.InSync::new);
+  }
+
+  /** Waits for the previously restarted pod, even if maxIgnorablePods would ignore it. */
+  private static PolicyResult advance(ReconcileContext context, OperationState run) {
+    List<ObservedPod> remaining = remaining(context, run);
+    if (remaining.size() < run.pendingPods().size()) {
+      return awaitOthers(context, run, remaining);
+    }
+    return remaining.stream()
+        .filter(pod -> pod.server().isKnownToBeDown())
+        .findFirst()
+        .map(pod -> repair(context, run, pod))
+        .orElseGet(() -> restart(context, run, remaining.getFirst()));
+  }
+
+  /** Returns the pods that still have the UID recorded at the start of the operation. */
+  private static List<ObservedPod> remaining(ReconcileContext context, OperationState run) {
+    return RackTopology.of(context.observed()).statefulSets().stream()
+        .flatMap(set -> set.pods().reversed().stream())
+        .flatMap(name -> context.observed().pod(name).stream())
+        .filter(pod -> !pod.terminating() && run.isPending(pod.name(), pod.uid()))
+        .toList();
+  }
+
+  private static PolicyResult restart(
+      ReconcileContext context, OperationState run, ObservedPod pod) {
+    return DisruptionPlanner.plan(
+        context,
+        DisruptionRequest.restart(List.of(pod.name()), RestartReason.of(run.kind())),
+        "Restart of " + pod.name() + of(run),
+        List.of(
+            DisruptionPlanner.restartStep(
+                context, pod, RestartReason.of(run.kind()).text() + of(run))));
+  }
+
+  /** Deletes rather than evicts: with several pods down, a PDB would block the repair forever. */
+  private static PolicyResult repair(
+      ReconcileContext context, OperationState run, ObservedPod pod) {
+    return DisruptionPlanner.plan(
+        context,
+        DisruptionRequest.repair(pod.name(), RestartReason.of(run.kind())),
+        "Replacement of " + pod.name() + of(run),
+        List.of(
+            new WriteStep.Delete(
+                new ObjectRef(ObjectKind.POD, pod.name()),
+                new WritePrecondition(pod.uid(), pod.version()),
+                "the pod was already not ready and needed a restart: " + RestartReason.of(run.kind()).text() + of(run))));
+  }
+
+  private static PolicyResult awaitOthers(
+      ReconcileContext context, OperationState run, List<ObservedPod> remaining) {
+    List<String> names = remaining.stream().map(ObservedPod::name).toList();
+    String others =
+        run.pendingPods().keySet().stream()
+            .filter(name -> !names.contains(name))
+            .map(name -> name + problem(context, name))
+            .collect(Collectors.joining(", "));
+    return new PolicyResult.Wait(
+        new WaitReason(
+            "OperationInProgress",
+            "Operation " + run.id() + " is waiting for restarted pods to become ready: " + others,
+            Optional.empty()));
+  }
+
+  private static String problem(ReconcileContext context, String name) {
+    return context
+        .observed()
+        .pod(name)
+        .flatMap(ObservedPod::problem)
+        .map(problem -> " (" + problem + ")")
+        .orElse("");
+  }
+
+  private static String of(OperationState run) {
+    return " for operation " + run.id();
+  }
+}

@@ -1,0 +1,138 @@
+package io.acko.domain.policy.runtime;
+
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Compares the desired replication factors with those of the running nodes and the ConfigMaps. */
+record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors desired) {
+
+  private ObservedCluster observed() {
+    return context.observed();
+  }
+
+  /**
+   * Returns whether a ConfigMap would start a node with a replication factor other than the desired
+   * one.
+   */
+  boolean configMapsDiffer() {
+    return observed().objects().values().stream()
+        .filter(object -> object.ref().kind() == ObjectKind.CONFIG_MAP)
+        .filter(object -> isOfARack(object.ref()))
+        .map(object -> ReplicationFactors.inFile(object.body().map("data")))
+        .anyMatch(desired::differFrom);
+  }
+
+  private boolean isOfARack(ObjectRef ref) {
+    return context.owned(ref).isPresent() && context.names().rackOf(ref).isPresent();
+  }
+
+  /** Returns the nodes that are known to run with a different replication factor. */
+  List<AerospikeEndpoint> outdatedNodes() {
+    return observed().servers().stream()
+        .filter(node -> running(node.pod()).known().filter(desired::differFrom).isPresent())
+        .toList();
+  }
+
+  Reading<ReplicationFactors> running(String pod) {
+    return observed().node(pod).flatMap(ReplicationFactors::of);
+  }
+
+  /**
+   * Returns the commands that set the desired factors on a node; none if its factors are unknown.
+   */
+  List<AdminCommand> commands(String pod) {
+    return running(pod).known().map(desired::commandsFrom).orElse(List.of());
+  }
+
+  /**
+   * Describes the nodes whose replication factors are unknown or about to change. A pod that is
+   * down or never started is not awaited, because it may be waiting for this change.
+   */
+  List<String> unknown() {
+    List<String> unknown = new ArrayList<>();
+    for (ObservedPod pod : observed().pods()) {
+      switch (pod.server()) {
+        case ABSENT, ENDED -> {}
+        case RUNNING -> unknown.add(hanging(pod.name()));
+        case UNKNOWN ->
+            unknown.add("the state of the Aerospike container in " + pod.name() + " is unknown");
+        case READY -> {
+          if (pod.terminating()) {
+            unknown.add(pod.name() + " is terminating");
+          } else {
+            running(pod.name())
+                .unknownReason()
+                .ifPresent(
+                    why ->
+                        unknown.add(pod.name() + " did not report its replication factor: " + why));
+          }
+        }
+      }
+    }
+    return unknown;
+  }
+
+  /** A pod that is down is not awaited, so deleting a hanging pod unblocks the change. */
+  private static String hanging(String pod) {
+    return pod
+        + " is running but not ready; if it hangs, kubectl delete pod "
+        + pod
+        + " unblocks the change but loses the in-memory data that only this pod holds";
+  }
+
+  /**
+   * Returns whether the cluster is stable but its effective replication factor lags the configured
+   * one.
+   */
+  boolean needsRecluster() {
+    return observed().servers().stream()
+            .allMatch(
+                node -> observed().node(node.pod()).known().filter(this::isStable).isPresent())
+        && observed().servers().stream()
+            .flatMap(this::namespaces)
+            .anyMatch(ReplicationFactorComparison::isLagging);
+  }
+
+  /**
+   * A node that counts more members than were queried may know one with a different factor. A
+   * recluster would then stall the whole cluster (server 8.1.2).
+   */
+  private boolean isStable(AerospikeNodeInfo node) {
+    return node.membership().size().is(observed().servers().size())
+        && node.migrations().allowed().is(true)
+        && node.migrations().partitionsRemaining().is(0L);
+  }
+
+  private Stream<ObservedNamespace> namespaces(AerospikeEndpoint node) {
+    return observed().node(node.pod()).known().stream()
+        .flatMap(one -> one.namespaces().known().stream())
+        .flatMap(all -> all.values().stream());
+  }
+
+  private static boolean isLagging(ObservedNamespace namespace) {
+    return namespace
+        .configuredReplicationFactor()
+        .flatMap(
+            factor ->
+                namespace
+                    .clusterSize()
+                    .flatMap(
+                        size ->
+                            namespace
+                                .replicationFactor()
+                                .map(now -> now > 0 && now != Math.min(factor, size))))
+        .is(true);
+  }
+}

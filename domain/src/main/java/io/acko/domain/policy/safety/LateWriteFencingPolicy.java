@@ -1,0 +1,76 @@
+package io.acko.domain.policy.safety;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import io.acko.domain.disruption.DisruptionProgress;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.PersistedOperatorState;
+
+/**
+ * Fences a cancelled disruption by bumping the {@code resourceVersion} of its targets.
+ *
+ * <p>The write that starts a disruption can be delayed indefinitely, in a frozen process or a
+ * timed-out request, and the API server checks only its version precondition, not the lease.
+ * Without fencing, it could delete a pod while the next leader is disrupting another one (ADR
+ * 0047).
+ */
+public final class LateWriteFencingPolicy implements ReconcilePolicy {
+
+  @Override
+  public PolicyResult evaluate(ReconcileContext context) {
+    PersistedOperatorState storedState = context.operatorState();
+    List<WriteStep> steps =
+        storedState.disruption().cancelled().stream()
+            .flatMap(one -> named(one, context.observed()))
+            .distinct()
+            .flatMap(ref -> seen(context, ref).map(seen -> fence(ref, seen)).stream())
+            .toList();
+    return steps.isEmpty()
+        ? new PolicyResult.InSync()
+        : new PolicyResult.Apply(
+            steps,
+            Optional.empty(),
+            Optional.of(storedState.withDisruption(state -> state.withCancelled(List.of()))));
+  }
+
+  /** A repair may start by deleting the PVCs of its pod. */
+  private static Stream<ObjectRef> named(PendingDisruption cancelled, ObservedCluster observed) {
+    Stream<ObjectRef> pvcs =
+        ClusterPvcs.of(observed).all().stream()
+            .filter(
+                pvc ->
+                    cancelled.type() instanceof DisruptionType.Repair
+                        && cancelled.pods().containsKey(pvc.pod()))
+            .map(pvc -> pvc.object().ref());
+    return Stream.concat(pvcs, DisruptionProgress.remainingTargets(cancelled, observed).stream());
+  }
+
+  private static Optional<WritePrecondition> seen(ReconcileContext context, ObjectRef ref) {
+    return ref.kind() == ObjectKind.POD
+        ? context
+            .observed()
+            .pod(ref.name())
+            .map(pod -> new WritePrecondition(pod.uid(), pod.version()))
+        : context
+            .observed()
+            .object(ref)
+            .map(one -> new WritePrecondition(one.uid(), one.version()));
+  }
+
+  /** The value is the fenced version, so that the write always changes the object. */
+  private static WriteStep fence(ObjectRef ref, WritePrecondition seen) {
+    return new WriteStep.Annotate(ref, ObjectNames.FENCED_VERSION, seen.version().text(), seen);
+  }
+}

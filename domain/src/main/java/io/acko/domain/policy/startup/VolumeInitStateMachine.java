@@ -1,0 +1,90 @@
+package io.acko.domain.policy.startup;
+
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ObservedVolumeInit;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.spec.VolumeInitMethod;
+import io.acko.domain.state.storage.VolumeInitState;
+import java.util.Optional;
+
+/**
+ * The state machine that hands one volume to one pod.
+ *
+ * @param init the method for a new volume
+ * @param wipe the method for a volume that a previous pod used
+ */
+record VolumeInitStateMachine(
+    String volume, VolumeInitState state, VolumeInitMethod init, VolumeInitMethod wipe) {
+
+  /** Returns the next state of the PVC; empty if it does not change. */
+  Optional<VolumeInitState> next(ObservedPod pod) {
+    return pod.volumes()
+        .map(preparation -> ofWaiting(pod.uid(), preparation))
+        .orElseGet(() -> ofStarted(pod.uid()));
+  }
+
+  /** A pod without the volume init containers may already have written data. */
+  private Optional<VolumeInitState> ofStarted(Uid pod) {
+    return switch (state) {
+      case VolumeInitState.Pending _, VolumeInitState.InProgress _ ->
+          Optional.of(new VolumeInitState.InUse(pod));
+      case VolumeInitState.InUse _, VolumeInitState.Unknown _ -> Optional.empty();
+    };
+  }
+
+  private Optional<VolumeInitState> ofWaiting(Uid pod, ObservedVolumeInit preparation) {
+    return switch (state) {
+      case VolumeInitState.Pending(VolumeInitState.Task task, String mark) ->
+          Optional.of(begun(task, mark, pod, preparation));
+      case VolumeInitState.InProgress(VolumeInitState.Task task, String mark, Uid other)
+          when !other.equals(pod) ->
+          Optional.of(begun(task, mark, pod, preparation));
+      case VolumeInitState.InProgress(VolumeInitState.Task task, String _, Uid _) ->
+          method(task) == VolumeInitMethod.NONE
+                  || (preparation.completed()
+                      && VolumeInitCommand.covers(preparation.command(), volume))
+              ? Optional.of(new VolumeInitState.InUse(pod))
+              : Optional.empty();
+      case VolumeInitState.InUse(Uid other) ->
+          other.equals(pod) ? Optional.empty() : Optional.of(new VolumeInitState.InUse(pod));
+      case VolumeInitState.Unknown _ -> Optional.of(new VolumeInitState.InUse(pod));
+    };
+  }
+
+  /** If the markers differ, other pods may have used the volume without recording it. */
+  private VolumeInitState begun(
+      VolumeInitState.Task task, String mark, Uid pod, ObservedVolumeInit preparation) {
+    return mark.equals(preparation.marker()) && method(task) != VolumeInitMethod.NONE
+        ? new VolumeInitState.InProgress(task, mark, pod)
+        : new VolumeInitState.InUse(pod);
+  }
+
+  /** Returns whether the PVC is assigned to the pod. */
+  boolean isFor(Uid pod) {
+    return switch (state) {
+      case VolumeInitState.InProgress(VolumeInitState.Task _, String _, Uid user) ->
+          user.equals(pod);
+      case VolumeInitState.InUse(Uid user) -> user.equals(pod);
+      case VolumeInitState.Pending _, VolumeInitState.Unknown _ -> false;
+    };
+  }
+
+  /** Returns the method to run now; {@code NONE} unless erasing is in progress. */
+  VolumeInitMethod currentMethod() {
+    return state instanceof VolumeInitState.InProgress(VolumeInitState.Task task, String _, Uid _)
+        ? method(task)
+        : VolumeInitMethod.NONE;
+  }
+
+  /** Returns whether erasing has not finished or its completion is not yet recorded. */
+  boolean isInProgress() {
+    return state instanceof VolumeInitState.InProgress;
+  }
+
+  private VolumeInitMethod method(VolumeInitState.Task task) {
+    return switch (task) {
+      case INIT -> init;
+      case WIPE -> wipe;
+    };
+  }
+}

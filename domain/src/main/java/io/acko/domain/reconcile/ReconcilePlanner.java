@@ -1,0 +1,180 @@
+package io.acko.domain.reconcile;
+
+import io.acko.domain.reconcile.PipelineStage.Mode;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.breaker.CircuitBreakerDecision;
+import io.acko.domain.breaker.CircuitBreakerTransition;
+import io.acko.domain.breaker.OpenState;
+import io.acko.domain.breaker.ReconcileInputHash;
+import io.acko.domain.disruption.DisruptionStateTracker;
+import io.acko.domain.disruption.ReconcileDelays;
+import io.acko.domain.json.JsonDigest;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.TemplateResolution;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.spec.TemplateSnapshot;
+import io.acko.domain.state.dynamicconfig.GetConfigQuery;
+import io.acko.domain.status.PersistedOperatorState;
+
+/**
+ * Reconciles a cluster in two pure functions.
+ *
+ * <p>{@link #plan} plans the writes, and {@link #complete} evaluates their outcomes. The caller
+ * runs the steps in between, so a reconcile can be previewed, replayed and simulated.
+ */
+public final class ReconcilePlanner {
+  private final String operatorVersion;
+  private final CircuitBreakerConfig defaultConfig;
+  private final ReconcileDelays delays;
+  private final OutcomeEvaluator outcomeEvaluator;
+
+  /** Creates a reconciler with the default delays. */
+  public ReconcilePlanner(String operatorVersion, CircuitBreakerConfig defaultConfig) {
+    this(operatorVersion, defaultConfig, ReconcileDelays.DEFAULT);
+  }
+
+  /**
+   * Creates a reconciler.
+   *
+   * @param operatorVersion part of the input fingerprint, so an upgrade resets an open circuit
+   *     breaker
+   * @param defaultConfig the circuit breaker settings that apply unless the spec overrides them
+   */
+  public ReconcilePlanner(
+      String operatorVersion, CircuitBreakerConfig defaultConfig, ReconcileDelays delays) {
+    this.delays = delays;
+    this.operatorVersion = operatorVersion;
+    this.defaultConfig = defaultConfig;
+    this.outcomeEvaluator = new OutcomeEvaluator(operatorVersion, defaultConfig, delays);
+  }
+
+  /**
+   * Returns the Aerospike nodes to query before planning. There are none during deletion, or while
+   * the breaker is open and no pod waits for its readiness gate.
+   */
+  public List<AerospikeEndpoint> nodesToQuery(ObservedCluster observed, Instant now) {
+    ClusterResource resource = observed.resource();
+    boolean blocked =
+        resource.status().breaker().state() instanceof OpenState
+            && (resource.spec().paused()
+                || permit(resource, now) instanceof CircuitBreakerDecision.Deny);
+    boolean skipQueries = blocked && observed.pods().stream().noneMatch(ObservedPod::waitsForGate);
+    return resource.deleting() || skipQueries ? List.of() : observed.servers();
+  }
+
+  /** Returns the runtime configuration to read before planning; empty without a dynamic change. */
+  public Optional<GetConfigQuery> runtimeConfigQuery(ObservedCluster observed) {
+    return GetConfigQuery.of(observed);
+  }
+
+  /** Selects the cluster's mode, evaluates the policies that run in it and returns the plan. */
+  public ReconcileDecision plan(ObservedCluster observed, Instant now) {
+    ClusterResource resource = observed.resource();
+    ReconcileContext context = new ReconcileContext(observed, now, delays);
+    CircuitBreakerTransition unchanged =
+        new CircuitBreakerTransition(resource.status().breaker(), List.of());
+    if (resource.deleting()) {
+      PipelineEvaluation results = evaluate(Mode.DELETING, context);
+      return decision(context, new ReconcileMode.Deleting(results.waits()), results, unchanged);
+    }
+    if (resource.spec().paused()) {
+      return decision(
+          context, new ReconcileMode.Paused(), evaluate(Mode.PAUSED, context), unchanged);
+    }
+    CircuitBreakerDecision permit = permit(resource, now);
+    if (permit
+        instanceof
+        CircuitBreakerDecision.Deny(CircuitBreakerTransition transition, Instant until)) {
+      // The nodes were queried only for the readiness gates, so the status must not use the
+      // answers.
+      ReconcileContext withoutNodes =
+          new ReconcileContext(observed.withNodes(Collections.emptySortedMap()), now, delays);
+      return decision(
+          withoutNodes,
+          new ReconcileMode.BreakerBlocked(until),
+          evaluate(Mode.BREAKER_OPEN, context),
+          transition);
+    }
+    PipelineEvaluation results =
+        evaluate(context.isHibernating() ? Mode.HIBERNATED : Mode.ACTIVE, context);
+    ReconcileMode mode =
+        results
+            .failure()
+            .<ReconcileMode>map(ReconcileMode.Invalid::new)
+            .orElseGet(() -> new ReconcileMode.Active(results.waits()));
+    return decision(context, mode, results, permit.transition());
+  }
+
+  /** Derives the status, the events and the next reconcile from the outcomes of the steps. */
+  public ReconcileResult complete(
+      ReconcileDecision decision, List<StepOutcome> outcomes, Instant now) {
+    return outcomeEvaluator.evaluate(decision, outcomes, now);
+  }
+
+  private static PipelineEvaluation evaluate(Mode mode, ReconcileContext context) {
+    return PipelineEvaluation.evaluate(ReconcilePipeline.STAGES, mode, context);
+  }
+
+  private static ReconcileDecision decision(
+      ReconcileContext context,
+      ReconcileMode mode,
+      PipelineEvaluation results,
+      CircuitBreakerTransition breaker) {
+    ObservedCluster observed = context.observed();
+    PersistedOperatorState current =
+        DisruptionStateTracker.withoutUnstartedDisruption(context.operatorState(), observed);
+    PersistedOperatorState always = results.stateAlways().orElse(current);
+    return new ReconcileDecision(
+        observed,
+        mode,
+        results.plan(),
+        breaker.next(),
+        breaker.events(),
+        DisruptionStateTracker.withCancelledDisruption(always, observed),
+        DisruptionStateTracker.withCancelledDisruption(
+            results.stateOnSuccess().orElse(always), observed),
+        context.validation().warnings(),
+        context.now());
+  }
+
+  private CircuitBreakerDecision permit(ClusterResource resource, Instant now) {
+    return resource
+        .status()
+        .breaker()
+        .permit(
+            ReconcileInputHash.of(
+                resource.uid().text(),
+                resource.generation(),
+                references(resource.template()),
+                operatorVersion),
+            resource.retryToken(),
+            now,
+            breakerConfig(resource, defaultConfig));
+  }
+
+  /** Identifies the referenced template, so that a template change resets the circuit breaker. */
+  private static String references(TemplateResolution template) {
+    return switch (template) {
+      case TemplateResolution.None _ -> "";
+      case TemplateResolution.Applied(TemplateSnapshot snapshot) ->
+          snapshot.name() + ' ' + JsonDigest.of(snapshot.spec());
+      case TemplateResolution.Unavailable(String name, var _) -> name + " awaited";
+    };
+  }
+
+  static CircuitBreakerConfig breakerConfig(
+      ClusterResource resource, CircuitBreakerConfig defaultConfig) {
+    return resource.spec().circuitBreaker().applyTo(defaultConfig);
+  }
+}

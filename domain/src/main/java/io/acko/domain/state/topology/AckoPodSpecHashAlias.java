@@ -1,0 +1,71 @@
+package io.acko.domain.state.topology;
+
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
+import java.util.Optional;
+
+/**
+ * Declares an ACKO pod spec hash equal to this operator's hash.
+ *
+ * <p>ACKO hashes different input, so every pod would be outdated after a takeover. The hash found
+ * at takeover is stored on the StatefulSet, unless the spec has changed since ACKO last applied it.
+ *
+ * @param foreign the hash on the existing pods
+ * @param own the equivalent hash of this operator
+ */
+public record AckoPodSpecHashAlias(String foreign, String own) {
+  /** The StatefulSet annotation that stores the alias. */
+  public static final String ANNOTATION = "acko.io/adopted-podspec-hash";
+
+  private static final String EQUALS = "=";
+
+  /** Reads the alias of a StatefulSet. */
+  static Optional<AckoPodSpecHashAlias> on(JsonObject set) {
+    return set.text("metadata", "annotations", ANNOTATION)
+        .map(text -> text.split(EQUALS, -1))
+        .filter(parts -> parts.length == 2)
+        .map(parts -> new AckoPodSpecHashAlias(parts[0], parts[1]));
+  }
+
+  /** Returns the desired annotations of a rack's StatefulSet, given the existing one. */
+  public static JsonObject annotations(
+      ClusterResource resource, Rack rack, Optional<ObservedObject> set) {
+    return set.flatMap(there -> on(there.body()).or(() -> takenOver(resource, rack, there)))
+        .map(adoption -> JsonObject.build().put(ANNOTATION, adoption.text()).build())
+        .orElse(JsonObject.EMPTY);
+  }
+
+  private static Optional<AckoPodSpecHashAlias> takenOver(
+      ClusterResource resource, Rack rack, ObservedObject set) {
+    if (set.body().at("metadata", "annotations", Manifest.DIGEST).isPresent()) {
+      return Optional.empty(); // This operator already manages it.
+    }
+    String own = PodSpecHash.digest(resource.spec(), rack);
+    boolean isSpecUnchanged =
+        resource
+            .status()
+            .appliedSpec()
+            .map(ClusterSpec::read)
+            .map(applied -> PodSpecHash.digest(applied, applied.rack(rack.id()).orElse(rack)))
+            .filter(last -> !last.equals(own))
+            .isEmpty();
+    return !isSpecUnchanged
+        ? Optional.empty()
+        : DesiredRevision.annotation(set.body(), ObjectNames.POD_SPEC_HASH)
+            .map(foreign -> new AckoPodSpecHashAlias(foreign, own));
+  }
+
+  private String text() {
+    return foreign + EQUALS + own;
+  }
+
+  /** Returns whether the alias maps the pod's hash to the desired one. */
+  boolean makesEqual(String pods, String desired) {
+    return foreign.equals(pods) && own.equals(desired);
+  }
+}

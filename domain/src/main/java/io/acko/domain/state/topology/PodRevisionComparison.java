@@ -1,0 +1,75 @@
+package io.acko.domain.state.topology;
+
+import io.acko.domain.json.ImmutableSortedMap;
+import io.acko.domain.observation.ConfigHash;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.status.RestartReason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Compares the pods with their desired revision.
+ *
+ * @param outdated the outdated pods, with the reason
+ * @param pending up-to-date pods that get a newer operator's pod template at their next restart
+ * @param unobserved StatefulSets whose controller has not observed their latest generation, so that
+ *     the revision of a new pod is unknown
+ */
+public record PodRevisionComparison(
+    SortedMap<String, RestartReason> outdated, List<String> pending, List<String> unobserved) {
+
+  public PodRevisionComparison {
+    outdated = ImmutableSortedMap.copyOf(outdated);
+    pending = List.copyOf(pending);
+    unobserved = List.copyOf(unobserved);
+  }
+
+  public static PodRevisionComparison of(ObservedCluster observed) {
+    RackTopology topology = RackTopology.of(observed);
+    SortedMap<String, RestartReason> superseded = new TreeMap<>();
+    List<String> pending = new ArrayList<>();
+    for (ObservedPod pod : observed.pods()) {
+      topology
+          .forPod(pod.name())
+          .map(set -> expected(observed, set, pod))
+          .ifPresent(
+              revision -> {
+                revision.restartReason(pod).ifPresent(why -> superseded.put(pod.name(), why));
+                if (revision.hasNewerTemplateThan(pod)) {
+                  pending.add(pod.name());
+                }
+              });
+    }
+    return new PodRevisionComparison(
+        superseded,
+        pending,
+        topology.statefulSets().stream()
+            .filter(set -> !set.isObserved())
+            .map(RackStatefulSet::name)
+            .toList());
+  }
+
+  /**
+   * While the StatefulSet and the ConfigMap have different hashes, every new pod gets a mismatched
+   * file. Restarting it for that reason would loop forever.
+   */
+  private static DesiredRevision expected(
+      ObservedCluster observed, RackStatefulSet set, ObservedPod pod) {
+    DesiredRevision desired = DesiredRevision.of(set.object());
+    return observed
+        .object(observed.resource().names().configMap(set.id()))
+        .map(file -> ConfigHash.in(file.body().map("data")))
+        .map(file -> ConfigHash.of(desired.configHash(), file))
+        .filter(pod.revision().configHash()::equals)
+        .map(desired::withConfigHash)
+        .orElse(desired);
+  }
+
+  /** Returns whether the pod is not known to be outdated. */
+  public boolean isCurrent(String pod) {
+    return !outdated.containsKey(pod);
+  }
+}

@@ -1,0 +1,41 @@
+package io.acko.domain.status;
+
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * The state that the operator keeps in the status so that it survives an operator restart.
+ *
+ * @param disruption the cluster's node history and the disruption in progress
+ * @param dynamicConfig the dynamic configuration change in progress
+ * @param operation the progress of the on-demand operation in the spec
+ * @param hibernation present from the start of hibernation until the cluster has resumed
+ */
+public record PersistedOperatorState(
+    DisruptionState disruption,
+    Optional<DynamicConfigRollout> dynamicConfig,
+    Optional<OperationState> operation,
+    Optional<HibernationState> hibernation) {
+
+  /** The state of a new cluster, or of one whose status was lost. */
+  public static final PersistedOperatorState EMPTY =
+      new PersistedOperatorState(
+          DisruptionState.EMPTY, Optional.empty(), Optional.empty(), Optional.empty());
+
+  /** Returns a copy with the given change applied to the disruption state. */
+  public PersistedOperatorState withDisruption(UnaryOperator<DisruptionState> change) {
+    return new PersistedOperatorState(change.apply(disruption), dynamicConfig, operation, hibernation);
+  }
+
+  public PersistedOperatorState withDynamicConfig(Optional<DynamicConfigRollout> next) {
+    return new PersistedOperatorState(disruption, next, operation, hibernation);
+  }
+
+  public PersistedOperatorState withOperation(Optional<OperationState> next) {
+    return new PersistedOperatorState(disruption, dynamicConfig, next, hibernation);
+  }
+
+  public PersistedOperatorState withHibernation(Optional<HibernationState> next) {
+    return new PersistedOperatorState(disruption, dynamicConfig, operation, next);
+  }
+}
