@@ -3,10 +3,6 @@ package io.acko.architecture;
 import static io.acko.domain.Clusters.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerConfig;
@@ -17,12 +13,17 @@ import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.ClusterStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** Aerospike nodes are polled, except while the circuit breaker is open. */
 class PollingTest {
   private static final Instant LATER = NOON.plusSeconds(60);
 
-  private final ReconcilePlanner reconciliation = new ReconcilePlanner("1.0.0", CircuitBreakerConfig.DEFAULT);
+  private final ReconcilePlanner reconciliation =
+      new ReconcilePlanner("1.0.0", CircuitBreakerConfig.DEFAULT);
 
   private static ObservedCluster with(ObservedCluster view, ClusterStatus status) {
     return ObservedCluster.of(

@@ -5,11 +5,6 @@ import static io.acko.domain.Clusters.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.application.port.kubernetes.LiveVersionReader.Read;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.application.reconcile.ReconcileMemory;
@@ -27,13 +22,19 @@ import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 
 /** A reconcile records events, then writes the status, then removes annotations. */
 class ReconcileOrderTest {
   private static final StepOutcome DONE = new StepOutcome.Done(new ResourceVersion("200"));
   private static final StepOutcome LOST = new StepOutcome.Conflict("modified concurrently");
 
-  private final ReconcilePlanner reconciliation = new ReconcilePlanner("1.0.0", CircuitBreakerConfig.DEFAULT);
+  private final ReconcilePlanner reconciliation =
+      new ReconcilePlanner("1.0.0", CircuitBreakerConfig.DEFAULT);
 
   /** Returns a cluster with an invalid spec and a force-reconcile annotation. */
   private static ObservedCluster invalidAndForced() {
@@ -62,8 +63,7 @@ class ReconcileOrderTest {
                 new IoResponse.VersionsRead(new Read(ObservedResourceVersions.of(view)));
             case IoRequest.UpdateStatus _ -> new IoResponse.Executed(published);
             case IoRequest.Write _, IoRequest.SendCommands _ -> new IoResponse.Executed(DONE);
-            case IoRequest.Finish _, IoRequest.ReadConfig _ ->
-                throw new IllegalStateException();
+            case IoRequest.Finish _, IoRequest.ReadConfig _ -> throw new IllegalStateException();
           },
           NOON);
     }

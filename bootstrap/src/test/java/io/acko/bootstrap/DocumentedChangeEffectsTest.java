@@ -2,16 +2,6 @@ package io.acko.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.ChangeEffect;
 import io.acko.adapters.crd.schema.CrdField;
@@ -30,6 +20,16 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 /**
  * Checks the documented change effect of each field, by comparing the pod hashes for two values.
@@ -43,7 +43,8 @@ class DocumentedChangeEffectsTest {
           ChangeEffect.SIZE,
           ChangeEffect.RACKS);
 
-  private final ReconcilePlanner reconciliation = new ReconcilePlanner("tested", CircuitBreakerConfig.DEFAULT);
+  private final ReconcilePlanner reconciliation =
+      new ReconcilePlanner("tested", CircuitBreakerConfig.DEFAULT);
 
   @Test
   void fieldsDocumentedAsRestartFreeKeepPodHashes() throws IOException, InvalidYamlException {

@@ -125,11 +125,11 @@ class MalformedInputTest {
       quoteCharacter = '^',
       value = {
         "-1   | '-1' is not a valid number of pods",
-        "0    | 0 is not a valid cluster size",
+        "0    | is 0 or not set",
         "9    | 9 exceeds",
         "12   | 12 exceeds",
         "many | 'many' is not a valid number of pods",
-        "null | is not set"
+        "null | is 0 or not set"
       })
   void reportsInvalidSizeOnce(String size, String reported) throws IOException {
     CliRunner.Result result = new CliRunner().withStdin(sized(size)).run("validate", "-f", "-");

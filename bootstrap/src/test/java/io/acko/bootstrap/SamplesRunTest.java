@@ -2,18 +2,6 @@ package io.acko.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.SchemaDefaults;
 import io.acko.adapters.crd.yaml.InvalidYamlException;
@@ -29,6 +17,18 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ConditionType;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * Checks that every sample becomes ready.
@@ -91,7 +91,10 @@ class SamplesRunTest {
     JsonObject stored =
         SpecDefaulter.applyDefaults(
             AdmissionRequest.of(
-                AdmissionOperation.CREATE, ValidatedResourceKind.CLUSTER, Optional.empty(), object));
+                AdmissionOperation.CREATE,
+                ValidatedResourceKind.CLUSTER,
+                Optional.empty(),
+                object));
     PlanSimulation scenarioFile = new PlanSimulation(new ClusterKey("data", given.name()), 1);
     beside.stream()
         .filter(one -> one.kind().equals(ValidatedResourceKind.TEMPLATE.text()))

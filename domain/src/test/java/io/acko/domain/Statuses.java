@@ -1,18 +1,19 @@
 package io.acko.domain;
 
-import java.util.Optional;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.PersistedOperatorState;
+import java.util.Optional;
 
 /** Copies a status with one or two fields changed. */
 public final class Statuses {
   private Statuses() {}
 
-  public static ClusterStatus withOperatorState(ClusterStatus status, PersistedOperatorState state) {
+  public static ClusterStatus withOperatorState(
+      ClusterStatus status, PersistedOperatorState state) {
     return status.toBuilder().operatorState(state).build();
   }
 

@@ -1,10 +1,5 @@
 package io.acko.application.plan;
 
-import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import io.acko.application.observer.TemplateResolvingObserver;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.TemplateRepository;
@@ -26,6 +21,11 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The objects that the first reconcile of a cluster would apply, in order.
@@ -58,7 +58,8 @@ public record RenderedManifests(
   }
 
   /** Renders the resource as if it were new. Ignores {@code spec.paused}. */
-  public static RenderedManifests of(ReconcilePlanner reconciler, ClusterResource resource, Instant now) {
+  public static RenderedManifests of(
+      ReconcilePlanner reconciler, ClusterResource resource, Instant now) {
     ClusterSpec spec = ClusterSpec.read(resource.rawSpec().without("paused"));
     ClusterResource running = fresh(resource.key(), resource.uid(), spec).with(resource.template());
     ReconcileDecision decision = reconciler.plan(withoutObjects(running), now);

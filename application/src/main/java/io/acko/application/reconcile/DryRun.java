@@ -1,11 +1,11 @@
 package io.acko.application.reconcile;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.plan.WriteStep;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Checks the objects of a plan with a server-side dry run before the first write, so that a

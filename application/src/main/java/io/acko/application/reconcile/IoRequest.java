@@ -2,8 +2,6 @@ package io.acko.application.reconcile;
 
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.CallType;
-import java.time.Duration;
-import java.util.List;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedResourceVersions;
@@ -13,6 +11,8 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.state.dynamicconfig.GetConfigQuery;
 import io.acko.domain.status.ClusterStatus;
+import java.time.Duration;
+import java.util.List;
 
 /**
  * An I/O operation that a {@link ReconcileRun} needs next.

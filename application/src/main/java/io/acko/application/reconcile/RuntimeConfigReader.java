@@ -1,10 +1,5 @@
 package io.acko.application.reconcile;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.domain.aerospike.info.GetConfigContext;
 import io.acko.domain.aerospike.info.InfoFields;
@@ -12,6 +7,11 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.ObservedRuntimeConfig;
 import io.acko.domain.state.dynamicconfig.DynamicSetting;
 import io.acko.domain.state.dynamicconfig.GetConfigQuery;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Reads the current configuration of running Aerospike nodes with get-config. */
 public final class RuntimeConfigReader {

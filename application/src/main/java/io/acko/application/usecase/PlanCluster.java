@@ -1,10 +1,5 @@
 package io.acko.application.usecase;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
-import java.util.Optional;
 import io.acko.application.observer.TemplateResolvingObserver;
 import io.acko.application.plan.ChangePreview;
 import io.acko.application.plan.ChangeRiskAnalyzer;
@@ -29,6 +24,11 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 
 /** Use case: previews the effect of a spec on a cluster, without changing anything. */
 public final class PlanCluster {

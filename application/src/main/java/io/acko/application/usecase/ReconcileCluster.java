@@ -1,11 +1,5 @@
 package io.acko.application.usecase;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Supplier;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.EventRecorder;
 import io.acko.application.port.kubernetes.LiveVersionReader;
@@ -29,6 +23,12 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Use case: reconciles one cluster by performing the requests of a {@link ReconcileRun}. */
 public final class ReconcileCluster {
@@ -125,7 +125,8 @@ public final class ReconcileCluster {
     };
   }
 
-  private List<IoResponse.Rejection> rejections(ClusterResource owner, List<WriteStep.Apply> steps) {
+  private List<IoResponse.Rejection> rejections(
+      ClusterResource owner, List<WriteStep.Apply> steps) {
     List<IoResponse.Rejection> rejections = new ArrayList<>();
     Instant end = time.now().plus(ReconcileTimeouts.DRY_RUN);
     for (WriteStep.Apply step : steps) {

@@ -1,12 +1,12 @@
 package io.acko.application.reconcile;
 
-import java.util.Optional;
-import java.util.function.Supplier;
 import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A writer whose dry runs always succeed. */
 public record AcceptingWriter(Supplier<StepOutcome> writing) implements ResourceWriter {

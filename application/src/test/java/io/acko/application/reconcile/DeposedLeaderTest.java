@@ -2,11 +2,6 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
 import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.Clusters;
@@ -18,6 +13,11 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.reconcile.ReconcilePlanner;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 
 /** The Lease can expire in the middle of a step. */
 class DeposedLeaderTest {

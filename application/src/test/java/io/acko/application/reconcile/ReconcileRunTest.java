@@ -3,18 +3,6 @@ package io.acko.application.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.application.port.kubernetes.LiveVersionReader.Read;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
 import io.acko.domain.breaker.CircuitBreakerConfig;
@@ -35,11 +23,24 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Tests the order of a reconcile's port requests. */
 class ReconcileRunTest {
   private static final Instant NOON = Clusters.NOON;
-  private final ReconcilePlanner reconciliation = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
+  private final ReconcilePlanner reconciliation =
+      new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
   private final List<IoRequest> asked = new ArrayList<>();
   private Instant at = NOON;
   private SortedMap<String, Reading<AerospikeNodeInfo>> nodes = new TreeMap<>();
@@ -262,8 +263,7 @@ class ReconcileRunTest {
     memory = withGuard(StaleCacheGuard.NONE.withStatusUncertain(memory.guard().statusUncertain()));
     run(forcedWithXdr(told), ReconcileRunTest::refusingToTakeAway);
     assertThat(requestTypes())
-        .containsExactly(
-            IoRequest.Observe.class, IoRequest.Write.class, IoRequest.Finish.class);
+        .containsExactly(IoRequest.Observe.class, IoRequest.Write.class, IoRequest.Finish.class);
     run(forcedWithXdr(told), _ -> new StepOutcome.Done(new ResourceVersion("300")));
     assertThat(memory.usedTokens()).isEmpty();
   }
@@ -281,8 +281,7 @@ class ReconcileRunTest {
 
     run(forced, ReconcileRunTest::refusingToTakeAway);
 
-    assertThat(requestTypes())
-        .containsOnlyOnce(IoRequest.ReadNodes.class, IoRequest.Write.class);
+    assertThat(requestTypes()).containsOnlyOnce(IoRequest.ReadNodes.class, IoRequest.Write.class);
   }
 
   private static StepOutcome refusingToTakeAway(WriteStep step) {
@@ -410,8 +409,7 @@ class ReconcileRunTest {
                 new IoResponse.VersionsRead(new Read(ObservedResourceVersions.of(view))), at);
         case IoRequest.DryRunApply(var _, var steps) ->
             reconcileRun.feed(
-                new IoResponse.DryRunCompleted(steps.stream().flatMap(this::refusal).toList()),
-                at);
+                new IoResponse.DryRunCompleted(steps.stream().flatMap(this::refusal).toList()), at);
         case IoRequest.Write(var _, WriteStep step) ->
             reconcileRun.feed(new IoResponse.Executed(world.apply(step)), at);
         case IoRequest.SendCommands(WriteStep step, var _) ->

@@ -3,16 +3,6 @@ package io.acko.application.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.application.port.kubernetes.LiveVersionReader.Read;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.breaker.ForceRetryAnnotation;
@@ -26,11 +16,22 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Retry-After is honoured even if it cannot be stored in the status. */
 class RetryBackoffTest {
   private static final Duration ASKED = Duration.ofMinutes(7);
-  private final ReconcilePlanner reconciliation = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
+  private final ReconcilePlanner reconciliation =
+      new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
   private final List<Class<?>> asked = new ArrayList<>();
   private final ObservedCluster view = Clusters.bare(Clusters.resource(Clusters.spec(3)));
   private StepOutcome written = throttled(ASKED);
@@ -126,8 +127,7 @@ class RetryBackoffTest {
     reconcileRun(forced);
     assertThat(asked)
         .containsOnlyOnce(IoRequest.Write.class)
-        .endsWith(
-            IoRequest.UpdateStatus.class, IoRequest.Write.class, IoRequest.Finish.class);
+        .endsWith(IoRequest.UpdateStatus.class, IoRequest.Write.class, IoRequest.Finish.class);
     at = until.minusMillis(1);
 
     assertThat(reconcileRun(cameOff ? there : forced)).contains(until);
@@ -185,8 +185,7 @@ class RetryBackoffTest {
                 new IoResponse.VersionsRead(new Read(ObservedResourceVersions.of(seen))), at);
         case IoRequest.Write _ -> reconcileRun.feed(new IoResponse.Executed(written), at);
         case IoRequest.RecordEvent _ -> reconcileRun.feed(new IoResponse.EventRecorded(), at);
-        case IoRequest.UpdateStatus _ ->
-            reconcileRun.feed(new IoResponse.Executed(published), at);
+        case IoRequest.UpdateStatus _ -> reconcileRun.feed(new IoResponse.Executed(published), at);
         case IoRequest.ReadNodes _, IoRequest.ReadConfig _, IoRequest.SendCommands _ ->
             throw new IllegalStateException(call.toString());
         case IoRequest.Finish end -> {

@@ -3,14 +3,10 @@ package io.acko.application.usecase;
 import static io.acko.domain.Clusters.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.plan.PodImpact.Action;
-import java.util.List;
-import java.util.TreeMap;
-import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.Test;
 import io.acko.application.plan.ChangePreview;
 import io.acko.application.plan.ChangeRisk;
 import io.acko.application.plan.PodImpact;
+import io.acko.application.plan.PodImpact.Action;
 import io.acko.application.plan.PreviewResult;
 import io.acko.application.plan.RenderedManifests;
 import io.acko.application.port.kubernetes.ClusterObserver;
@@ -34,6 +30,10 @@ import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
 
 class PlanClusterTest {
   private static final ReconcilePlanner RECONCILIATION =

@@ -1,15 +1,15 @@
 package io.acko.bootstrap.config;
 
+import io.acko.domain.breaker.Backoff;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.disruption.ReconcileDelays;
+import io.acko.domain.spec.ManagedClusterSelector;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.acko.domain.breaker.Backoff;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.disruption.ReconcileDelays;
-import io.acko.domain.spec.ManagedClusterSelector;
 
 /**
  * The operator's validated settings.

@@ -1,5 +1,7 @@
 package io.acko.bootstrap.config;
 
+import io.acko.adapters.ui.text.SpellingSuggestions;
+import io.acko.domain.spec.ManagedClusterSelector;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -12,8 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import io.acko.adapters.ui.text.SpellingSuggestions;
-import io.acko.domain.spec.ManagedClusterSelector;
 
 /** Parses setting values. Throws {@link InvalidSettingException} for an invalid one. */
 final class SettingReader {

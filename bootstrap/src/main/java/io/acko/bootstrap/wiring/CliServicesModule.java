@@ -4,15 +4,12 @@ import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
 import com.google.inject.name.Named;
-import io.acko.adapters.kubernetes.client.KubernetesSettings.LeaseSettings;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Optional;
 import io.acko.adapters.aerospike.AerospikeModule;
 import io.acko.adapters.cli.command.CliServices;
 import io.acko.adapters.kubernetes.KubernetesModule;
 import io.acko.adapters.kubernetes.client.KubernetesSession;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
+import io.acko.adapters.kubernetes.client.KubernetesSettings.LeaseSettings;
 import io.acko.application.port.kubernetes.ClusterAnnotator;
 import io.acko.application.port.kubernetes.ClusterEditor;
 import io.acko.application.port.kubernetes.ClusterObserver;
@@ -26,6 +23,9 @@ import io.acko.application.usecase.ForceRetry;
 import io.acko.application.usecase.PlanCluster;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.reconcile.ReconcilePlanner;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 
 /** Wires the CLI's use cases to an API server, with uncached reads and no leader election. */
 public final class CliServicesModule extends AbstractModule {

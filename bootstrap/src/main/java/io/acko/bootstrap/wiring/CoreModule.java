@@ -3,7 +3,6 @@ package io.acko.bootstrap.wiring;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
-import java.util.function.Predicate;
 import io.acko.application.observer.ShardFilteringObserver;
 import io.acko.application.observer.TemplateResolvingObserver;
 import io.acko.application.observer.UnwatchedResourceObserver;
@@ -21,6 +20,7 @@ import io.acko.application.port.runtime.TimeSource;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
+import java.util.function.Predicate;
 
 /**
  * Wires the reconcile use case to its ports. {@code acko run} combines it with the modules of the

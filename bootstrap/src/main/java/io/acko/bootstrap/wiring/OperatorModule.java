@@ -3,9 +3,6 @@ package io.acko.bootstrap.wiring;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import io.acko.adapters.aerospike.AerospikeModule;
 import io.acko.adapters.kubernetes.KubernetesModule;
 import io.acko.adapters.kubernetes.client.KubernetesSession;
@@ -41,6 +38,9 @@ import io.acko.bootstrap.lifecycle.ProcessHealth;
 import io.acko.bootstrap.lifecycle.VirtualThreadReconcileExecutor;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Wires the operator to a real API server and real Aerospike nodes. */
 public final class OperatorModule extends AbstractModule {

@@ -1,7 +1,5 @@
 package io.acko.bootstrap.wiring;
 
-import java.util.Map;
-import java.util.Optional;
 import io.acko.adapters.cli.command.PlanSimulator;
 import io.acko.adapters.cli.output.SimulatedChange;
 import io.acko.adapters.simulation.operator.OperatorProcess;
@@ -14,6 +12,8 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
+import java.util.Map;
+import java.util.Optional;
 
 /** The simulated cluster behind {@code acko plan}. */
 final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {

@@ -6,10 +6,6 @@ import com.google.inject.Provides;
 import com.google.inject.TypeLiteral;
 import com.google.inject.name.Named;
 import com.google.inject.util.Modules;
-import java.io.InputStream;
-import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import io.acko.adapters.cli.CliModule;
 import io.acko.adapters.cli.command.PlanSimulator;
 import io.acko.adapters.simulation.SimulationModule;
@@ -18,6 +14,10 @@ import io.acko.adapters.simulation.operator.OperatorPorts;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 
 /** Connects the simulation adapter to the CLI. It cannot be loaded in the operator image. */
 final class SimulatorModule extends AbstractModule {

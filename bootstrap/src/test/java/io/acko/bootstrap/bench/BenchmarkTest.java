@@ -46,7 +46,7 @@ class BenchmarkTest {
     page.lines().forEach(System.out::println);
     BenchmarkResults figures = page.figures();
     assertThat(writes(figures, "create three nodes")).isBetween(1L, (long) WRITES_TO_CREATE);
-    assertThat(writes(figures, "roll three nodes")).isBetween(1L, (long) WRITES_A_POD * SIZE);
+    assertThat(writes(figures, "restart three nodes")).isBetween(1L, (long) WRITES_A_POD * SIZE);
     assertThat(writes(figures, "idle for " + IDLE_SECONDS + " s")).isZero();
     assertThat(figures.fleets()).allMatch(fleet -> fleet.idle().cost().writes() == 0);
     assertThat(figures.fleets()).allMatch(fleet -> fleet.creation().cost().writes() > 0);

@@ -48,6 +48,9 @@ class DrainEndToEndTest {
       assertThat(rest.before(Instant.now()))
           .as("stable at the time of the eviction")
           .hasValueSatisfying(begin -> assertThat(begin).isAfter(drained));
+      await("the replacement of the second pod")
+          .atMost(TIMEOUT)
+          .until(() -> cluster.pods.recreations().get("memory-3-0-1") == 1 && ready(rig) == 3);
       cluster.awaitConverged();
       cluster.assertServedThroughout(written);
     }

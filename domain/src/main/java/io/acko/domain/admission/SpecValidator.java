@@ -1,9 +1,5 @@
 package io.acko.domain.admission;
 
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import io.acko.domain.admission.rules.RuleCatalog;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.admission.rules.ValidationInput;
@@ -12,6 +8,10 @@ import io.acko.domain.failure.Severity;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.LifecycleSettings;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Validates an admission request against all rules. It is a pure function that accepts any

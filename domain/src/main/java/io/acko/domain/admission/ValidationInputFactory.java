@@ -1,7 +1,5 @@
 package io.acko.domain.admission;
 
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.admission.rules.ValidationInput;
 import io.acko.domain.aerospike.config.ConfigValidator;
@@ -12,6 +10,8 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.EffectiveSpec;
 import io.acko.domain.spec.ObjectNames;
+import java.util.List;
+import java.util.Optional;
 
 /** Creates the validation input for any document, however malformed. */
 public final class ValidationInputFactory {

@@ -1,11 +1,11 @@
 package io.acko.domain.disruption;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedStorageUsage;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks that the remaining Aerospike nodes have capacity for the data of a removed node. */
 final class CapacityChecks {

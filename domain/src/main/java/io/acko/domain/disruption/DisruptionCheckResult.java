@@ -1,16 +1,16 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.spec.Uid;
-import io.acko.domain.status.DisruptionType;
-import io.acko.domain.status.PendingDisruption;
-import io.acko.domain.status.PersistedOperatorState;
 
 /**
  * The result of the two-phase check of a disruption. {@code DisruptionPlanner} describes the

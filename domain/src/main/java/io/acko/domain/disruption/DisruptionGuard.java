@@ -1,24 +1,27 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.status.PersistedOperatorState;
 
 /**
  * Runs the safety checks against one observation and the stored disruption state.
  *
- * <p>One observation is not enough to act on: {@link DisruptionCheckResult} requires two, some seconds
- * apart.
+ * <p>One observation is not enough to act on: {@link DisruptionCheckResult} requires two, some
+ * seconds apart.
  */
 public final class DisruptionGuard {
   private DisruptionGuard() {}
 
   /** Checks whether the requested disruption is safe. */
   public static SafetyResult check(
-      ObservedCluster observed, PersistedOperatorState state, DisruptionRequest request, Instant now) {
+      ObservedCluster observed,
+      PersistedOperatorState state,
+      DisruptionRequest request,
+      Instant now) {
     SafetyContext context = SafetyContext.of(observed, state, request, now);
     return runChecks(context, SafetyCheckProfile.of(request, context));
   }

@@ -1,10 +1,5 @@
 package io.acko.domain.disruption;
 
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.DisruptionState;
@@ -13,6 +8,11 @@ import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.ScaleDownProgress;
 import io.acko.domain.status.StableClusterSnapshot;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Updates the {@link DisruptionState} from each observation of the cluster. */
 public final class DisruptionStateTracker {

@@ -1,5 +1,10 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.AerospikeProcessInfo;
+import io.acko.domain.observation.ClusterStableResponse;
+import io.acko.domain.observation.ObservedMembership;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,11 +15,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.observation.AerospikeNodeInfo;
-import io.acko.domain.observation.AerospikeProcessInfo;
-import io.acko.domain.observation.ClusterStableResponse;
-import io.acko.domain.observation.ObservedMembership;
 
 /** Checks the cluster membership and migration state that each Aerospike node reports. */
 final class MembershipChecks {

@@ -214,7 +214,12 @@ final class NamespaceHealthChecks {
         .findFirst()
         .ifPresent(
             least ->
-                failures.add("only " + remaining + " Aerospike nodes would remain, but min-cluster-size is " + least + "; lower it or raise spec.size"));
+                failures.add(
+                    "only "
+                        + remaining
+                        + " Aerospike nodes would remain, but min-cluster-size is "
+                        + least
+                        + "; lower it or raise spec.size"));
     return failures;
   }
 

@@ -1,14 +1,14 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.spec.Uid;
-import io.acko.domain.status.PersistedOperatorState;
-import io.acko.domain.status.StableClusterSnapshot;
 
 /**
  * Decides whether the PDB allows evictions.

@@ -1,13 +1,13 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.status.PersistedOperatorState;
 
 /**
  * Compares record counts before and after a scale-down. On Community Edition, no other statistic
@@ -26,7 +26,10 @@ public final class RecordCountCheck {
    * skipped.
    */
   public static Optional<String> missing(
-      SortedMap<String, Long> before, ObservedCluster observed, PersistedOperatorState state, Instant now) {
+      SortedMap<String, Long> before,
+      ObservedCluster observed,
+      PersistedOperatorState state,
+      Instant now) {
     SortedMap<String, Long> after =
         NamespaceHealthChecks.recordCounts(SafetyContext.withoutTarget(observed, state, now));
     DataLossOverride override = DataLossOverride.of(observed.resource());

@@ -1,12 +1,5 @@
 package io.acko.domain.disruption;
 
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -20,6 +13,13 @@ import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.PersistedOperatorState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The input of the safety checks.
@@ -49,7 +49,10 @@ record SafetyContext(
   }
 
   static SafetyContext of(
-      ObservedCluster observed, PersistedOperatorState storedState, DisruptionRequest request, Instant now) {
+      ObservedCluster observed,
+      PersistedOperatorState storedState,
+      DisruptionRequest request,
+      Instant now) {
     DisruptionType type = request.type();
     boolean apart =
         switch (type) {

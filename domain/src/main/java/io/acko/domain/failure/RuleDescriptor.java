@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  * @param message what is wrong, with {@code {}} for each argument
  * @param fix what to write instead; takes the arguments that the message leaves over
  */
-public record RuleDescriptor(String id, Severity severity, String path, String message, String fix) {
+public record RuleDescriptor(
+    String id, Severity severity, String path, String message, String fix) {
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{}");
   private static final int MAX_ARGUMENT_LENGTH = 200;
 

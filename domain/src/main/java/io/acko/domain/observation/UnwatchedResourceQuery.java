@@ -41,7 +41,8 @@ public record UnwatchedResourceQuery(
                         || mayHaveLostVolume(resource, pod))
             .toList();
     TreeSet<String> volumes = new TreeSet<>();
-    moving.forEach(pod -> volumes.addAll(ReschedulingEstimator.volumes(cluster, pod.name()).values()));
+    moving.forEach(
+        pod -> volumes.addAll(ReschedulingEstimator.volumes(cluster, pod.name()).values()));
     return new UnwatchedResourceQuery(forPrometheus(resource), !moving.isEmpty(), volumes);
   }
 

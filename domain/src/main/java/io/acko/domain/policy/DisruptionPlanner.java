@@ -1,10 +1,5 @@
 package io.acko.domain.policy;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import io.acko.domain.disruption.DisruptionCheckResult;
 import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.disruption.FailedSafetyCheck;
@@ -16,6 +11,11 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.state.storage.LocalPvcs;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.PersistedOperatorState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Plans every restart, repair, scale-down and hibernation. A policy calls {@link #plan} in each
@@ -51,11 +51,16 @@ public final class DisruptionPlanner {
    * @param steps the writes that start the disruption
    */
   public static PolicyResult plan(
-      ReconcileContext context, DisruptionRequest request, String description, List<WriteStep> steps) {
+      ReconcileContext context,
+      DisruptionRequest request,
+      String description,
+      List<WriteStep> steps) {
     return switch (DisruptionCheckResult.of(
         context.observed(), context.operatorState(), request, context.now(), context.delays())) {
       case DisruptionCheckResult.Granted _ -> start(context, request, steps);
-      case DisruptionCheckResult.AwaitingConfirmation(PersistedOperatorState recorded, Duration remaining) ->
+      case DisruptionCheckResult.AwaitingConfirmation(
+              PersistedOperatorState recorded,
+              Duration remaining) ->
           new PolicyResult.Wait(
               new WaitReason(
                   "ConfirmingStability",

@@ -1,12 +1,12 @@
 package io.acko.domain.policy;
 
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.status.PersistedOperatorState;
+import java.util.List;
+import java.util.Optional;
 
 /** The result of evaluating a {@link ReconcilePolicy}. */
 public sealed interface PolicyResult {
@@ -23,7 +23,9 @@ public sealed interface PolicyResult {
    *     observed one
    */
   record Apply(
-      List<WriteStep> steps, Optional<PersistedOperatorState> stateAlways, Optional<PersistedOperatorState> stateOnSuccess)
+      List<WriteStep> steps,
+      Optional<PersistedOperatorState> stateAlways,
+      Optional<PersistedOperatorState> stateOnSuccess)
       implements PolicyResult {
     public Apply {
       steps = List.copyOf(steps);

@@ -1,8 +1,5 @@
 package io.acko.domain.policy;
 
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.admission.ValidatedSpec;
 import io.acko.domain.disruption.DisruptionStateTracker;
 import io.acko.domain.disruption.ReconcileDelays;
@@ -20,6 +17,9 @@ import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.topology.HibernationProgress;
 import io.acko.domain.state.topology.OperationProgress;
 import io.acko.domain.status.PersistedOperatorState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The input of a {@link ReconcilePolicy}.

@@ -1,10 +1,5 @@
 package io.acko.domain.reconcile;
 
-import io.acko.domain.reconcile.PipelineStage.BlockedBy;
-import io.acko.domain.reconcile.PipelineStage.Mode;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.plan.WaitReason;
@@ -12,7 +7,12 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.reconcile.PipelineStage.BlockedBy;
+import io.acko.domain.reconcile.PipelineStage.Mode;
 import io.acko.domain.status.PersistedOperatorState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Evaluates the stages of a pipeline and merges the results of their policies.
@@ -29,7 +29,8 @@ import io.acko.domain.status.PersistedOperatorState;
  *       steps are planned.
  * </ol>
  *
- * <p>Best-effort steps ({@link WriteStep#isBestEffort}) do not count as planned steps in rules 4 and 5.
+ * <p>Best-effort steps ({@link WriteStep#isBestEffort}) do not count as planned steps in rules 4
+ * and 5.
  */
 final class PipelineEvaluation {
   private final List<WriteStep> steps = new ArrayList<>();
@@ -42,7 +43,8 @@ final class PipelineEvaluation {
   private PipelineEvaluation() {}
 
   /** Evaluates the stages that run in the given mode. */
-  static PipelineEvaluation evaluate(List<PipelineStage> stages, Mode mode, ReconcileContext context) {
+  static PipelineEvaluation evaluate(
+      List<PipelineStage> stages, Mode mode, ReconcileContext context) {
     PipelineEvaluation results = new PipelineEvaluation();
     for (PipelineStage stage : stages) {
       boolean skipped =

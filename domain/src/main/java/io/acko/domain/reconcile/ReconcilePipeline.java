@@ -9,8 +9,6 @@ import static io.acko.domain.reconcile.PipelineStage.Mode.DELETING;
 import static io.acko.domain.reconcile.PipelineStage.Mode.HIBERNATED;
 import static io.acko.domain.reconcile.PipelineStage.Mode.PAUSED;
 
-import java.util.List;
-import java.util.Set;
 import io.acko.domain.policy.lifecycle.DeletionPolicy;
 import io.acko.domain.policy.lifecycle.DeletionProtectionPolicy;
 import io.acko.domain.policy.lifecycle.HibernationPolicy;
@@ -37,12 +35,14 @@ import io.acko.domain.policy.safety.SpecValidationPolicy;
 import io.acko.domain.policy.startup.AccessAddressPolicy;
 import io.acko.domain.policy.startup.ReadinessGatePolicy;
 import io.acko.domain.policy.startup.VolumeInitPolicy;
+import java.util.List;
+import java.util.Set;
 
 /**
  * Lists every reconcile policy, grouped into stages in evaluation order.
  *
- * <p>Each stage declares the modes it runs in, then what blocks it. {@link PipelineEvaluation} evaluates
- * the stages and merges their results into one plan.
+ * <p>Each stage declares the modes it runs in, then what blocks it. {@link PipelineEvaluation}
+ * evaluates the stages and merges their results into one plan.
  */
 final class ReconcilePipeline {
 

@@ -1,11 +1,11 @@
 package io.acko.domain.reconcile;
 
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
+import java.util.List;
+import java.util.Optional;
 
 /** Queries over the outcomes of a plan's steps. */
 final class StepOutcomes {
@@ -26,7 +26,8 @@ final class StepOutcomes {
   static boolean endedBeforeInfoCommands(ReconcileDecision decision, List<StepOutcome> outcomes) {
     List<WriteStep> steps = decision.plan().inRunOrder(outcomes);
     int first =
-        (int) steps.stream().takeWhile(step -> !(step instanceof WriteStep.SendInfoCommands)).count();
+        (int)
+            steps.stream().takeWhile(step -> !(step instanceof WriteStep.SendInfoCommands)).count();
     return first < steps.size()
         && outcomes.stream()
             .skip(first)

@@ -24,7 +24,8 @@ public record PersistedOperatorState(
 
   /** Returns a copy with the given change applied to the disruption state. */
   public PersistedOperatorState withDisruption(UnaryOperator<DisruptionState> change) {
-    return new PersistedOperatorState(change.apply(disruption), dynamicConfig, operation, hibernation);
+    return new PersistedOperatorState(
+        change.apply(disruption), dynamicConfig, operation, hibernation);
   }
 
   public PersistedOperatorState withDynamicConfig(Optional<DynamicConfigRollout> next) {

@@ -1,13 +1,13 @@
 package io.acko.domain.admission;
 
-import java.util.Optional;
-import java.util.Random;
-import java.util.stream.Stream;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
 
 /** Generates random specs that pass admission. */
 public final class AcceptedSpecs {

@@ -2,17 +2,17 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.admission.rules.ValidatedResourceKind;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.RandomDocuments;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import io.acko.domain.admission.rules.ValidatedResourceKind;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.failure.ValidationFinding;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.RandomDocuments;
 
 /** Validation is total and deterministic, even for malformed documents. */
 @Tag("slow")

@@ -1,11 +1,5 @@
 package io.acko.domain.admission;
 
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import io.acko.domain.Doc;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.aerospike.config.TestConfig;
@@ -14,6 +8,12 @@ import io.acko.domain.json.JsonNull;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonString;
 import io.acko.domain.json.JsonValue;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * An admission request that a rule accepts or reports.

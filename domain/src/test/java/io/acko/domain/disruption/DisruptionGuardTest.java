@@ -2,13 +2,6 @@ package io.acko.domain.disruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
@@ -23,6 +16,13 @@ import io.acko.domain.status.LostNode;
 import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.RestartReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class DisruptionGuardTest {
   private static final DisruptionRequest LAST_RESTARTS = restart("demo-0-2");
@@ -295,7 +295,9 @@ class DisruptionGuardTest {
     TestCluster cluster = TestCluster.stable(3);
     cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
     cluster.joined("5EEE");
-    cluster.operatorState(PersistedOperatorState.EMPTY).withSpec(TestCluster.changed(cluster.spec()));
+    cluster
+        .operatorState(PersistedOperatorState.EMPTY)
+        .withSpec(TestCluster.changed(cluster.spec()));
     assertThat(against(cluster, repair("demo-0-2")))
         .containsExactly(SafetyCheck.LOSS_HISTORY_KNOWN);
     for (String pod : List.of("demo-0-0", "demo-0-1")) {

@@ -2,15 +2,15 @@ package io.acko.domain.disruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.TestCluster;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import io.acko.domain.TestCluster;
-import io.acko.domain.observation.ServerContainerState;
-import io.acko.domain.status.PersistedOperatorState;
-import io.acko.domain.status.StableClusterSnapshot;
 
 class DisruptionStateTrackerTest {
 

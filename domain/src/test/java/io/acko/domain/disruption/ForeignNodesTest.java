@@ -2,14 +2,14 @@ package io.acko.domain.disruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.TestCluster;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 class ForeignNodesTest {
 

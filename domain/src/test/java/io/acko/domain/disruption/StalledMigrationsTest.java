@@ -2,16 +2,16 @@ package io.acko.domain.disruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.TestCluster;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import io.acko.domain.TestCluster;
-import io.acko.domain.plan.WriteStep;
-import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.status.PersistedOperatorState;
 
 /** Tests a cluster that stalled on different replication factors, which are now equal. */
 class StalledMigrationsTest {
@@ -76,7 +76,8 @@ class StalledMigrationsTest {
             fact("a new process", "statistics/uptime", "5", false),
             Map.entry("a new pod", cluster -> frozen(again(cluster))),
             Map.entry(
-                "nobody saw them at rest", cluster -> cluster.operatorState(PersistedOperatorState.EMPTY)));
+                "nobody saw them at rest",
+                cluster -> cluster.operatorState(PersistedOperatorState.EMPTY)));
     doubts.forEach(
         (name, doubt) -> {
           TestCluster cluster = frozen(TestCluster.stable(3));

@@ -43,7 +43,8 @@ class NodeInfoQueryTest {
     assertThat(node.endpoints().is(List.of("10.0.0.1:3000"))).isTrue();
     assertThat(node.membership().size().is(3)).isTrue();
     assertThat(node.membership().key().is("5EED")).isTrue();
-    assertThat(node.membership().stability().is(new ClusterStableResponse.Stable(3, "5EED"))).isTrue();
+    assertThat(node.membership().stability().is(new ClusterStableResponse.Stable(3, "5EED")))
+        .isTrue();
     assertThat(node.migrations().partitionGeneration().is(7L)).isTrue();
     assertThat(node.host().uptime().is(Duration.ofSeconds(60))).isTrue();
     assertThat(node.host().clockSkew().is(Duration.ofMillis(3))).isTrue();
@@ -147,7 +148,8 @@ class NodeInfoQueryTest {
   @ValueSource(strings = {"unstable cluster", "cluster not specified size"})
   void unstableClusterIsKnownResult(String why) {
     server.put("cluster-stable:size=3;ignore-migrations=false", "ERROR:7:" + why);
-    assertThat(observe().membership().stability().is(new ClusterStableResponse.Unstable(why))).isTrue();
+    assertThat(observe().membership().stability().is(new ClusterStableResponse.Unstable(why)))
+        .isTrue();
   }
 
   @Test

@@ -5,13 +5,6 @@ import static io.acko.domain.policy.ScaleDowns.rescale;
 import static io.acko.domain.policy.ScaleDowns.scalingDown;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
@@ -33,6 +26,13 @@ import io.acko.domain.state.dynamicconfig.GetConfigQuery;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Regression tests for known bugs of ACKO and other operators, tagged with their IDs. */
 class KnownBugsTest {

@@ -2,12 +2,6 @@ package io.acko.domain.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
@@ -26,6 +20,12 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.PodStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Regression tests for known stale-cache bugs, tagged with their IDs. */
 class KnownStaleCacheBugsTest {
@@ -48,7 +48,9 @@ class KnownStaleCacheBugsTest {
   }
 
   private static ReconcilePlan plan(ObservedCluster view) {
-    return new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT).plan(view, Clusters.NOON).plan();
+    return new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT)
+        .plan(view, Clusters.NOON)
+        .plan();
   }
 
   /** Assigns all objects to an earlier cluster with the same name. */

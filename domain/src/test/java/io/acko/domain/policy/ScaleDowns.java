@@ -2,10 +2,10 @@ package io.acko.domain.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.List;
 import io.acko.domain.TestCluster;
 import io.acko.domain.plan.WriteStep;
+import java.time.Duration;
+import java.util.List;
 
 /** Simulates scale-downs of a test cluster. */
 public final class ScaleDowns {
@@ -31,7 +31,8 @@ public final class ScaleDowns {
   }
 
   private static boolean isPlain(WriteStep step) {
-    return step instanceof WriteStep.Apply || (step instanceof WriteStep.Annotate note && note.isFence());
+    return step instanceof WriteStep.Apply
+        || (step instanceof WriteStep.Annotate note && note.isFence());
   }
 
   public static WriteStep.Scale rescale(TestCluster cluster) {

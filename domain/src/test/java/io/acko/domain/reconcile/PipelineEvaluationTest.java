@@ -2,13 +2,6 @@ package io.acko.domain.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.reconcile.PipelineStage.BlockedBy;
-import io.acko.domain.reconcile.PipelineStage.Mode;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.json.JsonObject;
@@ -20,16 +13,24 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.reconcile.PipelineStage.BlockedBy;
+import io.acko.domain.reconcile.PipelineStage.Mode;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.status.PersistedOperatorState;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 class PipelineEvaluationTest {
   private static final WriteStep SERVICE = apply(ObjectKind.SERVICE);
   private static final WriteStep CONFIG_MAP = apply(ObjectKind.CONFIG_MAP);
   private static final WriteStep PDB = apply(ObjectKind.POD_DISRUPTION_BUDGET);
   private static final WriteStep BEST_EFFORT = apply(ObjectKind.PROMETHEUS_RULE);
-  private static final Optional<PersistedOperatorState> STATE = Optional.of(PersistedOperatorState.EMPTY);
+  private static final Optional<PersistedOperatorState> STATE =
+      Optional.of(PersistedOperatorState.EMPTY);
   private static final PolicyResult EXCLUSIVE = new PolicyResult.Apply(List.of(PDB), STATE, STATE);
   private static final Failure FAILURE = new Failure.Unexpected("failed");
 
@@ -105,7 +106,8 @@ class PipelineEvaluationTest {
 
   @Test
   void aStateChangeIsDeferredAfterRequiredSteps() {
-    PipelineEvaluation results = evaluate(stage(act(SERVICE)), stage(EXCLUSIVE), stage(act(CONFIG_MAP)));
+    PipelineEvaluation results =
+        evaluate(stage(act(SERVICE)), stage(EXCLUSIVE), stage(act(CONFIG_MAP)));
 
     assertThat(results.plan().steps()).containsExactly(SERVICE);
     assertThat(results.stateAlways()).isEmpty();

@@ -2,17 +2,6 @@ package io.acko.domain.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.status.Condition.Status;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.Backoff;
 import io.acko.domain.breaker.CircuitBreakerConfig;
@@ -38,11 +27,23 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReconcilePlannerTest {
   private static final Instant NOON = Clusters.NOON;
-  private final ReconcilePlanner reconciler = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
+  private final ReconcilePlanner reconciler =
+      new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
 
   @Test
   void createsAllResourcesInOneReconcile() {
@@ -208,7 +209,9 @@ class ReconcilePlannerTest {
     ObservedCluster forced = withStatus(bad, open, 1, Map.of(annotation, "true"));
     ReconcileResult result = reconcile(forced, List.of(), NOON.plusSeconds(5));
     assertThat(result.status().orElseThrow().breaker().openCount()).isEqualTo(2);
-    assertThat(result.postStatusSteps()).hasSize(1).allMatch(WriteStep.PatchMetadata.class::isInstance);
+    assertThat(result.postStatusSteps())
+        .hasSize(1)
+        .allMatch(WriteStep.PatchMetadata.class::isInstance);
   }
 
   @Test
@@ -343,7 +346,10 @@ class ReconcilePlannerTest {
     WriteStep repair =
         steps.stream()
             .filter(step -> step.target().kind() == ObjectKind.SERVICE)
-            .map(step -> new WriteStep.Apply(((WriteStep.Apply) step).manifest(), Optional.of(Clusters.UID)))
+            .map(
+                step ->
+                    new WriteStep.Apply(
+                        ((WriteStep.Apply) step).manifest(), Optional.of(Clusters.UID)))
             .findFirst()
             .orElseThrow();
     assertThat(EventFactory.of(repair, new ResourceVersion("7"), created))
@@ -386,7 +392,8 @@ class ReconcilePlannerTest {
     for (int size = 1; size < 5; size++) {
       ReconcileDecision decision = reconciler.plan(withSpec(five, Clusters.spec(size)), NOON);
       for (WriteStep step : decision.plan().steps()) {
-        if (step instanceof WriteStep.Apply apply && apply.target().kind() == ObjectKind.STATEFUL_SET) {
+        if (step instanceof WriteStep.Apply apply
+            && apply.target().kind() == ObjectKind.STATEFUL_SET) {
           assertThat(apply.manifest().body().at("spec", "replicas").flatMap(JsonValue::asInteger))
               .contains(5);
         }

@@ -2,6 +2,13 @@ package io.acko.domain.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.Statuses;
+import io.acko.domain.TestCluster;
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -11,13 +18,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import io.acko.domain.Statuses;
-import io.acko.domain.TestCluster;
-import io.acko.domain.aerospike.info.AdminCommand;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.plan.WriteStep;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.status.ClusterPhase;
 
 /**
  * Reconciles every combination of three pods: current or outdated; ready, unready or unreachable.

@@ -4,6 +4,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.acko.adapters.kubernetes.informer.ClusterWatch;
+import io.acko.adapters.kubernetes.informer.ConversionCache;
+import io.acko.adapters.kubernetes.informer.InformerClusterWatch;
+import io.acko.domain.spec.ManagedClusterSelector;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -16,10 +20,6 @@ import java.time.Instant;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import io.acko.adapters.kubernetes.informer.ClusterWatch;
-import io.acko.adapters.kubernetes.informer.ConversionCache;
-import io.acko.adapters.kubernetes.informer.InformerClusterWatch;
-import io.acko.domain.spec.ManagedClusterSelector;
 
 /** The server forbids the namespace {@code gone} and fails for {@code broken}. */
 class ForbiddenNamespaceTest {

@@ -1,9 +1,5 @@
 package io.acko.adapters.kubernetes;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.time.Duration;
-import java.util.Set;
-import java.util.function.Consumer;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
 import io.acko.adapters.kubernetes.client.RestClient;
@@ -31,6 +27,10 @@ import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ManagedClusterSelector;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /** The real adapter with an in-process transport. */
 final class WirePorts implements KubernetesPorts {

@@ -1,10 +1,10 @@
 package io.acko.application.port.kubernetes;
 
-import java.util.Optional;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
+import java.util.Optional;
 
 /** Executes plan steps against the API server. */
 public interface ResourceWriter {

@@ -1,14 +1,14 @@
 package io.acko.application.port.runtime;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.SortedMap;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.AdminCommandOutcome;
 import io.acko.domain.aerospike.info.GetConfigContext;
 import io.acko.domain.aerospike.info.InfoFields;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
 
 /**
  * Sends admin commands to Aerospike nodes and reads their runtime configuration.

@@ -2,13 +2,6 @@ package io.acko.application.port.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.Fixtures;
 import io.acko.domain.failure.Failure;
@@ -27,6 +20,13 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link ResourceWriter} implementation. */
 public abstract class ResourceWriterContract {
@@ -71,7 +71,8 @@ public abstract class ResourceWriterContract {
     ClusterResource owner = world().createCluster();
     Manifest impossible = Fixtures.configMap(owner, Map.of("a key", "with a space"));
 
-    Optional<Failure> told = writer().dryRun(owner, new WriteStep.Apply(impossible, Optional.empty()));
+    Optional<Failure> told =
+        writer().dryRun(owner, new WriteStep.Apply(impossible, Optional.empty()));
 
     assertThat(told.map(Failure::reason)).contains(FailureReason.REJECTED_BY_API_SERVER);
     assertThat(create(owner, impossible)).isEqualTo(new StepOutcome.Failed(told.orElseThrow()));
@@ -303,7 +304,8 @@ public abstract class ResourceWriterContract {
     superseded(
         writer()
             .write(
-                owner, new WriteStep.Delete(Fixtures.settings(owner), precondition(before), "tested")));
+                owner,
+                new WriteStep.Delete(Fixtures.settings(owner), precondition(before), "tested")));
     superseded(
         writer()
             .write(
@@ -323,7 +325,10 @@ public abstract class ResourceWriterContract {
     WritePrecondition seen = pod(owner, pod);
 
     done(
-        writer().write(owner, new WriteStep.RestartPod(pod, seen, "restart", WriteStep.RemovalMethod.EVICT)));
+        writer()
+            .write(
+                owner,
+                new WriteStep.RestartPod(pod, seen, "restart", WriteStep.RemovalMethod.EVICT)));
 
     assertThat(world().isPodPresent(owner.key(), pod)).isFalse();
   }
@@ -381,7 +386,9 @@ public abstract class ResourceWriterContract {
 
     done(
         writer()
-            .write(owner, new WriteStep.RestartPod(pod, seen, "restart", WriteStep.RemovalMethod.DELETE)));
+            .write(
+                owner,
+                new WriteStep.RestartPod(pod, seen, "restart", WriteStep.RemovalMethod.DELETE)));
 
     assertThat(world().isPodPresent(owner.key(), pod)).isFalse();
   }
@@ -409,7 +416,8 @@ public abstract class ResourceWriterContract {
 
   private StepOutcome deleted(ClusterResource owner, String pod, WritePrecondition seen) {
     return writer()
-        .write(owner, new WriteStep.RestartPod(pod, seen, "restart", WriteStep.RemovalMethod.DELETE));
+        .write(
+            owner, new WriteStep.RestartPod(pod, seen, "restart", WriteStep.RemovalMethod.DELETE));
   }
 
   @Test
@@ -421,7 +429,9 @@ public abstract class ResourceWriterContract {
 
     assertThat(
             writer()
-                .write(owner, new WriteStep.RestartPod(pod, seen, "restart", WriteStep.RemovalMethod.EVICT)))
+                .write(
+                    owner,
+                    new WriteStep.RestartPod(pod, seen, "restart", WriteStep.RemovalMethod.EVICT)))
         .isInstanceOf(StepOutcome.Deferred.class);
 
     assertThat(world().isPodPresent(owner.key(), pod)).isTrue();
@@ -451,7 +461,8 @@ public abstract class ResourceWriterContract {
     done(
         writer()
             .write(
-                owner, new WriteStep.RecordConfigHash(pod, "hash", "containerd://1", pod(owner, pod))));
+                owner,
+                new WriteStep.RecordConfigHash(pod, "hash", "containerd://1", pod(owner, pod))));
 
     assertThat(annotations(owner, pod))
         .containsEntry(ObjectNames.CONFIG_HASH, "hash")
@@ -499,7 +510,8 @@ public abstract class ResourceWriterContract {
 
     superseded(writer().write(owner, new WriteStep.RecordConfigHash(pod, "hash", "run", another)));
     superseded(writer().write(owner, new WriteStep.RecordConfigHash(pod, "hash", "run", gone)));
-    superseded(writer().write(owner, new WriteStep.RecordConfigHash("demo-9-9", "hash", "run", gone)));
+    superseded(
+        writer().write(owner, new WriteStep.RecordConfigHash("demo-9-9", "hash", "run", gone)));
 
     assertThat(annotations(owner, pod)).doesNotContainKey(ObjectNames.DYNAMIC_CONFIG_RUN_ID);
   }

@@ -2,27 +2,27 @@ package io.acko.application.port.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.aerospike.diff.SetConfigCommand;
+import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.AdminCommand.AlumniReset;
 import io.acko.domain.aerospike.info.AdminCommand.Recluster;
 import io.acko.domain.aerospike.info.AdminCommand.SetConfig;
 import io.acko.domain.aerospike.info.AdminCommand.TipClear;
+import io.acko.domain.aerospike.info.AdminCommandOutcome;
 import io.acko.domain.aerospike.info.AdminCommandOutcome.Done;
 import io.acko.domain.aerospike.info.AdminCommandOutcome.Rejected;
 import io.acko.domain.aerospike.info.AdminCommandOutcome.Unknown;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.Test;
-import io.acko.domain.aerospike.diff.SetConfigCommand;
-import io.acko.domain.aerospike.info.AdminCommand;
-import io.acko.domain.aerospike.info.AdminCommandOutcome;
 import io.acko.domain.aerospike.info.GetConfigContext;
 import io.acko.domain.aerospike.info.HostAndPort;
 import io.acko.domain.aerospike.info.InfoErrorCode;
 import io.acko.domain.aerospike.info.InfoFields;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link AerospikeCommander} implementation. */
 public abstract class AerospikeCommanderContract {
@@ -97,7 +97,8 @@ public abstract class AerospikeCommanderContract {
                 assertThat(outcome)
                     .isEqualTo(
                         new Rejected(InfoErrorCode.NAMESPACE, "namespace not found on node")));
-    assertThat(control().getConfig(threeServers(), new GetConfigContext.Namespace("nosuch"), within()))
+    assertThat(
+            control().getConfig(threeServers(), new GetConfigContext.Namespace("nosuch"), within()))
         .hasSize(3)
         .allSatisfy(
             (_, reading) ->

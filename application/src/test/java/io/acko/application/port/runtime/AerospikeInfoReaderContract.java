@@ -2,16 +2,16 @@ package io.acko.application.port.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.SortedMap;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterStableResponse;
 import io.acko.domain.observation.ObservedNamespace;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link AerospikeInfoReader} implementation. */
 public abstract class AerospikeInfoReaderContract {

@@ -1,9 +1,9 @@
 package io.acko.domain.admission.rules;
 
-import java.util.List;
-import java.util.stream.Stream;
 import io.acko.domain.aerospike.validation.ConfigValidationResult;
 import io.acko.domain.failure.RuleDescriptor;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Exposes the findings of the Aerospike configuration validator as admission rules. */
 final class AerospikeConfigRules {

@@ -1,5 +1,10 @@
 package io.acko.domain.admission.rules;
 
+import io.acko.domain.aerospike.validation.ParsedConfigSection;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.Quantity;
+import io.acko.domain.spec.Volume;
+import io.acko.domain.spec.VolumeSource;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -8,11 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import io.acko.domain.aerospike.validation.ParsedConfigSection;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.spec.Quantity;
-import io.acko.domain.spec.Volume;
-import io.acko.domain.spec.VolumeSource;
 
 /**
  * Checks that the configured data sizes fit the volumes and the memory limit.

@@ -34,18 +34,9 @@ final class ClusterSizeRules {
           ValidationRule.error(
               "cluster-size-missing",
               SIZE,
-              "is not set{}",
-              "set the number of pods, 1 to 8",
+              "is 0 or not set{}",
+              "set the number of pods, 1 to 8; to stop all pods, use spec.lifecycle.hibernated",
               ClusterSizeRules::missing),
-          ValidationRule.error(
-              "cluster-size-zero",
-              SIZE,
-              "{} is not a valid cluster size",
-              "use 1 to 8, or set spec.lifecycle.hibernated: true to stop all pods",
-              input ->
-                  Stream.of(input.spec().at("size"))
-                      .filter(size -> size.is("0") && input.isComplete())
-                      .map(SpecField::invalid)),
           ValidationRule.error(
               "restart-batch-not-positive",
               BATCH,
@@ -114,7 +105,7 @@ final class ClusterSizeRules {
 
   private static Stream<RuleMatch> missing(ValidationInput input) {
     SpecField size = input.spec().at("size");
-    return !size.isPresent() && input.isComplete()
+    return (!size.isPresent() || size.is("0")) && input.isComplete()
         ? Stream.of(size.missing(input.isTemplated() ? " here or in the template" : ""))
         : Stream.empty();
   }

@@ -83,7 +83,7 @@ final class NetworkRules {
               ifNotOneOf(ServiceType.values(), ServiceType::text)),
           ValidationRule.error(
               "load-balancer-port",
-              LOAD_BALANCER + "{port,targetPort}",
+              LOAD_BALANCER + "*",
               "'{}' is not a valid port",
               "use 1 to 65535 (default: 3000)",
               ifNotInRange(1, MAX_PORT)

@@ -1,5 +1,8 @@
 package io.acko.domain.admission.rules;
 
+import io.acko.domain.aerospike.validation.ConfigValue;
+import io.acko.domain.aerospike.validation.ParsedConfigSection;
+import io.acko.domain.json.JsonValue;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -7,9 +10,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.acko.domain.aerospike.validation.ConfigValue;
-import io.acko.domain.aerospike.validation.ParsedConfigSection;
-import io.acko.domain.json.JsonValue;
 
 /**
  * Checks the settings that must be equal in all racks.

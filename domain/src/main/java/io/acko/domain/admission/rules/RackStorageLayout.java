@@ -1,17 +1,17 @@
 package io.acko.domain.admission.rules;
 
-import java.math.BigInteger;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import io.acko.domain.aerospike.validation.ConfigValue;
 import io.acko.domain.aerospike.validation.ParsedConfigSection;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.spec.Storage;
 import io.acko.domain.spec.Volume;
 import io.acko.domain.spec.VolumeSource;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The storage that a rack's Aerospike configuration uses, together with the volumes of its pods.
@@ -19,7 +19,8 @@ import io.acko.domain.spec.VolumeSource;
  * @param rack the index of the rack in the list
  * @param root the rack's parsed configuration
  */
-record RackStorageLayout(ValidationInput input, int rack, ParsedConfigSection root, Storage storage) {
+record RackStorageLayout(
+    ValidationInput input, int rack, ParsedConfigSection root, Storage storage) {
   private static final String ENGINE = "storage-engine";
 
   /** A file, device or directory, with the path of the field that names it. */

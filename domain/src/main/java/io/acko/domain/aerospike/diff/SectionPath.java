@@ -1,11 +1,11 @@
 package io.acko.domain.aerospike.diff;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.aerospike.parameter.ConfigSectionDefinition;
 import io.acko.domain.aerospike.parameter.ParameterTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Identifies a section by its context in the parameter table and by its user-defined labels.
@@ -26,7 +26,8 @@ record SectionPath(String context, List<List<String>> labels) {
     deeper.add(List.copyOf(step));
     Optional<ConfigSectionDefinition> section = table.section(context, block.name());
     String inner = context.isEmpty() ? block.name() : context + "/" + block.name();
-    boolean typed = section.filter(one -> one.kind() instanceof ConfigSectionDefinition.Typed).isPresent();
+    boolean typed =
+        section.filter(one -> one.kind() instanceof ConfigSectionDefinition.Typed).isPresent();
     return new SectionPath(
         typed && !block.label().isEmpty() ? inner + "-" + block.label().getFirst() : inner, deeper);
   }

@@ -49,7 +49,8 @@ record ParameterRowParser(String context, String name, List<String> cells) {
   }
 
   private static ConfigSectionDefinition.Named named(NumberRange bounds) {
-    return new ConfigSectionDefinition.Named(bounds.min().intValueExact(), bounds.max().intValueExact());
+    return new ConfigSectionDefinition.Named(
+        bounds.min().intValueExact(), bounds.max().intValueExact());
   }
 
   ConfigParameter parameter() {

@@ -2,8 +2,8 @@ package io.acko.domain.aerospike.validation;
 
 import static io.acko.domain.failure.RuleDescriptor.warning;
 
-import java.util.List;
 import io.acko.domain.failure.RuleDescriptor;
+import java.util.List;
 
 /**
  * Warnings about settings that are defaulted, translated or omitted when {@code aerospike.conf} is

@@ -3,8 +3,8 @@ package io.acko.domain.aerospike.validation;
 import static io.acko.domain.failure.RuleDescriptor.error;
 import static io.acko.domain.failure.RuleDescriptor.warning;
 
-import java.util.List;
 import io.acko.domain.failure.RuleDescriptor;
+import java.util.List;
 
 /** Messages about a single name or value that the Aerospike server would reject. */
 final class ConfigSyntaxRules {
@@ -94,7 +94,8 @@ final class ConfigSyntaxRules {
   static final RuleDescriptor UNKNOWN_NAME =
       error("config-unknown-name", "**", "unknown config parameter name '{}' in {}", "{}");
 
-  static final RuleDescriptor SECTION_TYPE = error("config-section-type", "**.type", "{}", "use {}");
+  static final RuleDescriptor SECTION_TYPE =
+      error("config-section-type", "**.type", "{}", "use {}");
 
   static final RuleDescriptor NOT_A_LIST =
       error(

@@ -1,12 +1,12 @@
 package io.acko.domain.aerospike.validation;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Stream;
 import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.failure.RuleDescriptor;
 import io.acko.domain.failure.ValidationFinding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A parsed and validated Aerospike configuration.

@@ -2,8 +2,8 @@ package io.acko.domain.aerospike.validation;
 
 import static io.acko.domain.failure.RuleDescriptor.error;
 
-import java.util.List;
 import io.acko.domain.failure.RuleDescriptor;
+import java.util.List;
 
 /**
  * Messages about combinations of values and about Community Edition limits (8.1.2). Where the

@@ -1,7 +1,5 @@
 package io.acko.domain.aerospike.validation;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.acko.domain.aerospike.conffile.ConfTokens;
 import io.acko.domain.aerospike.parameter.ConfigSectionDefinition;
 import io.acko.domain.aerospike.parameter.ParameterTable;
@@ -9,6 +7,8 @@ import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Parses {@code logging}: a list of sinks, each named console, syslog or by a file path. */
 final class LogSinkReader {

@@ -1,11 +1,11 @@
 package io.acko.domain.aerospike.validation;
 
+import io.acko.domain.failure.RuleDescriptor;
 import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import io.acko.domain.failure.RuleDescriptor;
 
 /** Cross-field checks of the namespace sections (8.1.2). */
 final class NamespaceConfigRules {
@@ -89,7 +89,8 @@ final class NamespaceConfigRules {
     }
   }
 
-  private void backing(ParsedConfigSection namespace, ParsedConfigSection engine, Set<String> used) {
+  private void backing(
+      ParsedConfigSection namespace, ParsedConfigSection engine, Set<String> used) {
     boolean files = engine.has("file");
     boolean backed = files || engine.has(StorageEngine.DEVICE);
     boolean memory = engine.labelText().equals(StorageEngine.MEMORY);

@@ -1,11 +1,11 @@
 package io.acko.domain.aerospike.validation;
 
+import io.acko.domain.failure.RuleDescriptor;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.acko.domain.failure.RuleDescriptor;
 
 /** Cross-field checks of the service and network sections (8.1.2). */
 final class ServiceNetworkRules {

@@ -1,8 +1,5 @@
 package io.acko.domain.policy.lifecycle;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import io.acko.domain.manifest.PvcManifest;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
@@ -20,6 +17,9 @@ import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Manages the storage finalizer and deletes the PVCs with {@code cascadeDelete} when the cluster is
@@ -113,7 +113,8 @@ public final class DeletionPolicy implements ReconcilePolicy {
             .filter(set -> !set.terminating())
             .<WriteStep>map(
                 set ->
-                    new WriteStep.Delete(set.ref(), precondition(set), "the cluster is being deleted"))
+                    new WriteStep.Delete(
+                        set.ref(), precondition(set), "the cluster is being deleted"))
             .toList();
     return steps.isEmpty()
         ? sets.isEmpty()

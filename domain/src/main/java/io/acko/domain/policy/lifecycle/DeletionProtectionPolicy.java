@@ -1,6 +1,5 @@
 package io.acko.domain.policy.lifecycle;
 
-import java.util.List;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.WritePrecondition;
@@ -9,6 +8,7 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ObjectNames;
+import java.util.List;
 
 /** Adds the finalizer to a cluster that has {@code spec.lifecycle.deletionProtection}. */
 public final class DeletionProtectionPolicy implements ReconcilePolicy {

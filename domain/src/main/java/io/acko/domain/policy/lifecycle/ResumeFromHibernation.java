@@ -1,10 +1,5 @@
 package io.acko.domain.policy.lifecycle;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.SetConfigCommand;
 import io.acko.domain.aerospike.info.AdminCommand;
@@ -25,6 +20,11 @@ import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.HibernationState;
 import io.acko.domain.status.PersistedOperatorState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Tracks a resuming cluster until all its Aerospike nodes form one stable cluster. */
 record ResumeFromHibernation(ReconcileContext context, HibernationState hibernation) {

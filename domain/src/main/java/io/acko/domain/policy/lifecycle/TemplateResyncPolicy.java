@@ -1,8 +1,5 @@
 package io.acko.domain.policy.lifecycle;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.observation.TemplateResolver;
@@ -14,6 +11,9 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.TemplateSnapshot;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Waits while the referenced template is unavailable, and removes the resync annotation once the

@@ -1,12 +1,12 @@
 package io.acko.domain.policy.resources;
 
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ReconcileContext;
+import java.util.List;
+import java.util.Optional;
 
 /** Steps shared by the per-pod Services and the seed Service. */
 final class ClientServices {

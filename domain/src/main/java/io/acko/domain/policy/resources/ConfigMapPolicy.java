@@ -1,8 +1,5 @@
 package io.acko.domain.policy.resources;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.manifest.ConfigMapManifest;
 import io.acko.domain.observation.ObservedObject;
@@ -15,6 +12,9 @@ import io.acko.domain.spec.Rack;
 import io.acko.domain.state.topology.MinClusterSize;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedRacks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** Keeps each rack's ConfigMap in sync with the spec. */
 public final class ConfigMapPolicy implements ReconcilePolicy {

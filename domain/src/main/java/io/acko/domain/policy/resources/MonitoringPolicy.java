@@ -1,8 +1,5 @@
 package io.acko.domain.policy.resources;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.manifest.MonitoringManifests;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.ObservedObject;
@@ -16,6 +13,9 @@ import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.MonitoringSettings;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Manages the metrics Service, the ServiceMonitor and the PrometheusRule.

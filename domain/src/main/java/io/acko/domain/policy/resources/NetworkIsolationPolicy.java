@@ -1,7 +1,5 @@
 package io.acko.domain.policy.resources;
 
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.manifest.NetworkPolicyManifest;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.WritePrecondition;
@@ -10,6 +8,8 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ObjectKind;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Manages the NetworkPolicy or CiliumNetworkPolicy that the spec requests.
@@ -43,7 +43,8 @@ public final class NetworkIsolationPolicy implements ReconcilePolicy {
             : steps);
   }
 
-  private static List<WriteStep> delete(ReconcileContext context, List<ObjectKind> kinds, String why) {
+  private static List<WriteStep> delete(
+      ReconcileContext context, List<ObjectKind> kinds, String why) {
     return kinds.stream()
         .map(context.names()::networkPolicy)
         .flatMap(ref -> context.owned(ref).stream())

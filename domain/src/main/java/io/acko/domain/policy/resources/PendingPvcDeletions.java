@@ -1,8 +1,5 @@
 package io.acko.domain.policy.resources;
 
-import java.util.Collections;
-import java.util.List;
-import java.util.SortedMap;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ReconcileContext;
@@ -11,6 +8,9 @@ import io.acko.domain.state.storage.LocalPvcs;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.PendingDisruption;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
 
 /**
  * Completes the deletion of local PVCs for a planned restart, for example after an operator crash.

@@ -1,11 +1,5 @@
 package io.acko.domain.policy.resources;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.manifest.ServiceManifests;
 import io.acko.domain.observation.ObservedObject;
@@ -21,6 +15,12 @@ import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedRacks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Manages one Service for each desired or existing pod.

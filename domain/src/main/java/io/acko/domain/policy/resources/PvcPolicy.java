@@ -1,9 +1,5 @@
 package io.acko.domain.policy.resources;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.SafetyResult;
 import io.acko.domain.manifest.PvcManifest;
@@ -25,6 +21,10 @@ import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.storage.VolumeInitState;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Labels and expands PVCs, deletes those of scaled-down pods if {@code cascadeDelete} is set, and

@@ -1,14 +1,14 @@
 package io.acko.domain.policy.resources;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.manifest.ServiceManifests;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.NetworkSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Manages the headless Service, the per-pod Services and the seed Service. The mesh seeds are names

@@ -1,8 +1,5 @@
 package io.acko.domain.policy.resources;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -21,6 +18,9 @@ import io.acko.domain.state.topology.AckoPodSpecHashAlias;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedRacks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Manages the StatefulSet of each rack and scales it up. The update strategy is {@code OnDelete},
@@ -82,7 +82,8 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
   private static JsonObject annotations(ReconcileContext context, Rack rack, int size) {
     Optional<RackStatefulSet> set = RackTopology.of(context.observed()).forRack(rack.id());
     JsonObject adopted =
-        AckoPodSpecHashAlias.annotations(context.resource(), rack, set.map(RackStatefulSet::object));
+        AckoPodSpecHashAlias.annotations(
+            context.resource(), rack, set.map(RackStatefulSet::object));
     return set.filter(one -> size == 0 && one.hibernatedReplicas() > 0)
         .map(
             one ->

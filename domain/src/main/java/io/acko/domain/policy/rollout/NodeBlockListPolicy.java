@@ -1,9 +1,5 @@
 package io.acko.domain.policy.rollout;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ReschedulingEstimator;
@@ -16,6 +12,10 @@ import io.acko.domain.spec.Rack;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.RestartReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Moves pods off the Kubernetes nodes in {@code spec.k8sNodeBlockList}, one at a time and after the

@@ -1,8 +1,5 @@
 package io.acko.domain.policy.rollout;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WaitReason;
@@ -17,6 +14,9 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.RestartReason;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Restarts the pods of an on-demand operation, one at a time and after the safety checks.
@@ -81,7 +81,9 @@ public final class OnDemandRestartPolicy implements ReconcilePolicy {
             new WriteStep.Delete(
                 new ObjectRef(ObjectKind.POD, pod.name()),
                 new WritePrecondition(pod.uid(), pod.version()),
-                "the pod was already not ready and needed a restart: " + RestartReason.of(run.kind()).text() + of(run))));
+                "the pod was already not ready and needed a restart: "
+                    + RestartReason.of(run.kind()).text()
+                    + of(run))));
   }
 
   private static PolicyResult awaitOthers(

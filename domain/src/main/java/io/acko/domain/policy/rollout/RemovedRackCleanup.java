@@ -1,8 +1,5 @@
 package io.acko.domain.policy.rollout;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
@@ -10,6 +7,9 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Deletes the StatefulSet and ConfigMap of a removed rack once it has no pods. */
 final class RemovedRackCleanup {

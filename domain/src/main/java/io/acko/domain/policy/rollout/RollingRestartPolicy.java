@@ -1,8 +1,5 @@
 package io.acko.domain.policy.rollout;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WritePrecondition;
@@ -15,6 +12,9 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.status.RestartReason;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Replaces outdated pods, after the safety checks.

@@ -1,8 +1,5 @@
 package io.acko.domain.policy.rollout;
 
-import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WritePrecondition;
@@ -14,6 +11,9 @@ import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.ScaleDownRollback;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Removes surplus pods, one at a time in the whole cluster and after the safety checks. Each

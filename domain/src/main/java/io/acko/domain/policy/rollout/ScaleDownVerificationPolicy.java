@@ -1,8 +1,5 @@
 package io.acko.domain.policy.rollout;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.HostAndPort;
@@ -20,6 +17,9 @@ import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.ScaleDownProgress;
 import io.acko.domain.status.ScaleDownRollback;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Verifies the record counts after a scale-down, and rolls it back if records are missing.

@@ -1,13 +1,5 @@
 package io.acko.domain.policy.runtime;
 
-import io.acko.domain.state.dynamicconfig.DynamicConfigPlan.Target;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.plan.WaitReason;
@@ -17,8 +9,16 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
+import io.acko.domain.state.dynamicconfig.DynamicConfigPlan.Target;
 import io.acko.domain.state.dynamicconfig.DynamicSetting;
 import io.acko.domain.status.DynamicConfigRollout;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Applies a dynamic configuration change to the running Aerospike nodes. */
 record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {

@@ -1,8 +1,5 @@
 package io.acko.domain.policy.runtime;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
@@ -11,6 +8,9 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.state.dynamicconfig.ConfigDrift;
 import io.acko.domain.status.DynamicConfigRollout;
 import io.acko.domain.status.PersistedOperatorState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** Restores the values that the Aerospike nodes had before a dynamic configuration change. */
 record DynamicConfigRollback(ReconcileContext context, DynamicConfigRollout rollout) {

@@ -1,8 +1,5 @@
 package io.acko.domain.policy.runtime;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.DisruptionRequest;
@@ -25,6 +22,9 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.RestartReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Sets a changed replication factor on all running Aerospike nodes before any pod starts with it.
@@ -72,7 +72,9 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
    * Nothing else runs in this reconcile: only the next read shows whether the commands took effect.
    */
   private static PolicyResult setFactors(
-      ReconcileContext context, ReplicationFactorComparison servers, List<AerospikeEndpoint> others) {
+      ReconcileContext context,
+      ReplicationFactorComparison servers,
+      List<AerospikeEndpoint> others) {
     List<WriteStep> steps =
         others.stream()
             .<WriteStep>map(
@@ -88,7 +90,8 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
   }
 
   /** Runs when all nodes and ConfigMaps have the desired factors. */
-  private static PolicyResult recover(ReconcileContext context, ReplicationFactorComparison servers) {
+  private static PolicyResult recover(
+      ReconcileContext context, ReplicationFactorComparison servers) {
     Optional<ObservedPod> orphan =
         context.observed().pods().stream()
             .filter(ObservedPod::isServerReady)

@@ -1,6 +1,15 @@
 package io.acko.domain.policy.runtime;
 
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.plan.WaitReason;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan.Target;
+import io.acko.domain.state.dynamicconfig.DynamicSetting;
+import io.acko.domain.status.DynamicConfigRollout;
+import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -9,15 +18,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.acko.domain.aerospike.info.AdminCommand;
-import io.acko.domain.observation.AerospikeEndpoint;
-import io.acko.domain.plan.WaitReason;
-import io.acko.domain.plan.WriteStep;
-import io.acko.domain.policy.PolicyResult;
-import io.acko.domain.policy.ReconcileContext;
-import io.acko.domain.state.dynamicconfig.DynamicSetting;
-import io.acko.domain.status.DynamicConfigRollout;
-import io.acko.domain.status.PersistedOperatorState;
 
 /** Steps shared by applying and rolling back a dynamic configuration change. */
 final class SetConfigSteps {
@@ -114,7 +114,8 @@ final class SetConfigSteps {
   }
 
   /** Returns the step that sends commands to one node; empty if it has no endpoint. */
-  static Optional<WriteStep> step(ReconcileContext context, String pod, List<AdminCommand> commands) {
+  static Optional<WriteStep> step(
+      ReconcileContext context, String pod, List<AdminCommand> commands) {
     List<AerospikeEndpoint> nodes =
         context.observed().servers().stream().filter(node -> node.pod().equals(pod)).toList();
     return nodes.isEmpty() || commands.isEmpty()

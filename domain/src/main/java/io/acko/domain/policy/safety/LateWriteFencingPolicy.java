@@ -1,8 +1,5 @@
 package io.acko.domain.policy.safety;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import io.acko.domain.disruption.DisruptionProgress;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.WritePrecondition;
@@ -17,6 +14,9 @@ import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.PersistedOperatorState;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Fences a cancelled disruption by bumping the {@code resourceVersion} of its targets.

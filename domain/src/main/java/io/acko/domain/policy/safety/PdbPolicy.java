@@ -1,9 +1,5 @@
 package io.acko.domain.policy.safety;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import io.acko.domain.disruption.PdbMode;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.PdbManifest;
@@ -19,6 +15,10 @@ import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Manages the PDB, which allows evictions only while the cluster is stable.

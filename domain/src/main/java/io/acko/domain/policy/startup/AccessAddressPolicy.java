@@ -1,6 +1,5 @@
 package io.acko.domain.policy.startup;
 
-import java.util.List;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.plan.WritePrecondition;
@@ -12,6 +11,7 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.topology.AccessAddressResolver;
+import java.util.List;
 
 /**
  * Annotates waiting pods with the access addresses that they cannot determine themselves.

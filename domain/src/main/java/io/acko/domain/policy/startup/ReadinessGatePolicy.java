@@ -1,8 +1,5 @@
 package io.acko.domain.policy.startup;
 
-import java.time.temporal.ChronoUnit;
-import java.util.List;
-import java.util.Optional;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedMigrations;
 import io.acko.domain.observation.ObservedPod;
@@ -10,6 +7,9 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Sets the readiness gate condition of pods that have joined the majority cluster and received
@@ -70,7 +70,8 @@ public final class ReadinessGatePolicy implements ReconcilePolicy {
             .isPresent();
   }
 
-  private static WriteStep setCondition(ReconcileContext context, ObservedPod pod, boolean satisfied) {
+  private static WriteStep setCondition(
+      ReconcileContext context, ObservedPod pod, boolean satisfied) {
     return new WriteStep.SetReadinessGate(
         pod.name(),
         satisfied,

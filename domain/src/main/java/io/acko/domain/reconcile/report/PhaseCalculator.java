@@ -1,9 +1,5 @@
 package io.acko.domain.reconcile.report;
 
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import io.acko.domain.breaker.ClosedState;
 import io.acko.domain.breaker.HalfOpenState;
 import io.acko.domain.breaker.OpenState;
@@ -17,6 +13,10 @@ import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.PersistedOperatorState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Computes the phase of a cluster and a one-sentence reason for it. */
 record PhaseCalculator(ClusterPhase phase, String reason) {

@@ -1,11 +1,5 @@
 package io.acko.domain.reconcile.report;
 
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import io.acko.domain.json.JsonDiff;
 import io.acko.domain.json.JsonNull;
 import io.acko.domain.json.JsonObject;
@@ -21,6 +15,12 @@ import io.acko.domain.status.PodRestart;
 import io.acko.domain.status.PodStatus;
 import io.acko.domain.status.RestartReason;
 import io.acko.domain.status.StableClusterSnapshot;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Computes the list of recent pod restarts and their causes.

@@ -1,12 +1,12 @@
 package io.acko.domain.reconcile.report;
 
-import java.time.Instant;
-import java.util.List;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.status.PersistedOperatorState;
+import java.time.Instant;
+import java.util.List;
 
 /**
  * The input from which a status is computed.

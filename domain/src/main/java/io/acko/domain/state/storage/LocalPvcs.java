@@ -1,11 +1,11 @@
 package io.acko.domain.state.storage;
 
-import java.util.Collection;
-import java.util.List;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
+import java.util.Collection;
+import java.util.List;
 
 /**
  * Implements {@code deleteLocalStorageOnRestart}: local PVCs are deleted in a planned restart, so

@@ -1,12 +1,12 @@
 package io.acko.domain.state.storage;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WriteStep;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds local PVCs whose volume was lost with its Kubernetes node. Their pod stays Pending forever,

@@ -1,12 +1,5 @@
 package io.acko.domain.state.topology;
 
-import java.util.Collections;
-import java.util.List;
-import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.validation.ParsedConfigSection;
 import io.acko.domain.spec.ClusterSpec;
@@ -14,6 +7,13 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Storage;
 import io.acko.domain.spec.VolumeSource;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Finds the namespaces that lose their data when all pods stop: those in memory only, or in files
@@ -68,7 +68,8 @@ public final class NonPersistentNamespaces {
         + storage.volumeContaining(place).map(volume -> volume.name() + volume.aerospike());
   }
 
-  private static Stream<ParsedConfigSection> stanzas(ClusterSpec spec, Rack rack, ObjectNames names) {
+  private static Stream<ParsedConfigSection> stanzas(
+      ClusterSpec spec, Rack rack, ObjectNames names) {
     return ServerConfig.of(spec, rack).validate(names, spec).stanza().stanzas("namespace").stream();
   }
 

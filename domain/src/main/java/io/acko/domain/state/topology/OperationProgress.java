@@ -1,15 +1,5 @@
 package io.acko.domain.state.topology;
 
-import io.acko.domain.status.OperationState.Stage;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.IntStream;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -19,7 +9,17 @@ import io.acko.domain.spec.OnDemandOperation;
 import io.acko.domain.spec.OperationKind;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.OperationState;
+import io.acko.domain.status.OperationState.Stage;
 import io.acko.domain.status.PersistedOperatorState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * Updates the state of an on-demand operation from each observation.

@@ -2,11 +2,6 @@ package io.acko.domain.policy.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.status.Condition.Status;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonArray;
@@ -20,7 +15,12 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Condition;
+import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class HibernationPolicyTest {
   private static final Duration WHILE = Duration.ofMinutes(2);
@@ -162,7 +162,9 @@ class HibernationPolicyTest {
         .as("the pod is marked as outdated")
         .anyMatch(
             step ->
-                step instanceof WriteStep.Annotate(var pod, String annotation, String process, var _)
+                step
+                        instanceof
+                        WriteStep.Annotate(var pod, String annotation, String process, var _)
                     && pod.name().equals("demo-0-1")
                     && annotation.equals(ObjectNames.DYNAMIC_CONFIG_RUN_ID)
                     && !process.equals("run-1"));

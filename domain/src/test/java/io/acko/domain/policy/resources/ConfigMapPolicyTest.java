@@ -2,8 +2,6 @@ package io.acko.domain.policy.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonArray;
@@ -14,6 +12,8 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class ConfigMapPolicyTest {
 

@@ -2,16 +2,6 @@ package io.acko.domain.policy.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.status.Condition.Status;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.Statuses;
@@ -32,7 +22,17 @@ import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.topology.PodSpecHash;
 import io.acko.domain.status.Condition;
+import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 class MonitoringPolicyTest {
   private static final ObjectNames NAMES = new ObjectNames(Clusters.KEY);
@@ -68,7 +68,9 @@ class MonitoringPolicyTest {
     return new MonitoringPolicy().evaluate(cluster.context()) instanceof PolicyResult.Apply act
         ? act.steps().stream()
             .map(
-                step -> (step instanceof WriteStep.Delete ? "remove " : "apply ") + step.target().name())
+                step ->
+                    (step instanceof WriteStep.Delete ? "remove " : "apply ")
+                        + step.target().name())
             .toList()
         : List.of();
   }

@@ -2,14 +2,6 @@ package io.acko.domain.policy.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.json.JsonObject;
@@ -22,6 +14,14 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Covers F124 and B125. */
 class NetworkIsolationPolicyTest {
@@ -97,7 +97,8 @@ class NetworkIsolationPolicyTest {
     assertThat(steps(wanting(made, "{}")))
         .singleElement()
         .isInstanceOfSatisfying(
-            WriteStep.Delete.class, step -> assertThat(step.target().name()).isEqualTo("demo-netpol"));
+            WriteStep.Delete.class,
+            step -> assertThat(step.target().name()).isEqualTo("demo-netpol"));
   }
 
   /** ACKO leaves the old policy behind. */

@@ -5,12 +5,6 @@ import static io.acko.domain.policy.ScaleDowns.next;
 import static io.acko.domain.policy.ScaleDowns.rescale;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
@@ -24,6 +18,12 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 class PvcPolicyTest {
   private static final ObjectRef LAST = ObjectNames.pvc("data", "demo-0-2");
@@ -187,7 +187,9 @@ class PvcPolicyTest {
           TestCluster.stable(
                   ClusterSpec.read(TestCluster.spec(3).document().with("rackConfig", racks)))
               .withObject(former);
-      assertThat(steps(cluster)).hasSize(cascade ? 1 : 0).allMatch(WriteStep.Delete.class::isInstance);
+      assertThat(steps(cluster))
+          .hasSize(cascade ? 1 : 0)
+          .allMatch(WriteStep.Delete.class::isInstance);
     }
   }
 

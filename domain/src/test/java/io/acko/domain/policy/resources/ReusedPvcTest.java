@@ -2,9 +2,6 @@ package io.acko.domain.policy.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonObject;
@@ -22,6 +19,9 @@ import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.scaleup.StalePvcCheck;
 import io.acko.domain.state.storage.VolumeInitMarker;
 import io.acko.domain.state.storage.VolumeInitState;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Tests the reuse of PVCs that a scaled-down pod left behind. */
 class ReusedPvcTest {

@@ -2,11 +2,6 @@ package io.acko.domain.policy.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
@@ -19,6 +14,11 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 class StatefulSetPolicyTest {
 
@@ -190,7 +190,8 @@ class StatefulSetPolicyTest {
     ObservedCluster view =
         cluster.withUnappliedSpec(TestCluster.changed(cluster.spec())).observed();
 
-    WriteStep.Apply step = (WriteStep.Apply) ((PolicyResult.Apply) examine(view)).steps().getFirst();
+    WriteStep.Apply step =
+        (WriteStep.Apply) ((PolicyResult.Apply) examine(view)).steps().getFirst();
 
     assertThat(step.version()).contains(view.object(step.target()).orElseThrow().version());
   }

@@ -2,12 +2,6 @@ package io.acko.domain.policy.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
@@ -25,6 +19,12 @@ import io.acko.domain.spec.Rack;
 import io.acko.domain.state.topology.PodSpecHash;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.RestartReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 class NodeBlockListPolicyTest {
   private static final Set<String> NODES = Set.of("a", "b", "c", "d");

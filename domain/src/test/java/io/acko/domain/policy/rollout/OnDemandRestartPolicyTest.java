@@ -13,17 +13,6 @@ import static io.acko.domain.policy.rollout.Operations.takenWithin;
 import static io.acko.domain.policy.rollout.Operations.withoutOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.status.OperationState.Stage;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -37,7 +26,18 @@ import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.LastRestart;
 import io.acko.domain.status.OperationState;
+import io.acko.domain.status.OperationState.Stage;
 import io.acko.domain.status.RestartReason;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class OnDemandRestartPolicyTest {
 

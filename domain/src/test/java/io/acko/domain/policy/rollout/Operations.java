@@ -1,7 +1,5 @@
 package io.acko.domain.policy.rollout;
 
-import java.time.Duration;
-import java.util.List;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
@@ -10,6 +8,8 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.OperationKind;
 import io.acko.domain.status.OperationState;
+import java.time.Duration;
+import java.util.List;
 
 /** Requests operations on a test cluster and simulates their effect on pods. */
 final class Operations {

@@ -2,16 +2,6 @@ package io.acko.domain.policy.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.status.Condition.Status;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
@@ -29,8 +19,18 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Condition;
+import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.PendingDisruption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RollingRestartPolicyTest {
   private static final Duration SOON = Duration.ofSeconds(6);
@@ -43,7 +43,10 @@ class RollingRestartPolicyTest {
 
   /** Returns the pods that a plan disrupts. */
   private static List<String> taken(ReconcilePlan plan) {
-    return plan.steps().stream().filter(WriteStep::disrupts).map(step -> step.target().name()).toList();
+    return plan.steps().stream()
+        .filter(WriteStep::disrupts)
+        .map(step -> step.target().name())
+        .toList();
   }
 
   /** Reconciles until pods are disrupted or the time is up. */

@@ -6,11 +6,6 @@ import static io.acko.domain.policy.ScaleDowns.rescale;
 import static io.acko.domain.policy.ScaleDowns.scalingDown;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.HostAndPort;
@@ -19,6 +14,11 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ConditionType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 class ScaleDownVerificationPolicyTest {
 
@@ -122,7 +122,8 @@ class ScaleDownVerificationPolicyTest {
     cluster.withSpec(TestCluster.changed(TestCluster.spec(3)));
     assertThat(next(cluster, Duration.ofMinutes(1)))
         .allMatch(WriteStep.SendInfoCommands.class::isInstance);
-    assertThat(next(cluster, Duration.ofMinutes(1))).allMatch(WriteStep.RestartPod.class::isInstance);
+    assertThat(next(cluster, Duration.ofMinutes(1)))
+        .allMatch(WriteStep.RestartPod.class::isInstance);
   }
 
   @Test

@@ -2,16 +2,6 @@ package io.acko.domain.policy.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.status.Condition.Status;
-import io.acko.domain.status.DynamicConfigRollout.Stage;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.info.AdminCommand;
@@ -28,9 +18,19 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
+import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.DynamicConfigRollout.Stage;
 import io.acko.domain.status.DynamicConfigStatus;
 import io.acko.domain.status.PodStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 class DynamicConfigPolicyTest {
   private static final String FILES = "set-config:context=service;proto-fd-max=";
@@ -70,7 +70,8 @@ class DynamicConfigPolicyTest {
   }
 
   private void happens(TestCluster cluster, WriteStep step) {
-    if (step instanceof WriteStep.RecordConfigHash(String pod, String hash, String process, var _)) {
+    if (step
+        instanceof WriteStep.RecordConfigHash(String pod, String hash, String process, var _)) {
       cluster.pod(pod).marked(hash, process);
     }
     if (step instanceof WriteStep.SendInfoCommands(var _, var nodes, var orders)) {
@@ -307,7 +308,9 @@ class DynamicConfigPolicyTest {
     runScenario(silent, 5);
     assertThat(all)
         .noneMatch(
-            step -> step instanceof WriteStep.SendInfoCommands || step instanceof WriteStep.RecordConfigHash);
+            step ->
+                step instanceof WriteStep.SendInfoCommands
+                    || step instanceof WriteStep.RecordConfigHash);
     assertThat(silent.status().phaseReason()).contains("demo-0-1 did not report proto-fd-max");
   }
 

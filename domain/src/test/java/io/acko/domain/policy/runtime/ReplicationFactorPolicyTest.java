@@ -2,9 +2,6 @@ package io.acko.domain.policy.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.info.AdminCommand;
@@ -14,6 +11,9 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ConditionType;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class ReplicationFactorPolicyTest {
   private static final String COPIES =
@@ -147,7 +147,9 @@ class ReplicationFactorPolicyTest {
     TestCluster unequal = shutOut(oneStartedAgain(), "demo-0-1");
     assertThat(steps(unequal)).noneMatch(WriteStep.Delete.class::isInstance);
     TestCluster equal = shutOut(told(TestCluster.stable(3).withSpec(THREE_COPIES)), "demo-0-1");
-    assertThat(steps(equal)).as("awaiting confirmation").noneMatch(WriteStep.Delete.class::isInstance);
+    assertThat(steps(equal))
+        .as("awaiting confirmation")
+        .noneMatch(WriteStep.Delete.class::isInstance);
     assertThat(steps(equal.later(Duration.ofSeconds(6))))
         .singleElement()
         .satisfies(step -> assertThat(step.target().name()).isEqualTo("demo-0-1"))

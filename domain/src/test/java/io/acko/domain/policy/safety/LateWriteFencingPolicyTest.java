@@ -2,10 +2,6 @@ package io.acko.domain.policy.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.PdbMode;
 import io.acko.domain.disruption.ReconcileDelays;
@@ -16,6 +12,10 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.status.ClusterPhase;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 class LateWriteFencingPolicyTest {
 

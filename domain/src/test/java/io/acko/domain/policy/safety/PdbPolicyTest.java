@@ -2,6 +2,15 @@ package io.acko.domain.policy.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.Clusters;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,15 +22,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import io.acko.domain.Clusters;
-import io.acko.domain.TestCluster;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.observation.ServerContainerState;
-import io.acko.domain.plan.WriteStep;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.status.PersistedOperatorState;
 
 /** Covers B001: no pod is evicted during migrations. */
 class PdbPolicyTest {
@@ -159,7 +159,8 @@ class PdbPolicyTest {
   /** A cluster that never formed has no data. */
   @Test
   void newClusterAllowsEvictions() {
-    TestCluster cluster = TestCluster.fresh(TestCluster.spec(3)).operatorState(PersistedOperatorState.EMPTY);
+    TestCluster cluster =
+        TestCluster.fresh(TestCluster.spec(3)).operatorState(PersistedOperatorState.EMPTY);
     cluster.podNames().forEach(name -> cluster.pod(name).server(ServerContainerState.ABSENT));
     assertThat(budgets(cluster, Duration.ofMinutes(1))).isEmpty();
     assertThat(allowed(cluster)).contains("1");

@@ -2,20 +2,20 @@ package io.acko.domain.reconcile.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.status.OperationState.Stage;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import io.acko.domain.Clusters;
 import io.acko.domain.Statuses;
 import io.acko.domain.spec.OperationKind;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.OperationState;
+import io.acko.domain.status.OperationState.Stage;
 import io.acko.domain.status.PersistedOperatorState;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class OperationEventsTest {
   @ParameterizedTest

@@ -2,15 +2,15 @@ package io.acko.domain.reconcile.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.PodRestart;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class RestartHistoryTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

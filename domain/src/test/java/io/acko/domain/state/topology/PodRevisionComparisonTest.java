@@ -2,13 +2,6 @@ package io.acko.domain.state.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.Statuses;
@@ -37,6 +30,13 @@ import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.RestartReason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 class PodRevisionComparisonTest {
   private static final String PEERS = "9f86d081884c7d65";
@@ -87,7 +87,8 @@ class PodRevisionComparisonTest {
     ObservedCluster second = first.copy().withSpec(changed).observed();
     ObservedObject file = second.object(second.resource().names().configMap(0)).orElseThrow();
 
-    assertThat(PodRevisionComparison.of(first.copy().withObject(file).observed()).outdated()).isEmpty();
+    assertThat(PodRevisionComparison.of(first.copy().withObject(file).observed()).outdated())
+        .isEmpty();
     for (ObservedCluster agreed : List.of(first.observed(), second)) {
       assertThat(PodRevisionComparison.of(agreed).outdated())
           .containsEntry("demo-0-0", RestartReason.CONFIG_CHANGED);

@@ -1,9 +1,5 @@
 package io.acko.adapters.aerospike.info;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.AdminCommandOutcome;
@@ -15,6 +11,10 @@ import io.acko.domain.aerospike.info.InfoRequest;
 import io.acko.domain.aerospike.info.OkResponse;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Sends commands over the info protocol, one request per command. */
 public final class InfoProtocolCommander implements AerospikeCommander {

@@ -2,13 +2,21 @@ package io.acko.adapters.aerospike.info;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.testkit.aerospike.ServerBehaviour;
+import io.acko.application.port.runtime.AerospikeCommander;
+import io.acko.domain.aerospike.diff.SetConfigCommand;
+import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.AdminCommand.AlumniReset;
 import io.acko.domain.aerospike.info.AdminCommand.Recluster;
 import io.acko.domain.aerospike.info.AdminCommand.SetConfig;
 import io.acko.domain.aerospike.info.AdminCommand.TipClear;
+import io.acko.domain.aerospike.info.AdminCommandOutcome;
 import io.acko.domain.aerospike.info.AdminCommandOutcome.Done;
 import io.acko.domain.aerospike.info.AdminCommandOutcome.Rejected;
 import io.acko.domain.aerospike.info.AdminCommandOutcome.Unknown;
+import io.acko.domain.aerospike.info.HostAndPort;
+import io.acko.domain.aerospike.info.InfoErrorCode;
+import io.acko.domain.observation.AerospikeEndpoint;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -17,14 +25,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import io.acko.adapters.testkit.aerospike.ServerBehaviour;
-import io.acko.application.port.runtime.AerospikeCommander;
-import io.acko.domain.aerospike.diff.SetConfigCommand;
-import io.acko.domain.aerospike.info.AdminCommand;
-import io.acko.domain.aerospike.info.AdminCommandOutcome;
-import io.acko.domain.aerospike.info.HostAndPort;
-import io.acko.domain.aerospike.info.InfoErrorCode;
-import io.acko.domain.observation.AerospikeEndpoint;
 
 class InfoProtocolCommanderTest {
   private static final Duration WITHIN = Duration.ofMillis(700);

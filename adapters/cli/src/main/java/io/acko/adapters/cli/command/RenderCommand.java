@@ -1,14 +1,5 @@
 package io.acko.adapters.cli.command;
 
-import java.io.PrintWriter;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 import io.acko.adapters.cli.output.ValidationPrinter;
 import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.adapters.ui.file.InputCluster;
@@ -21,6 +12,15 @@ import io.acko.domain.plan.Manifest;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Prints the manifests that the first reconcile of a cluster would apply. */
 @Command(

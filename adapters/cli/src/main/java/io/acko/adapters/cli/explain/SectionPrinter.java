@@ -1,8 +1,8 @@
 package io.acko.adapters.cli.explain;
 
-import java.util.List;
 import io.acko.adapters.ui.text.TextWriter;
 import io.acko.domain.aerospike.parameter.ConfigSectionDefinition;
+import java.util.List;
 
 /** Prints the contents of a section of {@code aerospike.conf}. */
 final class SectionPrinter {
@@ -26,7 +26,9 @@ final class SectionPrinter {
     switch (section.kind()) {
       case ConfigSectionDefinition.Typed(List<String> types) ->
           types.forEach(type -> inside(writer, type, section.innerContext(type)));
-      case ConfigSectionDefinition.Plain _, ConfigSectionDefinition.Named _, ConfigSectionDefinition.Ignored _ ->
+      case ConfigSectionDefinition.Plain _,
+          ConfigSectionDefinition.Named _,
+          ConfigSectionDefinition.Ignored _ ->
           inside(writer, "inside", section.innerContext());
     }
   }

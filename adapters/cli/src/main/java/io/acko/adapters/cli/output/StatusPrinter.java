@@ -102,7 +102,7 @@ public final class StatusPrinter {
   }
 
   private void breaker(TextWriter out) {
-    if (status.breaker().equals(CircuitBreaker.NEW)) {
+    if (status.isWrittenByAcko() && status.breaker().equals(CircuitBreaker.NEW)) {
       return; // The status has no breaker, for example because ACKO wrote it.
     }
     switch (status.breaker().state()) {

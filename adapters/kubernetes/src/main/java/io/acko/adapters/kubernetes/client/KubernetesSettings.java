@@ -1,11 +1,11 @@
 package io.acko.adapters.kubernetes.client;
 
+import io.acko.domain.spec.ManagedClusterSelector;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import io.acko.domain.spec.ManagedClusterSelector;
 
 /**
  * The settings of the Kubernetes adapter.

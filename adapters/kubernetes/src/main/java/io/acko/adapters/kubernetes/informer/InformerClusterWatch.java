@@ -1,5 +1,9 @@
 package io.acko.adapters.kubernetes.informer;
 
+import io.acko.application.port.runtime.TimeSource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ManagedClusterSelector;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,10 +17,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import io.acko.application.port.runtime.TimeSource;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ManagedClusterSelector;
 
 /** The informers of all watched namespaces. */
 public final class InformerClusterWatch implements ClusterWatch {

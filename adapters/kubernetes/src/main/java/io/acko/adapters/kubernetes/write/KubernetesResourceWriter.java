@@ -1,21 +1,14 @@
 package io.acko.adapters.kubernetes.write;
 
-import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
-import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
-import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
-import io.acko.adapters.kubernetes.client.RestClient.ContentType;
-import io.fabric8.kubernetes.api.model.DeleteOptions;
-import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
-import io.fabric8.kubernetes.api.model.PreconditionsBuilder;
-import io.fabric8.kubernetes.api.model.policy.v1.Eviction;
-import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
-import java.util.Map;
-import java.util.Optional;
 import io.acko.adapters.crd.mapping.JsonConverter;
 import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.ApiResponse;
+import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
+import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
+import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.RestClient;
+import io.acko.adapters.kubernetes.client.RestClient.ContentType;
 import io.acko.adapters.kubernetes.read.ControllingOwner;
 import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.domain.failure.Failure;
@@ -30,6 +23,13 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
+import io.fabric8.kubernetes.api.model.DeleteOptions;
+import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
+import io.fabric8.kubernetes.api.model.PreconditionsBuilder;
+import io.fabric8.kubernetes.api.model.policy.v1.Eviction;
+import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Executes each step as a write with a precondition, so that a stale cache cannot cause a change.
@@ -62,12 +62,15 @@ public final class KubernetesResourceWriter implements ResourceWriter {
                 : create(owner, step, manifest.body());
         case WriteStep.PatchMetadata(_, var metadataPatch, var seen) ->
             patchMetadata(owner, metadataPatch, seen);
-        case WriteStep.Delete(var target, var seen, _) -> remove(ApiPath.of(owner.key(), target), seen);
+        case WriteStep.Delete(var target, var seen, _) ->
+            remove(ApiPath.of(owner.key(), target), seen);
         case WriteStep.Scale(_, _, int replicas, var seen, _) -> scale(owner, step, replicas, seen);
-        case WriteStep.RecordConfigHash recordConfigHash -> recordConfigHash(owner, recordConfigHash);
+        case WriteStep.RecordConfigHash recordConfigHash ->
+            recordConfigHash(owner, recordConfigHash);
         case WriteStep.Annotate(_, var annotation, var value, var seen) ->
             annotate(owner, step, Map.of(annotation, value), seen);
-        case WriteStep.SetReadinessGate setReadinessGate -> setReadinessGate(owner, setReadinessGate);
+        case WriteStep.SetReadinessGate setReadinessGate ->
+            setReadinessGate(owner, setReadinessGate);
         case WriteStep.RestartPod(var pod, var seen, _, WriteStep.RemovalMethod method) ->
             switch (method) {
               case EVICT -> evict(owner, pod, seen);
@@ -232,7 +235,10 @@ public final class KubernetesResourceWriter implements ResourceWriter {
   }
 
   private StepOutcome annotate(
-      ClusterResource owner, WriteStep step, Map<String, String> annotations, WritePrecondition seen) {
+      ClusterResource owner,
+      WriteStep step,
+      Map<String, String> annotations,
+      WritePrecondition seen) {
     JsonObject metadata = preconditions(seen).with("annotations", JsonObject.ofTexts(annotations));
     return merge(owner, step, JsonObject.EMPTY.with("metadata", metadata));
   }

@@ -5,6 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.acko.adapters.kubernetes.KubernetesModule;
+import io.acko.adapters.kubernetes.informer.ConversionCache;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Uid;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -23,14 +31,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import io.acko.adapters.kubernetes.KubernetesModule;
-import io.acko.adapters.kubernetes.informer.ConversionCache;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.plan.Manifest;
-import io.acko.domain.plan.WriteStep;
-import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.spec.Uid;
 
 /** The server blocks {@code /slow} until released and throttles {@code /busy}. */
 class ConcurrencyLimiterTest {

@@ -2,6 +2,10 @@ package io.acko.adapters.kubernetes.informer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ManagedClusterSelector;
+import io.acko.domain.spec.ObjectKind;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.client.Config;
@@ -11,10 +15,6 @@ import java.time.Instant;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ManagedClusterSelector;
-import io.acko.domain.spec.ObjectKind;
 
 /** The informers are never started, so their caches are empty. */
 class InformerClusterWatchTest {
@@ -22,7 +22,8 @@ class InformerClusterWatchTest {
       new KubernetesClientBuilder().withConfig(Config.empty()).build();
   private final ConversionCache conversions = new ConversionCache();
   private final InformerClusterWatch watch =
-      new InformerClusterWatch(client, Set.of(), ManagedClusterSelector.ALL, conversions, Instant::now);
+      new InformerClusterWatch(
+          client, Set.of(), ManagedClusterSelector.ALL, conversions, Instant::now);
   private final Service service =
       new ServiceBuilder()
           .withNewMetadata()

@@ -3,14 +3,6 @@ package io.acko.adapters.kubernetes.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
-import java.util.Set;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Test;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.StatefulSets;
 import io.acko.adapters.kubernetes.client.KubernetesClients;
@@ -32,6 +24,14 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ManagedClusterSelector;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 
 @WithControlPlane
 class ListingClusterObserverTest extends ClusterObserverContract {
@@ -66,7 +66,11 @@ class ListingClusterObserverTest extends ClusterObserverContract {
       ConversionCache conversions = new ConversionCache();
       InformerClusterWatch watch =
           new InformerClusterWatch(
-              client, Set.of(world.namespace()), ManagedClusterSelector.ALL, conversions, Instant::now);
+              client,
+              Set.of(world.namespace()),
+              ManagedClusterSelector.ALL,
+              conversions,
+              Instant::now);
       watch.start(_ -> {});
       ClusterObserver cached =
           new InformerClusterObserver(

@@ -1,8 +1,8 @@
 package io.acko.adapters.observability.metrics;
 
+import io.acko.adapters.observability.summary.ReconcileSummary;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
-import io.acko.adapters.observability.summary.ReconcileSummary;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.ReconcileResult;

@@ -4,16 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
-import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Failure;
@@ -28,6 +18,16 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 class ActionCountersTest {
   private static final WritePrecondition SEEN =
@@ -49,7 +49,8 @@ class ActionCountersTest {
 
   @Test
   void countsOnlySuccessfulRestarts() throws IOException {
-    WriteStep restart = new WriteStep.RestartPod("demo-0-0", SEEN, "image", WriteStep.RemovalMethod.DELETE);
+    WriteStep restart =
+        new WriteStep.RestartPod("demo-0-0", SEEN, "image", WriteStep.RemovalMethod.DELETE);
     passed(
         Clusters.KEY,
         new StepRun(restart, DONE),
@@ -60,7 +61,8 @@ class ActionCountersTest {
   @Test
   void countsDynamicConfigUpdates() throws IOException {
     passed(
-        Clusters.KEY, new StepRun(new WriteStep.RecordConfigHash("demo-0-0", "h1", "p1", SEEN), DONE));
+        Clusters.KEY,
+        new StepRun(new WriteStep.RecordConfigHash("demo-0-0", "h1", "p1", SEEN), DONE));
     assertThat(scrape())
         .contains("acko_dynamic_config_updates_total{name=\"demo\",namespace=\"data\"} 1.0");
   }
@@ -73,7 +75,8 @@ class ActionCountersTest {
     passed(
         Clusters.KEY,
         new StepRun(
-            new WriteStep.Delete(service, SEEN, "no longer desired"), new StepOutcome.Failed(rejected)));
+            new WriteStep.Delete(service, SEEN, "no longer desired"),
+            new StepOutcome.Failed(rejected)));
     assertThat(scrape())
         .contains(
             "acko_reconcile_errors_total{name=\"demo\",namespace=\"data\",reason=\"Service\"} 1.0")

@@ -2,8 +2,20 @@ package io.acko.adapters.observability.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.observability.http.HealthCheck;
+import io.acko.adapters.observability.http.HttpTelemetryEndpoint;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
+import io.acko.domain.Clusters;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.ClusterStatus;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.net.URI;
@@ -18,23 +30,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import io.acko.adapters.observability.http.HealthCheck;
-import io.acko.adapters.observability.http.HttpTelemetryEndpoint;
-import io.acko.domain.Clusters;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.plan.ReconcileDecision;
-import io.acko.domain.plan.ReconcileResult;
-import io.acko.domain.reconcile.ReconcilePlanner;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.status.ClusterStatus;
 
 class MetricsListenerTest {
   private static final String CLUSTER = "{name=\"demo\",namespace=\"data\"}";
 
-  private final ReconcilePlanner reconciler = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
+  private final ReconcilePlanner reconciler =
+      new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final MetricsListener listener = new MetricsListener(registry);
   private Optional<String> illness = Optional.empty();

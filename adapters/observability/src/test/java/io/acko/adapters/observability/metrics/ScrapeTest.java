@@ -2,7 +2,16 @@ package io.acko.adapters.observability.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.observability.http.HealthCheck;
+import io.acko.adapters.observability.http.HttpTelemetryEndpoint;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import io.acko.domain.Clusters;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterSpec;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.net.URI;
@@ -17,15 +26,6 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import io.acko.adapters.observability.http.HealthCheck;
-import io.acko.adapters.observability.http.HttpTelemetryEndpoint;
-import io.acko.domain.Clusters;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.plan.ReconcileDecision;
-import io.acko.domain.plan.ReconcileResult;
-import io.acko.domain.reconcile.ReconcilePlanner;
-import io.acko.domain.spec.ClusterSpec;
 
 /** Tests the telemetry endpoint over HTTP. */
 class ScrapeTest {

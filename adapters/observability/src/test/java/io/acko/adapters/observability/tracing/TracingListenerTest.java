@@ -3,10 +3,18 @@ package io.acko.adapters.observability.tracing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.CallTime;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.CallType;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
+import io.acko.domain.Clusters;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.data.SpanData;
@@ -27,14 +35,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import io.acko.application.port.runtime.ReconcileListener;
-import io.acko.domain.Clusters;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.failure.Failure;
-import io.acko.domain.plan.ReconcileDecision;
-import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.plan.WriteStep;
-import io.acko.domain.reconcile.ReconcilePlanner;
 
 class TracingListenerTest {
   private static final Instant NOON = Clusters.NOON;

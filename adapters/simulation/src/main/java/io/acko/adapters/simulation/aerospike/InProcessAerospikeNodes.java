@@ -1,11 +1,5 @@
 package io.acko.adapters.simulation.aerospike;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.domain.aerospike.info.AdminCommand;
@@ -20,6 +14,12 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.NodeInfoQuery;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Implements the Aerospike ports in memory, using the production parsers for info responses. */
 public final class InProcessAerospikeNodes implements AerospikeInfoReader, AerospikeCommander {

@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.operator;
 
-import java.util.List;
-import java.util.Optional;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
+import java.util.List;
+import java.util.Optional;
 
 /** A bug injected into the operator to verify that an oracle detects it. */
 public interface InjectedBug {

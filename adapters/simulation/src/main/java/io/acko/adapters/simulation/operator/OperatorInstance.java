@@ -1,16 +1,10 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.application.port.runtime.ReconcileExecutor;
 import io.acko.application.port.runtime.ReconcileListener;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.queue.ReconcileLoop;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
@@ -19,6 +13,12 @@ import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * One operator process. Runs the real reconcile loop with each port request as a separate event, so
@@ -40,7 +40,8 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   private boolean replaced;
   private long wakes;
 
-  OperatorInstance(SimulatedOperator operator, ReconcilePlanner reconciliation, OperatorWiring wiring) {
+  OperatorInstance(
+      SimulatedOperator operator, ReconcilePlanner reconciliation, OperatorWiring wiring) {
     this.operator = operator;
     this.world = operator.world();
     this.random = world.seed().stream("latency" + operator.kubernetes().api().calls());
@@ -243,8 +244,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
               + status.failedReconcileCount();
 
       case IoRequest.DryRunApply(var _, var steps) -> steps.size() + " objects";
-      case IoRequest.Observe _, IoRequest.ReadNodes _, IoRequest.ReadConfig _ ->
-          key.toString();
+      case IoRequest.Observe _, IoRequest.ReadNodes _, IoRequest.ReadConfig _ -> key.toString();
       case IoRequest.VerifyVersions _, IoRequest.Finish _ -> key.toString();
     };
   }

@@ -1,11 +1,5 @@
 package io.acko.adapters.simulation.operator;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
@@ -15,6 +9,12 @@ import io.acko.application.reconcile.IoRequest;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Runs the operator in the simulation, with crashes, pauses, upgrades and leader changes. */
 public final class SimulatedOperator {

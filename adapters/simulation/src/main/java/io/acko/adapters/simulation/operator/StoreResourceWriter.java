@@ -1,13 +1,8 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.adapters.simulation.kubernetes.FaultInjectingApi.Verb;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 import io.acko.adapters.simulation.kubernetes.EvictionApi;
 import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
+import io.acko.adapters.simulation.kubernetes.FaultInjectingApi.Verb;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.PodState;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
@@ -26,6 +21,11 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectNames;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /** Runs the operator's steps against the store. */
 final class StoreResourceWriter implements ResourceWriter {

@@ -1,8 +1,5 @@
 package io.acko.adapters.simulation.oracle;
 
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -15,6 +12,9 @@ import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterKey;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Checks that the operator disrupts a pod only while all other Aerospike nodes are available:

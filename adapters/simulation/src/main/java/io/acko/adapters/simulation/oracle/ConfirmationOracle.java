@@ -1,13 +1,5 @@
 package io.acko.adapters.simulation.oracle;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Collection;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
@@ -23,6 +15,14 @@ import io.acko.domain.spec.Uid;
 import io.acko.domain.status.HibernationState;
 import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.PersistedOperatorState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Checks that every disruption was recorded in the status first, and that the two observations it

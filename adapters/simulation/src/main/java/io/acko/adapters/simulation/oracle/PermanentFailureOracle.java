@@ -1,7 +1,5 @@
 package io.acko.adapters.simulation.oracle;
 
-import java.util.Map;
-import java.util.TreeMap;
 import io.acko.adapters.simulation.operator.OperatorClock;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
@@ -15,6 +13,8 @@ import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Checks that an invalid spec opens the breaker on the first attempt, and that an open breaker

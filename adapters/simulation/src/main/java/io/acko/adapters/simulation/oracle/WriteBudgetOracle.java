@@ -1,12 +1,5 @@
 package io.acko.adapters.simulation.oracle;
 
-import java.util.Collections;
-import java.util.Map;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
@@ -22,6 +15,13 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Counts the operator's creates and deletes for comparison with a fault-free run. Also checks that

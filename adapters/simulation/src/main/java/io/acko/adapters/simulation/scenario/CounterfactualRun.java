@@ -1,14 +1,14 @@
 package io.acko.adapters.simulation.scenario;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import io.acko.adapters.simulation.operator.InjectedBug;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Repeats a run that lost records with all operator disruptions disabled. The result is only a hint

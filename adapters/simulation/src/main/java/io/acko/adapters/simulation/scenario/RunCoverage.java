@@ -1,7 +1,5 @@
 package io.acko.adapters.simulation.scenario;
 
-import java.util.SortedMap;
-import java.util.TreeMap;
 import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -13,6 +11,8 @@ import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Counts the situations that a run exercised, so that tests can detect vacuous runs. */
 final class RunCoverage

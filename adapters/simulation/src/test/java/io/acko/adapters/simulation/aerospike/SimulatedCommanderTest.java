@@ -2,14 +2,14 @@ package io.acko.adapters.simulation.aerospike;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.application.port.runtime.AerospikeCommanderContract;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterStableResponse;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** Runs the port contract against the simulated servers. */
 class SimulatedCommanderTest extends AerospikeCommanderContract {

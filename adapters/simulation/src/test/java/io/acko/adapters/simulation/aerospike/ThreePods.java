@@ -1,9 +1,5 @@
 package io.acko.adapters.simulation.aerospike;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -18,6 +14,10 @@ import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ObjectKind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** A simulated, stable cluster of three pods. */
 final class ThreePods {

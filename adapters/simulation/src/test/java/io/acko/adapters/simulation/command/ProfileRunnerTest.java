@@ -2,11 +2,6 @@ package io.acko.adapters.simulation.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.util.ArrayList;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import io.acko.adapters.simulation.operator.InjectedBug;
 import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.scenario.Scenario;
@@ -15,6 +10,11 @@ import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.plan.StepOutcome;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class ProfileRunnerTest {
   private static final long NOISY = 44;

@@ -6,11 +6,6 @@ import com.google.inject.AbstractModule;
 import com.google.inject.Guice;
 import com.google.inject.Provides;
 import com.google.inject.util.Modules;
-import java.time.Duration;
-import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
 import io.acko.adapters.simulation.SimulationModule;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
@@ -29,6 +24,11 @@ import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 
 /** Runs a use case and the simulated operator with a custom adapter. */
 class CustomAdapterTest {

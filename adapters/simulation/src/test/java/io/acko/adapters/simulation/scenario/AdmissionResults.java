@@ -1,10 +1,5 @@
 package io.acko.adapters.simulation.scenario;
 
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.SchemaDefaults;
 import io.acko.adapters.simulation.scenario.driver.FieldVariation;
@@ -16,6 +11,11 @@ import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The admission results for a change.
@@ -44,7 +44,8 @@ record AdmissionResults(AdmissionResult admission, AdmissionResult before) {
 
   private static AdmissionResults of(FieldVariation variation, JsonObject first, JsonObject then) {
     boolean cluster = variation.leaf().kind() == CustomResourceDefinitions.CLUSTERS;
-    ValidatedResourceKind kind = cluster ? ValidatedResourceKind.CLUSTER : ValidatedResourceKind.TEMPLATE;
+    ValidatedResourceKind kind =
+        cluster ? ValidatedResourceKind.CLUSTER : ValidatedResourceKind.TEMPLATE;
     Map<String, ReadResult<JsonObject>> templates = new TreeMap<>();
     variation
         .initialSpec()

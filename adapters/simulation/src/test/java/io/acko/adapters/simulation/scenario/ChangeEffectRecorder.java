@@ -1,10 +1,5 @@
 package io.acko.adapters.simulation.scenario;
 
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
@@ -15,6 +10,11 @@ import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Records what the operator does to a cluster from now on. */
 final class ChangeEffectRecorder implements StoreChange.Listener, OperatorListener {

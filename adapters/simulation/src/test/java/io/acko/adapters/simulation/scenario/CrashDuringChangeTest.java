@@ -2,9 +2,18 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
+import io.acko.adapters.simulation.operator.InjectedBug;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,15 +26,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.kubernetes.StoreChange;
-import io.acko.adapters.simulation.kubernetes.StoreWriter;
-import io.acko.adapters.simulation.operator.CrashPlan;
-import io.acko.adapters.simulation.operator.InjectedBug;
-import io.acko.application.reconcile.IoRequest;
-import io.acko.application.reconcile.IoResponse;
-import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.plan.WriteStep;
 
 /** Crashes the operator, or drops the response, at every write of every type of change. */
 @Tag("slow")
@@ -129,8 +129,7 @@ class CrashDuringChangeTest {
     public Optional<IoResponse> fakeResponse(IoRequest call) {
       return call instanceof IoRequest.SendCommands && --ahead == 0
           ? Optional.of(
-              new IoResponse.Executed(
-                  new StepOutcome.Deferred("no answer", Duration.ofSeconds(1))))
+              new IoResponse.Executed(new StepOutcome.Deferred("no answer", Duration.ofSeconds(1))))
           : Optional.empty();
     }
 

@@ -2,15 +2,15 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.operator.InjectedBug;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.status.ClusterPhase;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 /** Hibernation under client writes. {@link CrashDuringChangeTest} covers operator crashes. */
 class HibernationTest {

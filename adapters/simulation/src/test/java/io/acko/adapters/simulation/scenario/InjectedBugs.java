@@ -1,12 +1,6 @@
 package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.simulation.kubernetes.FaultInjectingApi.Verb;
-import java.time.Duration;
-import java.util.Map;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
@@ -30,6 +24,12 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** Bugs to inject into the operator. */
 final class InjectedBugs {

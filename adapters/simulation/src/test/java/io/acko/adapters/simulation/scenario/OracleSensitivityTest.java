@@ -2,7 +2,18 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.kubernetes.ApiFault;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.operator.InjectedBug;
+import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.Statuses;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.StepOutcome;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -11,17 +22,6 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import io.acko.adapters.simulation.kubernetes.ApiFault;
-import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.kubernetes.StoreWriter;
-import io.acko.adapters.simulation.operator.InjectedBug;
-import io.acko.adapters.simulation.oracle.OracleViolation;
-import io.acko.application.reconcile.IoRequest;
-import io.acko.application.reconcile.IoResponse;
-import io.acko.domain.Statuses;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.plan.StepOutcome;
 
 /** Checks that every oracle detects a bug injected for it. */
 @Tag("slow")

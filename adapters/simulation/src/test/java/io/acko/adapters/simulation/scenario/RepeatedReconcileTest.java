@@ -2,8 +2,16 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
+import io.acko.application.observer.TemplateResolvingObserver;
+import io.acko.application.reconcile.ReconcileMemory;
+import io.acko.application.usecase.ReconcileCluster;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,14 +20,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.operator.OperatorProcess;
-import io.acko.application.observer.TemplateResolvingObserver;
-import io.acko.application.reconcile.ReconcileMemory;
-import io.acko.application.usecase.ReconcileCluster;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.reconcile.ReconcilePlanner;
-import io.acko.domain.status.PersistedOperatorState;
 
 /**
  * Stops a run at many points and checks that the second of two consecutive reconciles writes

@@ -1,16 +1,11 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
-import java.time.Duration;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.operator.InjectedBug;
 import io.acko.adapters.simulation.operator.OperatorListener;
+import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.Statuses;
@@ -28,6 +23,11 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.PersistedOperatorState;
+import java.time.Duration;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Injected bugs in the operator's safety logic. */
 final class SafetyBugs {

@@ -1,12 +1,12 @@
 package io.acko.adapters.ui.file;
 
-import java.util.List;
-import java.util.Optional;
 import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
+import java.util.List;
+import java.util.Optional;
 
 /** An AerospikeCluster read from an input file. */
 public record InputCluster(ClusterKey key, ParsedResource resource, OfflineValidator validator) {
@@ -22,7 +22,9 @@ public record InputCluster(ClusterKey key, ParsedResource resource, OfflineValid
     OfflineValidator judging = new OfflineValidator(files);
     List<InputCluster> clusters =
         files.stream()
-            .filter(given -> OfflineValidator.kind(given).equals(Optional.of(ValidatedResourceKind.CLUSTER)))
+            .filter(
+                given ->
+                    OfflineValidator.kind(given).equals(Optional.of(ValidatedResourceKind.CLUSTER)))
             .map(given -> new InputCluster(key(given, namespace), given, judging))
             .toList();
     if (clusters.isEmpty()) {

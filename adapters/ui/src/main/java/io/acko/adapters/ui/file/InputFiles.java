@@ -1,5 +1,9 @@
 package io.acko.adapters.ui.file;
 
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
@@ -12,10 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.acko.adapters.crd.yaml.InvalidYamlException;
-import io.acko.adapters.crd.yaml.ParsedResource;
-import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.domain.admission.rules.ValidatedResourceKind;
 
 /**
  * The resources in the files that a user names. The name {@code -} means standard input.
@@ -28,7 +28,9 @@ public record InputFiles(List<ParsedResource> objects, List<String> errors) {
   private static final int MAX_LISTED = 5;
 
   private static final String KINDS =
-      Stream.of(ValidatedResourceKind.values()).map(ValidatedResourceKind::text).collect(Collectors.joining(" or "));
+      Stream.of(ValidatedResourceKind.values())
+          .map(ValidatedResourceKind::text)
+          .collect(Collectors.joining(" or "));
   private static final String EXPECTED_TYPE = "apiVersion: acko.io/v1alpha1 and kind: " + KINDS;
 
   public InputFiles {

@@ -1,19 +1,11 @@
 package io.acko.adapters.ui.file;
 
-import io.acko.adapters.ui.file.ValidationResult.Problem;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.SchemaDefaults;
 import io.acko.adapters.crd.schema.SchemaValidator;
 import io.acko.adapters.crd.schema.SchemaViolation;
 import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.ui.file.ValidationResult.Problem;
 import io.acko.application.usecase.AdmitResource;
 import io.acko.domain.admission.AdmissionOperation;
 import io.acko.domain.admission.AdmissionRequest;
@@ -22,6 +14,14 @@ import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Validates resources as the API server and the webhook would: defaults, CRD schema and admission

@@ -1,9 +1,5 @@
 package io.acko.adapters.webhook.server;
 
-import io.fabric8.kubernetes.api.model.admission.v1.AdmissionResponse;
-import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import io.acko.application.usecase.AdmitResource;
 import io.acko.domain.admission.AdmissionOperation;
 import io.acko.domain.admission.AdmissionRequest;
@@ -11,6 +7,10 @@ import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterKey;
+import io.fabric8.kubernetes.api.model.admission.v1.AdmissionResponse;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Dispatches admission requests to {@link AdmitResource}. Always returns a response. */
 public final class AdmissionHandler {
@@ -102,7 +102,8 @@ public final class AdmissionHandler {
   }
 
   private AdmissionResponse scale(WebhookPath target, ReviewRequest review) {
-    if (target.kind() != ValidatedResourceKind.CLUSTER || target.task() != WebhookPath.Task.VALIDATE) {
+    if (target.kind() != ValidatedResourceKind.CLUSTER
+        || target.task() != WebhookPath.Task.VALIDATE) {
       return AdmissionResponses.allowed();
     }
     Optional<JsonValue> replicas = review.object().flatMap(scale -> scale.at("spec", "replicas"));

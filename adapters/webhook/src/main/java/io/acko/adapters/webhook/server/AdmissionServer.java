@@ -3,6 +3,9 @@ package io.acko.adapters.webhook.server;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import io.acko.adapters.webhook.certificate.CertificateReloader;
+import io.acko.adapters.webhook.certificate.ReloadableKeyStore;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -15,9 +18,6 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
-import io.acko.adapters.webhook.certificate.CertificateReloader;
-import io.acko.adapters.webhook.certificate.ReloadableKeyStore;
-import io.acko.domain.admission.rules.ValidatedResourceKind;
 
 /** Serves the webhook with the JDK's HTTPS server, on one virtual thread per request. */
 public final class AdmissionServer implements WebhookServer {

@@ -1,7 +1,7 @@
 package io.acko.adapters.webhook.server;
 
-import java.util.Locale;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
+import java.util.Locale;
 
 /**
  * A webhook endpoint. The paths are the same as ACKO's, so its webhook configurations keep working.

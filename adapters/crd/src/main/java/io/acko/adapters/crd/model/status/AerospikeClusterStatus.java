@@ -1,6 +1,14 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.adapters.crd.model.spec.FreeForm;
+import io.acko.adapters.crd.model.spec.SchemaEnums;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.PersistedOperatorState;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.kubernetes.model.annotation.LabelSelector;
 import io.fabric8.kubernetes.model.annotation.StatusReplicas;
@@ -10,14 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import io.acko.adapters.crd.model.spec.FreeForm;
-import io.acko.adapters.crd.model.spec.SchemaEnums;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition;
-import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.PersistedOperatorState;
 
 /**
  * The JSON form of {@code status}. This record and those it contains are the only place that names

@@ -1,14 +1,15 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.PersistedOperatorState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.acko.domain.status.DisruptionState;
-import io.acko.domain.status.PersistedOperatorState;
 
 /**
- * The stored {@link PersistedOperatorState}, except for the on-demand operation, which has its own field.
+ * The stored {@link PersistedOperatorState}, except for the on-demand operation, which has its own
+ * field.
  */
 record DisruptionStatus(
     @JsonPropertyDescription(
