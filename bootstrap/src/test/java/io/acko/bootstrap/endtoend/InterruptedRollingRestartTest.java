@@ -132,10 +132,20 @@ class InterruptedRollingRestartTest {
           .failFast("the operator exited on its own", () -> !operator.isAlive())
           .until(
               () ->
-                  !rig.writes(begin).isEmpty()
+                  firstChange(rig, begin).isPresent()
                       || (System.nanoTime() > quiet && cluster.isConverged()));
     }
-    return rig.writes(begin).stream().findFirst();
+    return firstChange(rig, begin);
+  }
+
+  /**
+   * Skips an Event that already exists. Events are sent before the status, so a successor sends
+   * them again, and the API server rejects the duplicate without storing anything.
+   */
+  private static Optional<AuditEntry> firstChange(OperatorFixture rig, AuditLog.Mark since) {
+    return rig.writes(since).stream()
+        .filter(write -> !(write.resource().equals("events") && write.responseCode() == 409))
+        .findFirst();
   }
 
   private static String text(AuditEntry write) {

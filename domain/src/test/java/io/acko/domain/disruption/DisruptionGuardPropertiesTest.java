@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs the safety checks on clusters of up to three nodes with one, two or many bad or unknown
  * values.
  */
+@Tag("slow")
 class DisruptionGuardPropertiesTest {
   private static final String LAST = "demo-0-";
 

@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Reconciles every combination of three pods: current or outdated; ready, unready or unreachable.
  */
+@Tag("slow")
 class ReconcilerPropertiesTest {
   private static final String SET_FD_MAX = "set-config:context=service;proto-fd-max=";
   private static final String OLD = "15000";

@@ -12,10 +12,12 @@ import io.acko.domain.status.OperationState.Stage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests an operation with every combination of lost status writes. */
+@Tag("slow")
 class InterruptedOperationTest {
   private static final int RECONCILES = 7;
 

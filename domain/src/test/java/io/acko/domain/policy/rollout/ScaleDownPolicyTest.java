@@ -97,7 +97,7 @@ class ScaleDownPolicyTest {
     TestCluster least = TestCluster.stable(ClusterSpec.read(desired));
     least.withSpec(ClusterSpec.read(desired.with("size", JsonValue.of(2))));
     assertThat(next(least, Duration.ofMinutes(5))).isEmpty();
-    assertThat(least.status().phaseReason()).contains("min-cluster-size: is 3");
+    assertThat(least.status().phaseReason()).contains("min-cluster-size: 3 exceeds");
   }
 
   @Test

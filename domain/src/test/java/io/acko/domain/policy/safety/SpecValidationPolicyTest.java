@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SpecValidationPolicyTest {
 
   @Test
+  @Tag("slow")
   void truncatesLongErrorList() {
     var service = JsonObject.build();
     for (int i = 0; i < 6000; i++) {
