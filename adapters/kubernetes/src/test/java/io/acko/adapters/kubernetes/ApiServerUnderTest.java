@@ -143,6 +143,7 @@ final class ApiServerUnderTest {
         .put("phase", "InProgress")
         .put("size", call.form())
         .put("observedGeneration", 1)
+        .put("replicas", 0)
         .put("failedReconcileCount", 0)
         .put(
             "circuitBreaker",

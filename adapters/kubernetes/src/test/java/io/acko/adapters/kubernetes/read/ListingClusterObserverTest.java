@@ -82,6 +82,7 @@ class ListingClusterObserverTest extends ClusterObserverContract {
 
       await()
           .atMost(Duration.ofSeconds(30))
+          .ignoreException(java.util.NoSuchElementException.class)
           .untilAsserted(
               () ->
                   assertThat(withoutVersions(observer().observe(cluster.key())))

@@ -59,7 +59,7 @@ public final class ScenarioSource {
             ChoiceScript.NONE%s;
         Scenario scenario =
             Scenario.of(Profile.%s, %dL)%s
-                .deciding(decisions);
+                .withChoices(decisions);
 
         SimulationResult outcome = Simulation.run(scenario);
 

@@ -227,7 +227,7 @@ values:
   cluster.spec.maintenanceWindows[].days: {scene: windows, to: [[Mon]]}
   cluster.spec.maintenanceWindows[].duration: {scene: windows, to: [1m]}
   cluster.spec.maintenanceWindows[].start: {scene: windows, to: ["23:59"], with: {"spec.maintenanceWindows[0].duration": 1m}}
-  cluster.spec.maxUnavailable: {to: [2, "50%"], scene: three-copies}
+  cluster.spec.maxUnavailable: {to: [1, "50%"], scene: three-copies}
 
   cluster.spec.monitoring.env: {to: [[{name: WALKED, value: by}]]}
   cluster.spec.monitoring.exporterImage: {to: ["exporter:2"]}
