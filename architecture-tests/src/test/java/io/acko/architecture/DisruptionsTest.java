@@ -54,7 +54,7 @@ class DisruptionsTest {
   void everyDisruptionNeedsAPrecondition() {
     RuleCheck rule = RuleCheck.of(DisruptionsTest::stepsButApplyHaveAPrecondition);
     rule.holds();
-    rule.isBrokenBy("disruptions", "Step$NoPrecondition", "Step$OptionalPrecondition");
+    rule.isBrokenBy("disruptions", "WriteStep$NoPrecondition", "WriteStep$OptionalPrecondition");
     rule.failsWithoutClasses();
   }
 }
