@@ -134,9 +134,14 @@ final class RequeueCalculator {
     if (StatusCalculator.isIdle(status, decision.observed().resource().spec(), decision.mode())) {
       return Requeue.at(alignedToBatch(now.plus(STABLE_POLL_INTERVAL)));
     }
-    boolean anyReady =
-        decision.observed().pods().stream().anyMatch(pod -> pod.ready() || pod.isServerReady());
-    return anyReady ? Requeue.at(now.plus(pollInterval(status, now, delays))) : Requeue.ON_CHANGE;
+    return decision.observed().pods().stream().anyMatch(RequeueCalculator::needsPolling)
+        ? Requeue.at(now.plus(pollInterval(status, now, delays)))
+        : Requeue.ON_CHANGE;
+  }
+
+  /** No watch event reports a change of an Aerospike node or of a Kubernetes node's addresses. */
+  private static boolean needsPolling(ObservedPod pod) {
+    return pod.ready() || pod.isServerReady() || pod.awaitsAddresses();
   }
 
   /** Batches reconciles, because a CPU wake-up costs several times more than one reconcile. */

@@ -27,6 +27,7 @@ import io.acko.domain.spec.Uid;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -160,6 +161,23 @@ class AccessAddressPolicyTest {
     assertThat(known(cluster).status()).isEqualTo(Status.FALSE);
     assertThat(known(cluster).reason()).isEqualTo("AddressUnknown");
     assertThat(known(cluster).message()).contains(POD, "Kubernetes node n1 has no ExternalIP");
+  }
+
+  /** Kubernetes nodes are not watched, and there is no Aerospike node to poll yet. */
+  @Test
+  @Tag("B100")
+  void requeuesWhileEveryPodWaitsForItsAddress() {
+    TestCluster cluster = waiting(EXTERNAL);
+    for (String pod : cluster.podNames()) {
+      cluster.pod(pod).server(ServerContainerState.ABSENT).withAddresses("");
+      cluster.hosted(pod, host(Optional.empty(), Map.of()));
+    }
+
+    cluster.reconcile();
+    cluster.later(Duration.ofHours(1)).reconcile();
+
+    assertThat(cluster.lastResult().requeue().at())
+        .hasValueSatisfying(at -> assertThat(at).isBeforeOrEqualTo(cluster.now().plusSeconds(60)));
   }
 
   @Test
