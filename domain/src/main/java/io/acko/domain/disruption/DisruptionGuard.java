@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Runs the safety checks against one observation and the stored disruption state.
@@ -46,6 +47,12 @@ public final class DisruptionGuard {
       }
     }
     return Optional.of(MembershipChecks.key(context).orElse(""));
+  }
+
+  /** Returns the pods that {@code maxIgnorablePods} excludes from the safety checks. */
+  public static Set<String> ignoredPods(
+      ObservedCluster observed, PersistedOperatorState state, Instant now) {
+    return SafetyContext.withoutTarget(observed, state, now).ignored();
   }
 
   /** Returns whether the user accepts data loss in every namespace. */

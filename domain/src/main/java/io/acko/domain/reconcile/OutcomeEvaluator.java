@@ -31,6 +31,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -63,6 +64,9 @@ final class OutcomeEvaluator {
     StatusInput result = result(decision, outcomes, transition, now);
     ClusterStatus status = statusCalculator.calculate(result);
     events.addAll(EventFactory.of(resource, status));
+    // The start of a rolling restart precedes the event for its first pod.
+    events.sort(
+        Comparator.comparing(event -> !event.reason().equals(EventFactory.RESTART_STARTED)));
     Requeue requeue =
         RequeueCalculator.of(decision, outcomes, transition.next(), status, now, delays)
             .or(new Requeue(StatusCalculator.overdueAt(status).filter(now::isBefore)));
@@ -84,6 +88,7 @@ final class OutcomeEvaluator {
         reportedObservation(decision, transition),
         withDeferredSteps(decision.mode(), outcomes),
         hasChanges(decision, outcomes),
+        StepOutcomes.removedPod(decision, outcomes),
         transition.next(),
         stateToPersist(decision, outcomes),
         decision.warnings(),

@@ -6,6 +6,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Queries over the outcomes of a plan's steps. */
 final class StepOutcomes {
@@ -20,6 +21,15 @@ final class StepOutcomes {
 
   static boolean hasConflict(List<StepOutcome> outcomes) {
     return outcomes.stream().anyMatch(StepOutcome.Conflict.class::isInstance);
+  }
+
+  static boolean removedPod(ReconcileDecision decision, List<StepOutcome> outcomes) {
+    List<WriteStep> steps = decision.plan().inRunOrder(outcomes);
+    return IntStream.range(0, outcomes.size())
+        .anyMatch(
+            i ->
+                outcomes.get(i) instanceof StepOutcome.Done
+                    && steps.get(i) instanceof WriteStep.RestartPod);
   }
 
   /** Returns whether the plan has info commands but failed or conflicted before sending any. */

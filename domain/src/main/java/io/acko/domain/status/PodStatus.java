@@ -8,6 +8,7 @@ import java.util.Optional;
  * An entry of {@code status.pods}.
  *
  * @param dynamicConfigStatus empty unless the running Aerospike node was part of a dynamic change
+ * @param dynamicConfigChanges the parameters of the last dynamic change; empty after a rollback
  * @param lastRestart why and when the operator last restarted the pod
  * @param nodeId empty, like the components after it, while the Aerospike node does not respond
  */
@@ -22,6 +23,7 @@ public record PodStatus(
     String configHash,
     String podSpecHash,
     Optional<DynamicConfigStatus> dynamicConfigStatus,
+    List<DynamicConfigChange> dynamicConfigChanges,
     boolean readinessGateSatisfied,
     Optional<Instant> unstableSince,
     Optional<LastRestart> lastRestart,
@@ -30,6 +32,7 @@ public record PodStatus(
     List<String> accessEndpoints,
     Optional<Long> migratingPartitions) {
   public PodStatus {
+    dynamicConfigChanges = List.copyOf(dynamicConfigChanges);
     accessEndpoints = List.copyOf(accessEndpoints);
   }
 }

@@ -4,6 +4,8 @@ import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.ClosedState;
 import io.acko.domain.breaker.HalfOpenState;
 import io.acko.domain.breaker.OpenState;
+import io.acko.domain.disruption.DisruptionGuard;
+import io.acko.domain.disruption.DisruptionProgress;
 import io.acko.domain.disruption.NodeFailureTolerance;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.ClusterResource;
@@ -180,43 +182,53 @@ final class ConditionCalculator {
   }
 
   /**
-   * Lasts from the first recorded restart until the cluster is stable after the last one. The phase
-   * can change several times in between, so the start and end events are derived from this
-   * condition.
+   * Lasts from the first pod restart until the cluster is stable after the last one. The phase can
+   * change several times in between, so the start and end events are derived from this condition.
    */
   private void rollingRestart() {
+    input
+        .observed()
+        .resource()
+        .status()
+        .trueCondition(ConditionType.RESTARTING)
+        .map(Condition::message)
+        .or(this::startedRestart)
+        .filter(_ -> !isRestartFinished())
+        .ifPresent(
+            message ->
+                put(
+                    ConditionType.RESTARTING,
+                    Status.TRUE,
+                    ClusterPhase.ROLLING_RESTART.text(),
+                    message));
+  }
+
+  /** A recorded restart can still be cancelled, so it counts only once a pod has been removed. */
+  private Optional<String> startedRestart() {
+    return Stream.of(input.operatorState(), input.observed().resource().status().operatorState())
+        .flatMap(state -> state.disruption().current().stream())
+        .filter(
+            current ->
+                input.removedPod() || DisruptionProgress.hasStarted(current, input.observed()))
+        .findFirst()
+        .flatMap(
+            current ->
+                current.type() instanceof DisruptionType.Restart(var reason)
+                    ? Optional.of("Rolling restart started: " + reason.text())
+                    : Optional.empty());
+  }
+
+  /** Does not wait for ignored pods, which may never start. */
+  private boolean isRestartFinished() {
     DisruptionState state = input.operatorState().disruption();
-    Optional<String> started =
-        state
-            .current()
-            .flatMap(
-                current ->
-                    current.type() instanceof DisruptionType.Restart(var reason)
-                        ? Optional.of("Rolling restart started: " + reason.text())
-                        : Optional.empty());
-    boolean finished =
-        state.current().isEmpty()
-            && state.lostNodes().isEmpty()
-            && health.outdated().isEmpty()
-            && health.unobservedStatefulSet().isEmpty()
-            && health.ready() >= health.desired()
-            && !PhaseCalculator.isOperating(input.operatorState());
-    if (!finished) {
-      input
-          .observed()
-          .resource()
-          .status()
-          .trueCondition(ConditionType.RESTARTING)
-          .map(Condition::message)
-          .or(() -> started)
-          .ifPresent(
-              message ->
-                  put(
-                      ConditionType.RESTARTING,
-                      Status.TRUE,
-                      ClusterPhase.ROLLING_RESTART.text(),
-                      message));
-    }
+    Set<String> ignored =
+        DisruptionGuard.ignoredPods(input.observed(), input.operatorState(), input.now());
+    return state.current().isEmpty()
+        && state.lostNodes().isEmpty()
+        && ignored.containsAll(health.outdated())
+        && health.unobservedStatefulSet().isEmpty()
+        && health.ready() + ignored.size() >= health.desired()
+        && !PhaseCalculator.isOperating(input.operatorState());
   }
 
   /** Warns the user, because a direct pod deletion bypasses both the PDB and the safety checks. */

@@ -26,6 +26,9 @@ import java.util.Optional;
 
 /** Creates the Kubernetes Events of a cluster. Uses ACKO's event reasons where they exist. */
 public final class EventFactory {
+  /** The reason of the event that starts a rolling restart. */
+  public static final String RESTART_STARTED = "RollingRestartStarted";
+
   private EventFactory() {}
 
   /** Creates the event for a circuit breaker transition. */

@@ -3,7 +3,11 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.topology.AccessAddressResolver;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.DynamicConfigChange;
 import io.acko.domain.status.DynamicConfigRollout;
 import io.acko.domain.status.DynamicConfigStatus;
 import io.acko.domain.status.LastRestart;
@@ -11,6 +15,7 @@ import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PodStatus;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,13 +26,15 @@ final class PodStatusCalculator {
 
   static SortedMap<String, PodStatus> of(StatusInput input) {
     TreeMap<String, PodStatus> pods = new TreeMap<>();
+    Optional<DynamicConfigPlan> plan = planInProgress(input);
     for (ObservedPod pod : input.observed().pods()) {
-      pods.put(pod.name(), pod(input, pod));
+      pods.put(pod.name(), pod(input, pod, dynamicConfigChanges(input, plan, pod)));
     }
     return pods;
   }
 
-  private static PodStatus pod(StatusInput input, ObservedPod pod) {
+  private static PodStatus pod(
+      StatusInput input, ObservedPod pod, List<DynamicConfigChange> changes) {
     ObservedCluster observed = input.observed();
     Optional<AerospikeNodeInfo> node = observed.node(pod.name()).known();
     return new PodStatus(
@@ -44,6 +51,7 @@ final class PodStatusCalculator {
         pod.revision().configHash(),
         pod.revision().podSpecHash(),
         dynamicConfigStatus(input, pod),
+        changes,
         pod.readiness().gateSatisfied(),
         pod.ready() ? Optional.empty() : pod.readiness().notReadySince(),
         lastRestart(input, pod),
@@ -76,6 +84,72 @@ final class PodStatusCalculator {
               ? Optional.of(DynamicConfigStatus.FAILED)
               : Optional.empty();
     };
+  }
+
+  /** Returns the plan of the rollout that this reconcile starts, continues or completes. */
+  private static Optional<DynamicConfigPlan> planInProgress(StatusInput input) {
+    return applying(input.operatorState())
+        .or(() -> applying(input.observed().resource().status().operatorState()))
+        .filter(_ -> input.mode() instanceof ReconcileMode.Active)
+        .flatMap(
+            rollout ->
+                DynamicConfigPlan.of(input.observed())
+                    .filter(plan -> plan.changeHash().equals(rollout.configHash())));
+  }
+
+  private static Optional<DynamicConfigRollout> applying(PersistedOperatorState state) {
+    return state
+        .dynamicConfig()
+        .filter(rollout -> rollout.stage() == DynamicConfigRollout.Stage.APPLYING);
+  }
+
+  /**
+   * The entries change only together with the rollout's record, so they cost no status write of
+   * their own. They are stored as pending first, because the plan is gone once the pods have the
+   * new hash.
+   */
+  private static List<DynamicConfigChange> dynamicConfigChanges(
+      StatusInput input, Optional<DynamicConfigPlan> plan, ObservedPod pod) {
+    ClusterStatus stored = input.observed().resource().status();
+    List<DynamicConfigChange> before =
+        Optional.ofNullable(stored.pods().get(pod.name()))
+            .map(PodStatus::dynamicConfigChanges)
+            .orElse(List.of());
+    Optional<DynamicConfigRollout> current = applying(input.operatorState());
+    if (current.isPresent()) {
+      return plan.map(one -> one.targets().get(pod.name()))
+          .map(target -> pendingChanges(current.get(), target))
+          .orElse(before);
+    }
+    boolean completed =
+        input.operatorState().dynamicConfig().isEmpty()
+            && applying(stored.operatorState())
+                .filter(
+                    rollout ->
+                        plan.isPresent()
+                            || pod.revision()
+                                .configHash()
+                                .equals(rollout.desiredHashes().get(pod.name())))
+                .isPresent();
+    return before.stream()
+        .filter(change -> completed || change.result() != DynamicConfigStatus.PENDING)
+        .map(change -> completed ? change.applied() : change)
+        .toList();
+  }
+
+  private static List<DynamicConfigChange> pendingChanges(
+      DynamicConfigRollout rollout, DynamicConfigPlan.Target target) {
+    Map<String, String> previous =
+        rollout.previousValues().getOrDefault(target.pod().name(), new TreeMap<>());
+    return target.settings().stream()
+        .map(
+            setting ->
+                new DynamicConfigChange(
+                    setting.path(),
+                    previous.getOrDefault(setting.commandPrefix(), ""),
+                    setting.value(),
+                    DynamicConfigStatus.PENDING))
+        .toList();
   }
 
   /** Returns whether the running Aerospike node has values that were changed dynamically. */

@@ -31,7 +31,10 @@ final class RolloutEvents {
             restarting ->
                 events.add(
                     EventFactory.transition(
-                        Severity.NORMAL, "RollingRestartStarted", restarting.message(), before)));
+                        Severity.NORMAL,
+                        EventFactory.RESTART_STARTED,
+                        restarting.message(),
+                        before)));
     EventFactory.becameTrue(after, before, ConditionType.RESTARTING)
         .ifPresent(
             ended ->

@@ -13,6 +13,7 @@ import java.util.List;
  *
  * @param observed the state observed before the steps ran
  * @param changedObjects whether the reconcile changed objects, which makes the observation outdated
+ * @param removedPod whether the reconcile evicted or deleted a pod to restart it
  * @param breaker the circuit breaker after the reconcile
  * @param operatorState the operator state to persist
  * @param warnings the validation warnings for the spec
@@ -21,6 +22,7 @@ public record StatusInput(
     ObservedCluster observed,
     ReconcileMode mode,
     boolean changedObjects,
+    boolean removedPod,
     CircuitBreaker breaker,
     PersistedOperatorState operatorState,
     List<ValidationFinding> warnings,

@@ -62,6 +62,15 @@ public record DynamicSetting(
     return new AdminCommand.SetConfig(new SetConfigCommand(commandPrefix + other));
   }
 
+  /** Returns the path in ACKO's format, such as {@code namespaces.test.default-ttl}. */
+  public String path() {
+    return switch (context) {
+      case GetConfigContext.Service _ -> "service." + name;
+      case GetConfigContext.Network _ -> "network." + name;
+      case GetConfigContext.Namespace(String namespace) -> "namespaces." + namespace + "." + name;
+    };
+  }
+
   /** Returns the name used in messages. */
   public String displayName() {
     return switch (context) {

@@ -20,6 +20,7 @@ import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.DynamicConfigChange;
 import io.acko.domain.status.DynamicConfigRollout.Stage;
 import io.acko.domain.status.DynamicConfigStatus;
 import io.acko.domain.status.PodStatus;
@@ -120,6 +121,53 @@ class DynamicConfigPolicyTest {
     cluster.pod("demo-0-1").restartContainer();
     cluster.reconcile();
     assertThat(told(cluster).get(1)).as("dynamic settings are lost").isEmpty();
+  }
+
+  @Test
+  void statusListsChangedParametersAndThenStaysUnchanged() {
+    TestCluster cluster = wanting(world(true));
+    cluster.reconcile();
+    DynamicConfigChange pending =
+        new DynamicConfigChange(
+            "service.proto-fd-max", "15000", "20000", DynamicConfigStatus.PENDING);
+    assertThat(changes(cluster)).hasSize(3).containsOnly(List.of(pending));
+
+    runScenario(cluster, 8);
+    assertThat(changes(cluster)).hasSize(3).containsOnly(List.of(pending.applied()));
+    ClusterStatus completed = cluster.status();
+    runScenario(cluster, 3);
+    assertThat(cluster.status()).isEqualTo(completed);
+  }
+
+  @Test
+  void statusListsChangedParametersAfterLostStatusWrite() {
+    TestCluster cluster = wanting(world(true));
+    runScenario(cluster, 2);
+    ClusterStatus applying = cluster.status();
+    assertThat(applying.operatorState().dynamicConfig()).isPresent();
+    runScenario(cluster, 6);
+    runScenario(cluster.status(applying), 3);
+
+    assertThat(changes(cluster))
+        .allSatisfy(
+            changes ->
+                assertThat(changes)
+                    .extracting(DynamicConfigChange::result)
+                    .containsExactly(DynamicConfigStatus.APPLIED));
+  }
+
+  @Test
+  void statusListsNoParametersAfterRollback() {
+    TestCluster cluster = wanting(world(true));
+    refusing.add("demo-0-1");
+    runScenario(cluster, 12);
+
+    assertThat(degraded(cluster).reason()).isEqualTo("DynamicConfigRejected");
+    assertThat(changes(cluster)).containsOnly(List.of());
+  }
+
+  private static List<List<DynamicConfigChange>> changes(TestCluster cluster) {
+    return cluster.status().pods().values().stream().map(PodStatus::dynamicConfigChanges).toList();
   }
 
   @Test

@@ -456,6 +456,7 @@ class AllConditionsTest {
                 view,
                 new ReconcileMode.Active(List.of()),
                 false,
+                /* removedPod= */ false,
                 CircuitBreaker.NEW,
                 PersistedOperatorState.EMPTY,
                 List.of(),

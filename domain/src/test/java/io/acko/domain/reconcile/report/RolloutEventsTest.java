@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.ClusterPhase;
@@ -18,7 +19,7 @@ class RolloutEventsTest {
 
   private static final String MIGRATIONS = "statistics/migrate_partitions_remaining";
 
-  private final TestCluster cluster = TestCluster.stable(3);
+  private TestCluster cluster = TestCluster.stable(3);
   private final List<String> reasons = new ArrayList<>();
   private int restarts;
 
@@ -34,6 +35,43 @@ class RolloutEventsTest {
     assertThat(reasons)
         .contains("PDBUpdated")
         .filteredOn(reason -> reason.contains("Restart"))
+        .containsExactly(
+            "RollingRestartStarted",
+            "PodColdRestarted",
+            "PodColdRestarted",
+            "PodColdRestarted",
+            "RollingRestartCompleted");
+  }
+
+  @Test
+  void restartCancelledBeforeFirstPodEmitsNoRestartEvents() {
+    ClusterSpec original = cluster.spec();
+    cluster.withSpec(TestCluster.changed(original));
+    for (int i = 0; i < 5 && cluster.operatorState().disruption().current().isEmpty(); i++) {
+      reconcile(1);
+    }
+    assertThat(cluster.operatorState().disruption().current()).isPresent();
+    cluster.withSpec(original);
+    reconcile(10);
+
+    assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
+    assertThat(reasons).noneMatch(reason -> reason.contains("Restart"));
+  }
+
+  @Test
+  void rollingRestartCompletesWithoutIgnoredPod() {
+    JsonValue racks = TestCluster.oneRack().with("maxIgnorablePods", JsonValue.of(1));
+    cluster =
+        TestCluster.stable(
+            ClusterSpec.read(TestCluster.spec(4).document().with("rackConfig", racks)));
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
+    cluster.addPod("demo-1-0", 1, "0").server(ServerContainerState.ABSENT);
+    cluster.joined("5EEE");
+    reconcile(60);
+
+    assertThat(cluster.status().condition(ConditionType.RESTARTING)).isEmpty();
+    assertThat(reasons)
+        .filteredOn(reason -> reason.contains("Restart") && !reason.endsWith("Deferred"))
         .containsExactly(
             "RollingRestartStarted",
             "PodColdRestarted",
@@ -103,7 +141,7 @@ class RolloutEventsTest {
       for (WriteStep step : reconcileOnce()) {
         if (step instanceof WriteStep.RestartPod restart) {
           String key = "AB" + ++restarts;
-          cluster.addPod(restart.pod(), 0, key);
+          cluster.addPod(restart.pod(), cluster.spec().racks().getFirst().id(), key);
           cluster.joined(key).pod(restart.pod()).responses().set(MIGRATIONS, "90");
           reconcileOnce();
           reconcileOnce();

@@ -153,6 +153,7 @@ class StatusCalculatorTest {
         view,
         new ReconcileMode.Active(List.of()),
         false,
+        /* removedPod= */ false,
         CircuitBreaker.NEW,
         PersistedOperatorState.EMPTY,
         List.of(),

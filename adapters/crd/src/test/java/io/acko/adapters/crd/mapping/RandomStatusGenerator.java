@@ -22,6 +22,7 @@ import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.DynamicConfigChange;
 import io.acko.domain.status.DynamicConfigRollout;
 import io.acko.domain.status.DynamicConfigStatus;
 import io.acko.domain.status.HibernationState;
@@ -282,6 +283,9 @@ final class RandomStatusGenerator {
         text(),
         text(),
         maybe(() -> one(DynamicConfigStatus.values())),
+        some(() ->
+                new DynamicConfigChange(text(), text(), text(), one(DynamicConfigStatus.values())))
+            .toList(),
         random.nextBoolean(),
         maybe(this::time),
         maybe(() -> new LastRestart(one(RestartReason.values()), time())),

@@ -3,6 +3,7 @@ package io.acko.adapters.crd.model.status;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.adapters.crd.model.spec.SchemaEnums;
+import io.acko.domain.status.DynamicConfigChange;
 import io.acko.domain.status.DynamicConfigStatus;
 import io.acko.domain.status.LastRestart;
 import io.acko.domain.status.PodStatus;
@@ -32,8 +33,8 @@ record PodStatusEntry(
     @JsonPropertyDescription("Result of the last dynamic configuration change.")
         String dynamicConfigStatus,
     @JsonPropertyDescription(
-            "Parameters of the last dynamic configuration change. Accepted for compatibility with ACKO; this operator does not set it.")
-        List<DynamicConfigChange> dynamicConfigChanges,
+            "Parameters of the last dynamic configuration change. Empty after a rollback.")
+        List<ChangeEntry> dynamicConfigChanges,
     @JsonPropertyDescription("Accepted for compatibility with ACKO; this operator does not set it.")
         List<String> dirtyVolumes,
     @JsonPropertyDescription("Aerospike node ID.") Optional<String> nodeID,
@@ -54,11 +55,24 @@ record PodStatusEntry(
         Optional<Long> migratingPartitions) {
 
   /** One changed parameter, as ACKO reports it. */
-  record DynamicConfigChange(
+  record ChangeEntry(
       @JsonPropertyDescription("Path of the parameter.") String path,
       @JsonPropertyDescription("Value before the change.") String oldValue,
       @JsonPropertyDescription("Requested value.") String newValue,
-      @JsonPropertyDescription("Result of the change.") String result) {}
+      @JsonPropertyDescription(
+              "Pending, or Applied once every Aerospike node has reported the new value.")
+          String result) {
+
+    static ChangeEntry of(DynamicConfigChange change) {
+      return new ChangeEntry(
+          change.path(), change.oldValue(), change.newValue(), change.result().text());
+    }
+
+    Optional<DynamicConfigChange> toDomain() {
+      return DynamicConfigStatus.of(result)
+          .map(known -> new DynamicConfigChange(path, oldValue, newValue, known));
+    }
+  }
 
   static PodStatusEntry of(PodStatus pod) {
     return new PodStatusEntry(
@@ -73,7 +87,7 @@ record PodStatusEntry(
         pod.configHash(),
         pod.podSpecHash(),
         pod.dynamicConfigStatus().map(DynamicConfigStatus::text).orElse(""),
-        /* dynamicConfigChanges= */ List.of(),
+        pod.dynamicConfigChanges().stream().map(ChangeEntry::of).toList(),
         /* dirtyVolumes= */ List.of(),
         pod.nodeId(),
         pod.clusterName(),
@@ -97,6 +111,7 @@ record PodStatusEntry(
         configHash,
         podSpecHash,
         DynamicConfigStatus.of(dynamicConfigStatus),
+        dynamicConfigChanges.stream().flatMap(change -> change.toDomain().stream()).toList(),
         readinessGateSatisfied,
         unstableSince,
         RestartReason.of(lastRestartReason)
