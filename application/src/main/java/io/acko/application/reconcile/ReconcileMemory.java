@@ -1,6 +1,7 @@
 package io.acko.application.reconcile;
 
 import io.acko.domain.breaker.ForceRetryAnnotation;
+import io.acko.domain.policy.ComputationCache;
 import java.util.List;
 
 /**
@@ -8,12 +9,17 @@ import java.util.List;
  * lists all objects, and that list is newer than any earlier write.
  *
  * @param usedTokens force-reconcile annotations that have had their trial but could not be removed
+ * @param cache the validation result and the manifests of the last plan
  */
 public record ReconcileMemory(
-    StaleCacheGuard guard, RetryBackoff backoff, List<ForceRetryAnnotation> usedTokens) {
+    StaleCacheGuard guard,
+    RetryBackoff backoff,
+    List<ForceRetryAnnotation> usedTokens,
+    ComputationCache cache) {
   /** The state before the first reconcile. */
   public static final ReconcileMemory EMPTY =
-      new ReconcileMemory(StaleCacheGuard.NONE, RetryBackoff.NONE, List.of());
+      new ReconcileMemory(
+          StaleCacheGuard.NONE, RetryBackoff.NONE, List.of(), new ComputationCache());
 
   public ReconcileMemory {
     usedTokens = List.copyOf(usedTokens);

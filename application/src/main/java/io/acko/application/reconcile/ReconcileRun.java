@@ -21,6 +21,7 @@ import io.acko.domain.plan.Requeue;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectRef;
@@ -64,6 +65,7 @@ public final class ReconcileRun {
   private StaleCacheGuard guard;
   private RetryBackoff backoff;
   private final List<ForceRetryAnnotation> usedTokens;
+  private ComputationCache cache;
 
   /** The version of the cluster resource, if this run has changed it. */
   private Optional<ResourceVersion> writtenVersion = Optional.empty();
@@ -85,6 +87,7 @@ public final class ReconcileRun {
     this.guard = memory.guard();
     this.backoff = memory.backoff();
     this.usedTokens = new ArrayList<>(memory.usedTokens());
+    this.cache = memory.cache();
     this.request = new IoRequest.Observe();
     this.onResponse = response -> observe((IoResponse.Observed) response);
   }
@@ -103,7 +106,7 @@ public final class ReconcileRun {
 
   /** Returns the state for the next reconcile. */
   public ReconcileMemory memory() {
-    return new ReconcileMemory(guard, backoff, usedTokens);
+    return new ReconcileMemory(guard, backoff, usedTokens, cache);
   }
 
   /** Ends the reconcile after an exception in the operator, and schedules a retry. */
@@ -176,7 +179,8 @@ public final class ReconcileRun {
 
   /** The nodes' state was read between {@code requested} and {@code answered}. */
   private void plan(ObservedCluster cluster, Instant requested, Instant answered) {
-    ReconcileDecision decision = reconciler.plan(cluster, answered);
+    cache = cache.next();
+    ReconcileDecision decision = reconciler.plan(cluster, answered, cache);
     planned = Optional.of(decision);
     if (StaleCacheGuard.isTooSlow(Duration.between(requested, answered), decision.plan().steps())) {
       finish(after(ReconcileTimeouts.OUTDATED_PLAN), "the Aerospike nodes responded too slowly");

@@ -209,7 +209,7 @@ class ReconcileRunTest {
   }
 
   private ReconcileMemory withGuard(StaleCacheGuard guard) {
-    return new ReconcileMemory(guard, memory.backoff(), memory.usedTokens());
+    return new ReconcileMemory(guard, memory.backoff(), memory.usedTokens(), memory.cache());
   }
 
   private static StepOutcome superseded() {
@@ -277,7 +277,8 @@ class ReconcileRunTest {
         new ReconcileMemory(
             memory.guard(),
             memory.backoff(),
-            List.of(new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true")));
+            List.of(new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true")),
+            memory.cache());
 
     run(forced, ReconcileRunTest::refusingToTakeAway);
 

@@ -4,7 +4,6 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ConfigHash;
-import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.VolumeInitMarker;
@@ -19,18 +18,16 @@ public final class ConfigMapManifest {
    * The desired ConfigMap.
    *
    * @param conf the text of {@code aerospike.conf}
-   * @param statefulSet the rack's current StatefulSet, which decides if the volume script is needed
+   * @param mark the rack's marker, if it needs the volume script
    */
   public static Manifest of(
-      ClusterResource owner, Rack rack, String conf, Optional<ObservedObject> statefulSet) {
+      ClusterResource owner, Rack rack, String conf, Optional<VolumeInitMarker> mark) {
     JsonObject data =
         JsonObject.build()
             .put("aerospike.conf", conf)
             .put(ConfigHash.KEY, ConfigHash.seal(ServerConfig.of(owner.spec(), rack).hash(), conf))
             .put("aerospike-init.sh", InitContainerScript.TEXT)
-            .putText(
-                "aerospike-volumes.sh",
-                VolumeInitMarker.of(owner, rack, statefulSet).map(_ -> VolumeInitScript.TEXT))
+            .putText("aerospike-volumes.sh", mark.map(_ -> VolumeInitScript.TEXT))
             .build();
     return Manifest.owned(
         owner,

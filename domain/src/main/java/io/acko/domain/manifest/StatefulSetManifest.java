@@ -26,16 +26,16 @@ public final class StatefulSetManifest {
   /**
    * The desired StatefulSet.
    *
-   * @param existing the current StatefulSet, whose immutable fields are kept
+   * @param claimTemplates the result of {@link #claimTemplates}
    */
   public static Manifest of(
       ClusterResource owner,
       Rack rack,
       int replicas,
       JsonObject annotations,
-      Optional<ObservedObject> existing) {
+      Optional<VolumeInitMarker> mark,
+      JsonArray claimTemplates) {
     ObjectNames names = owner.names();
-    Optional<VolumeInitMarker> mark = VolumeInitMarker.of(owner, rack, existing);
     return ManifestFragments.owned(
         owner,
         names.statefulSet(rack.id()),
@@ -47,7 +47,7 @@ public final class StatefulSetManifest {
             .put("updateStrategy", JsonObject.of("type", "OnDelete"))
             .put("selector", ManifestFragments.podSelector(names))
             .put("template", new PodTemplate(names, owner.spec(), rack, mark).build())
-            .putUnlessEmpty("volumeClaimTemplates", claimTemplates(owner, rack, existing)));
+            .putUnlessEmpty("volumeClaimTemplates", claimTemplates));
   }
 
   /**

@@ -117,6 +117,22 @@ public record ClusterResource(
     return copy(finalizers, annotations, spec, other, template);
   }
 
+  /** Returns a copy without the resourceVersion, and with only the applied spec as its status. */
+  public ClusterResource withoutObservedState() {
+    return new ClusterResource(
+        key,
+        uid,
+        ResourceVersion.ZERO,
+        generation,
+        deleting,
+        finalizers,
+        annotations,
+        spec,
+        status.appliedSpec().map(ClusterStatus.NONE::withAppliedSpec).orElse(ClusterStatus.NONE),
+        rawSpec,
+        template);
+  }
+
   public ClusterResource withoutAnnotation(String annotation) {
     TreeMap<String, String> rest = new TreeMap<>(annotations);
     rest.remove(annotation);

@@ -14,6 +14,7 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.topology.HibernationProgress;
 import io.acko.domain.state.topology.OperationProgress;
 import io.acko.domain.status.PersistedOperatorState;
@@ -25,30 +26,41 @@ import java.util.Optional;
  * The input of a {@link ReconcilePolicy}.
  *
  * @param operatorState the stored operator state, updated with this observation
- * @param validation the validation result, computed once per reconcile; empty during deletion
+ * @param cache the results of expensive computations
  */
 public record ReconcileContext(
     ObservedCluster observed,
     PersistedOperatorState operatorState,
     Instant now,
     ReconcileDelays delays,
-    ValidatedSpec validation) {
+    ComputationCache cache) {
 
   /** Creates a context with the default delays. */
   public ReconcileContext(ObservedCluster observed, Instant now) {
-    this(observed, now, ReconcileDelays.DEFAULT);
+    this(observed, now, ReconcileDelays.DEFAULT, new ComputationCache());
   }
 
   /** Creates a context and updates the stored operator state from the observation. */
-  public ReconcileContext(ObservedCluster observed, Instant now, ReconcileDelays delays) {
+  public ReconcileContext(
+      ObservedCluster observed, Instant now, ReconcileDelays delays, ComputationCache cache) {
     this(
         observed,
         OperationProgress.update(DisruptionStateTracker.update(observed, now), observed, now),
         now,
         delays,
-        observed.resource().deleting()
-            ? new ValidatedSpec(List.of())
-            : ValidatedSpec.of(observed.resource()));
+        cache);
+  }
+
+  /** Returns the validation result; empty during deletion. */
+  public ValidatedSpec validation() {
+    return resource().deleting()
+        ? new ValidatedSpec(List.of())
+        : cache.get(new Computation.Validation(resource().withoutObservedState()));
+  }
+
+  /** Returns the replication factors that a node would start with from a ConfigMap. */
+  public ReplicationFactors replicationFactorsIn(ObservedObject configMap) {
+    return cache.get(new Computation.FactorsInFile(configMap.body().map("data")));
   }
 
   /** Returns the pending dynamic configuration change, if there is one. */

@@ -17,6 +17,7 @@ import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.reconcile.PipelineStage.Mode;
 import io.acko.domain.spec.TemplateSnapshot;
@@ -80,8 +81,13 @@ public final class ReconcilePlanner {
 
   /** Selects the cluster's mode, evaluates the policies that run in it and returns the plan. */
   public ReconcileDecision plan(ObservedCluster observed, Instant now) {
+    return plan(observed, now, new ComputationCache());
+  }
+
+  /** Returns the same plan, reusing the results in the cache and adding new ones to it. */
+  public ReconcileDecision plan(ObservedCluster observed, Instant now, ComputationCache cache) {
     ClusterResource resource = observed.resource();
-    ReconcileContext context = new ReconcileContext(observed, now, delays);
+    ReconcileContext context = new ReconcileContext(observed, now, delays, cache);
     CircuitBreakerTransition unchanged =
         new CircuitBreakerTransition(resource.status().breaker(), List.of());
     if (resource.deleting()) {
@@ -99,7 +105,8 @@ public final class ReconcilePlanner {
       // The nodes were queried only for the readiness gates, so the status must not use the
       // answers.
       ReconcileContext withoutNodes =
-          new ReconcileContext(observed.withNodes(Collections.emptySortedMap()), now, delays);
+          new ReconcileContext(
+              observed.withNodes(Collections.emptySortedMap()), now, delays, cache);
       return decision(
           withoutNodes,
           new ReconcileMode.BreakerBlocked(until),

@@ -1,14 +1,14 @@
 package io.acko.domain.policy.resources;
 
-import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.manifest.ConfigMapManifest;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.storage.VolumeInitMarker;
 import io.acko.domain.state.topology.MinClusterSize;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedRacks;
@@ -20,16 +20,18 @@ import java.util.Optional;
 public final class ConfigMapPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    ClusterSpec spec = context.spec();
+    ClusterResource owner = context.resource().withoutObservedState();
     List<String> surplusPods = surplusPods(context);
     int quorum = MinClusterSize.of(context.observed());
     List<WriteStep> steps = new ArrayList<>();
-    List<Rack> racks = new ArrayList<>(spec.racks());
+    List<Rack> racks = new ArrayList<>(context.spec().racks());
     racks.addAll(RemovedRacks.of(context.observed()));
     for (Rack rack : racks) {
-      String conf = ServerConfig.of(spec, rack).render(context.names(), spec, surplusPods, quorum);
       Optional<ObservedObject> set = context.owned(context.names().statefulSet(rack.id()));
-      steps.addAll(context.apply(ConfigMapManifest.of(context.resource(), rack, conf, set)));
+      Computation.ConfigMap configMap =
+          new Computation.ConfigMap(
+              owner, rack, surplusPods, quorum, VolumeInitMarker.of(owner, rack, set));
+      steps.addAll(context.apply(context.cache().get(configMap)));
     }
     return PolicyResult.of(steps);
   }

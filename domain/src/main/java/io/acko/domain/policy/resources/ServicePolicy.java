@@ -2,6 +2,7 @@ package io.acko.domain.policy.resources;
 
 import io.acko.domain.manifest.ServiceManifests;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
@@ -18,8 +19,9 @@ public final class ServicePolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    List<WriteStep> steps =
-        new ArrayList<>(context.apply(ServiceManifests.headless(context.resource())));
+    Computation.HeadlessService headless =
+        new Computation.HeadlessService(context.resource().withoutObservedState());
+    List<WriteStep> steps = new ArrayList<>(context.apply(context.cache().get(headless)));
     steps.addAll(PodServices.of(context));
     steps.addAll(seedService(context));
     return PolicyResult.of(steps);

@@ -4,9 +4,11 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.StatefulSetManifest;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
@@ -14,6 +16,7 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
+import io.acko.domain.state.storage.VolumeInitMarker;
 import io.acko.domain.state.topology.AckoPodSpecHashAlias;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
@@ -70,12 +73,18 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
   }
 
   private static Manifest statefulSet(ReconcileContext context, Rack rack, int size) {
-    return StatefulSetManifest.of(
-        context.resource(),
-        rack,
-        size,
-        annotations(context, rack, size),
-        context.owned(context.names().statefulSet(rack.id())));
+    ClusterResource owner = context.resource().withoutObservedState();
+    Optional<ObservedObject> existing = context.owned(context.names().statefulSet(rack.id()));
+    return context
+        .cache()
+        .get(
+            new Computation.StatefulSet(
+                owner,
+                rack,
+                size,
+                annotations(context, rack, size),
+                VolumeInitMarker.of(owner, rack, existing),
+                StatefulSetManifest.claimTemplates(owner, rack, existing)));
   }
 
   /** The hibernated replica count is removed in the same write that restores the replicas. */

@@ -30,7 +30,7 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
     return observed().objects().values().stream()
         .filter(object -> object.ref().kind() == ObjectKind.CONFIG_MAP)
         .filter(object -> isOfARack(object.ref()))
-        .map(object -> ReplicationFactors.inFile(object.body().map("data")))
+        .map(context::replicationFactorsIn)
         .anyMatch(desired::differFrom);
   }
 

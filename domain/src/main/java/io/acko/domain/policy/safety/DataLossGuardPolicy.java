@@ -81,7 +81,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
   private static Stream<ReplicationFactors> files(ReconcileContext context) {
     return RackTopology.of(context.observed()).statefulSets().stream()
         .flatMap(set -> context.owned(context.names().configMap(set.id())).stream())
-        .map(file -> ReplicationFactors.inFile(file.body().map("data")));
+        .map(context::replicationFactorsIn);
   }
 
   /** If the record count is unknown, a namespace counts as non-empty if it was ever applied. */

@@ -6,6 +6,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.status.RestartReason;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,18 +32,19 @@ public record PodRevisionComparison(
     RackTopology topology = RackTopology.of(observed);
     SortedMap<String, RestartReason> superseded = new TreeMap<>();
     List<String> pending = new ArrayList<>();
-    for (ObservedPod pod : observed.pods()) {
-      topology
-          .forPod(pod.name())
-          .map(set -> expected(observed, set, pod))
-          .ifPresent(
-              revision -> {
-                revision.restartReason(pod).ifPresent(why -> superseded.put(pod.name(), why));
-                if (revision.hasNewerTemplateThan(pod)) {
-                  pending.add(pod.name());
-                }
-              });
+    for (RackStatefulSet set : topology.statefulSets()) {
+      DesiredRevision desired = DesiredRevision.of(set.object());
+      for (ObservedPod pod : observed.pods()) {
+        if (set.pods().contains(pod.name())) {
+          DesiredRevision revision = expected(observed, set, desired, pod);
+          revision.restartReason(pod).ifPresent(why -> superseded.put(pod.name(), why));
+          if (revision.hasNewerTemplateThan(pod)) {
+            pending.add(pod.name());
+          }
+        }
+      }
     }
+    Collections.sort(pending);
     return new PodRevisionComparison(
         superseded,
         pending,
@@ -57,8 +59,10 @@ public record PodRevisionComparison(
    * file. Restarting it for that reason would loop forever.
    */
   private static DesiredRevision expected(
-      ObservedCluster observed, RackStatefulSet set, ObservedPod pod) {
-    DesiredRevision desired = DesiredRevision.of(set.object());
+      ObservedCluster observed, RackStatefulSet set, DesiredRevision desired, ObservedPod pod) {
+    if (pod.revision().configHash().equals(desired.configHash())) {
+      return desired;
+    }
     return observed
         .object(observed.resource().names().configMap(set.id()))
         .map(file -> ConfigHash.in(file.body().map("data")))

@@ -5,9 +5,9 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.status.HibernationState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * The StatefulSet of a rack.
@@ -69,7 +69,11 @@ public record RackStatefulSet(
   }
 
   private static List<String> named(String set, int count) {
-    return IntStream.range(0, count).mapToObj(ordinal -> set + "-" + ordinal).toList();
+    List<String> names = new ArrayList<>();
+    for (int ordinal = 0; ordinal < count; ordinal++) {
+      names.add(set + "-" + ordinal);
+    }
+    return List.copyOf(names);
   }
 
   /** Returns the number of pods including hibernated ones, whose PVCs are still in use. */

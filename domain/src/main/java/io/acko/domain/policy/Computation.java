@@ -1,0 +1,87 @@
+package io.acko.domain.policy;
+
+import io.acko.domain.admission.ValidatedSpec;
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.ConfigMapManifest;
+import io.acko.domain.manifest.ServiceManifests;
+import io.acko.domain.manifest.StatefulSetManifest;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.storage.VolumeInitMarker;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An expensive pure function together with all of its arguments, so that equal computations have
+ * equal results. {@link ComputationCache} relies on this.
+ *
+ * <p>A resource argument should be {@link ClusterResource#withoutObservedState}, or every status
+ * write would repeat the computation.
+ */
+public sealed interface Computation<T> {
+  T compute();
+
+  /** Validates the spec. */
+  record Validation(ClusterResource resource) implements Computation<ValidatedSpec> {
+    @Override
+    public ValidatedSpec compute() {
+      return ValidatedSpec.of(resource);
+    }
+  }
+
+  /** Renders the {@code aerospike.conf} of a rack and builds its ConfigMap. */
+  record ConfigMap(
+      ClusterResource owner,
+      Rack rack,
+      List<String> surplusPods,
+      int quorum,
+      Optional<VolumeInitMarker> mark)
+      implements Computation<Manifest> {
+    public ConfigMap {
+      surplusPods = List.copyOf(surplusPods);
+    }
+
+    @Override
+    public Manifest compute() {
+      String conf =
+          ServerConfig.of(owner.spec(), rack)
+              .render(owner.names(), owner.spec(), surplusPods, quorum);
+      return ConfigMapManifest.of(owner, rack, conf, mark);
+    }
+  }
+
+  /** Builds the StatefulSet of a rack. */
+  record StatefulSet(
+      ClusterResource owner,
+      Rack rack,
+      int replicas,
+      JsonObject annotations,
+      Optional<VolumeInitMarker> mark,
+      JsonArray claimTemplates)
+      implements Computation<Manifest> {
+    @Override
+    public Manifest compute() {
+      return StatefulSetManifest.of(owner, rack, replicas, annotations, mark, claimTemplates);
+    }
+  }
+
+  /** Builds the headless Service. */
+  record HeadlessService(ClusterResource owner) implements Computation<Manifest> {
+    @Override
+    public Manifest compute() {
+      return ServiceManifests.headless(owner);
+    }
+  }
+
+  /** Parses the replication factors from the data of a ConfigMap. */
+  record FactorsInFile(JsonObject data) implements Computation<ReplicationFactors> {
+    @Override
+    public ReplicationFactors compute() {
+      return ReplicationFactors.inFile(data);
+    }
+  }
+}
