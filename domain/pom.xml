@@ -24,7 +24,7 @@
             <id>default-compile</id>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- The compiler itself refuses any other module of the JDK. JSpecify is annotations on the class path. -->
+                <!-- The compiler itself rejects any other module of the JDK. JSpecify is annotations on the class path. -->
                 <arg>--limit-modules</arg>
                 <arg>java.base</arg>
               </compilerArgs>

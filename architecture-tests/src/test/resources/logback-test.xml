@@ -1,5 +1,5 @@
 <configuration>
-  <!-- ArchUnit tells of every class it reads at DEBUG; what it could not read it tells at WARN. -->
+  <!-- ArchUnit logs every class that it reads at DEBUG, and read failures at WARN. -->
   <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
     <encoder>
       <pattern>%level %logger{0} %msg%n</pattern>

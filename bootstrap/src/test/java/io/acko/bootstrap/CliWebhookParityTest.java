@@ -56,8 +56,8 @@ class CliWebhookParityTest {
 
     List<Reported> expected = byAdmission(SpecValidator.validate(request));
     assertThat(byCommandLine(result)).containsExactlyInAnyOrderElementsOf(expected);
-    boolean refused = expected.stream().anyMatch(one -> one.severity().equals("error"));
-    if (refused) {
+    boolean rejected = expected.stream().anyMatch(one -> one.severity().equals("error"));
+    if (rejected) {
       assertThat(result.code()).isEqualTo(1);
     }
     assertThat(result.err()).isEmpty();
@@ -116,8 +116,8 @@ class CliWebhookParityTest {
     List<ValidationFinding> findings =
         switch (admission) {
           case AdmissionResult.Allowed(var warnings) -> warnings;
-          case AdmissionResult.Denied(var refusals, var warnings) ->
-              Stream.concat(refusals.stream(), warnings.stream()).toList();
+          case AdmissionResult.Denied(var rejections, var warnings) ->
+              Stream.concat(rejections.stream(), warnings.stream()).toList();
         };
     return findings.stream()
         .map(

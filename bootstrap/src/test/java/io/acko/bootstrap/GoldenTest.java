@@ -26,14 +26,14 @@ class GoldenTest {
           validate-templated | 1 | validate -f GIVEN/templated.yaml
           validate-json      | 0 | validate -f GIVEN/warned.yaml -o json
           render-conf        | 0 | render --conf -f samples/file-3.yaml
-          render-refused     | 1 | render -f GIVEN/broken.yaml
+          render-rejected    | 1 | render -f GIVEN/broken.yaml
           plan-create        | 0 | plan --simulate --no-simulation -f samples/file-3.yaml
           plan-live          | 0 | plan --simulate --no-simulation -f samples/memory-3.yaml GIVEN/memory-3-live.yaml
           plan-grown         | 0 | plan --no-simulation --from samples/memory-3.yaml -f GIVEN/memory-3-grown.yaml
           plan-shrunk        | 0 | plan --no-simulation --from samples/memory-3.yaml -f GIVEN/memory-3-shrunk.yaml
           plan-renamed       | 0 | plan --no-simulation --from samples/memory-3.yaml -f GIVEN/memory-3-renamed.yaml
-          plan-asleep        | 0 | plan --no-simulation --from samples/file-3.yaml -f GIVEN/file-3-asleep.yaml
-          plan-refused       | 1 | plan --simulate -f GIVEN/broken.yaml
+          plan-hibernated    | 0 | plan --no-simulation --from samples/file-3.yaml -f GIVEN/file-3-hibernated.yaml
+          plan-rejected      | 1 | plan --simulate -f GIVEN/broken.yaml
           explain-size       | 0 | explain spec.size
           explain-storage    | 0 | explain spec.storage.volumes
           explain-live       | 0 | explain namespaces.default-ttl

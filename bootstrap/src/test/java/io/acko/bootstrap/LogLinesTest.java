@@ -150,14 +150,14 @@ class LogLinesTest {
     ReconcileDecision decision =
         reconciliation.plan(
             Clusters.bare(Clusters.resource(ClusterSpec.read(spec))), Clusters.NOON);
-    StepOutcome refused =
+    StepOutcome rejected =
         new StepOutcome.Failed(new Failure.Rejected(FailureReason.FORBIDDEN, "no\nno"));
     written.reset();
     journal.onReconciled(
         new ReconcileReport(
             Clusters.KEY,
             Optional.of(decision),
-            decision.plan().steps().stream().map(step -> new StepRun(step, refused)).toList(),
+            decision.plan().steps().stream().map(step -> new StepRun(step, rejected)).toList(),
             Optional.empty(),
             Optional.empty(),
             "",

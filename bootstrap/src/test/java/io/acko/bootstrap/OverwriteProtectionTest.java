@@ -31,10 +31,10 @@ class OverwriteProtectionTest {
     Path role = folder.resolve("chart/manifest/role.yaml");
     Files.delete(role);
 
-    CliRunner.Result refused = new CliRunner().run("chart", chart);
+    CliRunner.Result rejected = new CliRunner().run("chart", chart);
 
-    assertThat(refused.code()).isEqualTo(1);
-    assertThat(refused.err()).hasLineCount(1).contains(chart, ": values.yaml;", "--overwrite");
+    assertThat(rejected.code()).isEqualTo(1);
+    assertThat(rejected.err()).hasLineCount(1).contains(chart, ": values.yaml;", "--overwrite");
     assertThat(values).hasContent(written + "# mine\n");
     assertThat(role).as("no partial chart is written").doesNotExist();
     assertThat(new CliRunner().run("chart", "--overwrite", chart).code()).isZero();
@@ -49,10 +49,10 @@ class OverwriteProtectionTest {
     assertThat(new CliRunner().run("simulate", "--html", report.toString()).code()).isZero();
     assertThat(new CliRunner().run("simulate", "--html", report.toString()).code()).isZero();
 
-    CliRunner.Result refused = new CliRunner().run("simulate", "--html", notes.toString());
+    CliRunner.Result rejected = new CliRunner().run("simulate", "--html", notes.toString());
 
-    assertThat(refused.code()).isEqualTo(2);
-    assertThat(refused.err()).hasLineCount(1).contains(notes.toString(), "choose another name");
+    assertThat(rejected.code()).isEqualTo(2);
+    assertThat(rejected.err()).hasLineCount(1).contains(notes.toString(), "choose another name");
     assertThat(notes).hasContent("mine: true\n");
   }
 }

@@ -112,13 +112,13 @@ class ScenarioFileCommandTest {
     String file =
         CLUSTER + "events: [{at: 10s, change: {spec: {aerospikeConfig: {xdr: {dcs: []}}}}}]\n";
 
-    CliRunner.Result refused = simulate(file);
+    CliRunner.Result rejected = simulate(file);
     CliRunner.Result applied = simulate("webhook: false\nlimit: 10m\n" + file);
 
-    assertThat(refused.code()).isEqualTo(2);
-    assertThat(refused.err()).contains("<stdin>:2: spec.aerospikeConfig.xdr", "webhook: false");
+    assertThat(rejected.code()).isEqualTo(2);
+    assertThat(rejected.err()).contains("<stdin>:2: spec.aerospikeConfig.xdr", "webhook: false");
     assertThat(applied.code()).isEqualTo(1);
-    assertThat(applied.out()).contains("event PermanentError", "breaker opened: 1 ×");
+    assertThat(applied.out()).contains("event PermanentError", "breaker openings: 1");
   }
 
   /** Each row has an invalid second line and the expected message. */

@@ -593,11 +593,11 @@ public final class TestCluster {
             .withUnserved(unserved)
             .withHosts(hosts)
             .withUnwatched(withUnwatched);
-    return GetConfigQuery.of(view).map(some -> view.withSettings(told(some))).orElse(view);
+    return GetConfigQuery.of(view).map(some -> view.withSettings(reported(some))).orElse(view);
   }
 
   /** Returns the runtime configuration values that the test has set. */
-  private ObservedRuntimeConfig told(GetConfigQuery asked) {
+  private ObservedRuntimeConfig reported(GetConfigQuery asked) {
     TreeMap<String, SortedMap<String, Reading<String>>> all = new TreeMap<>();
     for (AerospikeEndpoint node : asked.nodes()) {
       TreeMap<String, Reading<String>> values = new TreeMap<>();

@@ -26,14 +26,14 @@ final class DryRun {
   }
 
   /** Combines the permanent rejections. Transient ones are left for the real write to report. */
-  static Optional<Failure> permanent(List<IoResponse.Rejection> refusals) {
+  static Optional<Failure> permanent(List<IoResponse.Rejection> rejections) {
     List<IoResponse.Rejection> permanent =
-        refusals.stream()
-            .filter(refusal -> refusal.failure().kind() == FailureKind.PERMANENT)
+        rejections.stream()
+            .filter(rejection -> rejection.failure().kind() == FailureKind.PERMANENT)
             .toList();
     String all =
         permanent.stream()
-            .map(refusal -> refusal.object() + ": " + refusal.failure().message())
+            .map(rejection -> rejection.object() + ": " + rejection.failure().message())
             .collect(Collectors.joining(" | "));
     return permanent.stream()
         .findFirst()

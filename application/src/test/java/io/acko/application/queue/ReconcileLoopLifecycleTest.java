@@ -66,12 +66,12 @@ class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener
   void requeuesAfterException() {
     observer =
         _ -> {
-          throw new IllegalStateException("a mistake");
+          throw new IllegalStateException("a bug");
         };
     loop.changed(Clusters.KEY);
     forward();
     started.remove().run();
-    assertThat(reports.getFirst().remark()).contains("mistake");
+    assertThat(reports.getFirst().remark()).contains("bug");
     assertThat(alarm).isPresent();
     now = alarm.orElseThrow();
     wake.orElseThrow().run();

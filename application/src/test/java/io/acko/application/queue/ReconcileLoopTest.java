@@ -112,7 +112,7 @@ class ReconcileLoopTest {
     loop.changed(Clusters.KEY);
     wakeWhenDue();
     started.getFirst().run();
-    assertThat(calls).startsWith("write").endsWith("publish").contains("tell");
+    assertThat(calls).startsWith("write").endsWith("publish").contains("event");
   }
 
   private void wakeWhenDue() {
@@ -155,7 +155,7 @@ class ReconcileLoopTest {
           calls.add("publish");
           return done;
         },
-        (_, _) -> calls.add("tell"),
+        (_, _) -> calls.add("event"),
         () -> leading,
         () -> now);
   }

@@ -45,7 +45,7 @@ class ReconcileRunTest {
   private Instant at = NOON;
   private SortedMap<String, Reading<AerospikeNodeInfo>> nodes = new TreeMap<>();
   private ReconcileMemory memory = ReconcileMemory.EMPTY;
-  private Function<WriteStep.Apply, Optional<Failure>> refusals = _ -> Optional.empty();
+  private Function<WriteStep.Apply, Optional<Failure>> rejections = _ -> Optional.empty();
 
   @Test
   void observesWritesRecordsEventsAndUpdatesStatus() {
@@ -105,7 +105,7 @@ class ReconcileRunTest {
 
   @Test
   void reportsAllPermanentRejectionsBeforeFirstWrite() {
-    refusals =
+    rejections =
         step ->
             Optional.of(
                 new Failure.Rejected(FailureReason.REJECTED_BY_API_SERVER, "odd " + step.target()));
@@ -125,7 +125,7 @@ class ReconcileRunTest {
 
   @Test
   void ignoresTransientDryRunRejection() {
-    refusals = _ -> Optional.of(new Failure.Throttled("busy", Optional.empty()));
+    rejections = _ -> Optional.of(new Failure.Throttled("busy", Optional.empty()));
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
     assertThat(requestTypes()).contains(IoRequest.DryRunApply.class, IoRequest.Write.class);
     assertThat(memory.guard().written()).hasSize(5);
@@ -255,16 +255,16 @@ class ReconcileRunTest {
   @Test
   void forcesOnceIfAnnotationCannotBeRemoved() {
     ObservedCluster forced = forcedWithXdr(ClusterStatus.NONE);
-    IoRequest.Finish first = run(forced, ReconcileRunTest::refusingToTakeAway);
-    ClusterStatus told = published();
-    assertThat(told.breaker().openCount()).isEqualTo(1);
+    IoRequest.Finish first = run(forced, ReconcileRunTest::rejectingRemoval);
+    ClusterStatus reported = published();
+    assertThat(reported.breaker().openCount()).isEqualTo(1);
     assertThat(first.requeue().at()).contains(NOON.plus(ReconcileTimeouts.ANNOTATION_RETRY));
 
     memory = withGuard(StaleCacheGuard.NONE.withStatusUncertain(memory.guard().statusUncertain()));
-    run(forcedWithXdr(told), ReconcileRunTest::refusingToTakeAway);
+    run(forcedWithXdr(reported), ReconcileRunTest::rejectingRemoval);
     assertThat(requestTypes())
         .containsExactly(IoRequest.Observe.class, IoRequest.Write.class, IoRequest.Finish.class);
-    run(forcedWithXdr(told), _ -> new StepOutcome.Done(new ResourceVersion("300")));
+    run(forcedWithXdr(reported), _ -> new StepOutcome.Done(new ResourceVersion("300")));
     assertThat(memory.usedTokens()).isEmpty();
   }
 
@@ -280,12 +280,12 @@ class ReconcileRunTest {
             List.of(new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true")),
             memory.cache());
 
-    run(forced, ReconcileRunTest::refusingToTakeAway);
+    run(forced, ReconcileRunTest::rejectingRemoval);
 
     assertThat(requestTypes()).containsOnlyOnce(IoRequest.ReadNodes.class, IoRequest.Write.class);
   }
 
-  private static StepOutcome refusingToTakeAway(WriteStep step) {
+  private static StepOutcome rejectingRemoval(WriteStep step) {
     return step instanceof WriteStep.PatchMetadata
         ? new StepOutcome.Failed(new Failure.Unexpected("no"))
         : new StepOutcome.Done(new ResourceVersion("200"));
@@ -410,7 +410,8 @@ class ReconcileRunTest {
                 new IoResponse.VersionsRead(new Read(ObservedResourceVersions.of(view))), at);
         case IoRequest.DryRunApply(var _, var steps) ->
             reconcileRun.feed(
-                new IoResponse.DryRunCompleted(steps.stream().flatMap(this::refusal).toList()), at);
+                new IoResponse.DryRunCompleted(steps.stream().flatMap(this::rejection).toList()),
+                at);
         case IoRequest.Write(var _, WriteStep step) ->
             reconcileRun.feed(new IoResponse.Executed(world.apply(step)), at);
         case IoRequest.SendCommands(WriteStep step, var _) ->
@@ -426,8 +427,8 @@ class ReconcileRunTest {
     }
   }
 
-  private Stream<IoResponse.Rejection> refusal(WriteStep.Apply step) {
-    return refusals.apply(step).map(why -> new IoResponse.Rejection(step.target(), why)).stream();
+  private Stream<IoResponse.Rejection> rejection(WriteStep.Apply step) {
+    return rejections.apply(step).map(why -> new IoResponse.Rejection(step.target(), why)).stream();
   }
 
   private static StepOutcome answer(

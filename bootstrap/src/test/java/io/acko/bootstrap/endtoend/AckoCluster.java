@@ -236,12 +236,12 @@ record AckoCluster(String name, Map<Integer, Integer> racks, String extra, Set<F
                     .filter(pod -> !pod.getMetadata().getUid().equals(old))
                     .filter(PodWatch::isReady)
                     .isPresent());
-    GenericKubernetesResource told = rig.clusters().inNamespace(space).withName(name).get();
-    Map<String, Object> status = told.get("status");
+    GenericKubernetesResource reported = rig.clusters().inNamespace(space).withName(name).get();
+    Map<String, Object> status = reported.get("status");
     status.put("phase", "RollingRestart");
     status.put("phaseReason", "Rolling restart in progress for rack 0");
     status.put("pendingRestartPods", pods().subList(0, size() - 1));
-    rig.clusters().inNamespace(space).resource(told).updateStatus();
+    rig.clusters().inNamespace(space).resource(reported).updateStatus();
   }
 
   GenericKubernetesResource resource(OperatorFixture rig, int protoFdMax) {

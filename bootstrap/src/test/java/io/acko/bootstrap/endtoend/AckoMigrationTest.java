@@ -68,18 +68,18 @@ class AckoMigrationTest {
       HelmRelease release = new HelmRelease(rig, folder.resolve("acko-chart"));
       CommandRunner typist =
           new CommandRunner(rig, release, peers.name(), kubectl.orElseThrow(), folder);
-      List<String> told = new ArrayList<>();
+      List<String> reported = new ArrayList<>();
       try (release) {
         registerWebhooks(rig, peers.name());
         for (String line : COMMANDS.lines().toList()) {
-          told.add(typist.type(line));
+          reported.add(typist.type(line));
         }
         rig.awaitStatus("demo", "completion of the change", r -> r.isConverged("demo"));
       } finally {
         cleanUp(rig);
       }
 
-      assertThat(String.join("\n", told))
+      assertThat(String.join("\n", reported))
           .contains("1 object: 0 errors, 0 warnings")
           .contains("unchanged  demo-0-0 demo-0-1")
           .contains("no risk of data loss found")
@@ -195,15 +195,15 @@ class AckoMigrationTest {
       words.set(0, kubectl.toString());
       ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
       builder.environment().put("KUBECONFIG", rig.controlPlane.kubeconfig().toString());
-      Path out = parts.length > 1 ? Path.of(parts[1]) : folder.resolve("told");
+      Path out = parts.length > 1 ? Path.of(parts[1]) : folder.resolve("reported");
       Process process = builder.redirectOutput(out.toFile()).start();
       try (var stdin = process.getOutputStream()) {
         stdin.write(input.getBytes(StandardCharsets.UTF_8));
       }
       assertThat(process.waitFor(LONGEST_MINUTES, TimeUnit.MINUTES)).isTrue();
-      String told = Files.readString(out);
-      assertThat(process.exitValue()).as("%s: %s", line, told).isZero();
-      return told;
+      String reported = Files.readString(out);
+      assertThat(process.exitValue()).as("%s: %s", line, reported).isZero();
+      return reported;
     }
   }
 }

@@ -124,14 +124,14 @@ class CommandsEndToEndTest {
   void reportsNotFoundAndForbiddenInOneLine(ControlPlane controlPlane) {
     try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
       for (String command : List.of("status", "pause", "resume", "restart", "force-reconcile")) {
-        CliRunner.Result result = runAsAdmin(rig, controlPlane, command, "nobody");
+        CliRunner.Result result = runAsAdmin(rig, controlPlane, command, "missing");
         assertThat(result.code()).as(command).isEqualTo(1);
-        assertThat(result.err()).as(command).contains(rig.namespace.name() + "/nobody");
+        assertThat(result.err()).as(command).contains(rig.namespace.name() + "/missing");
         assertThat(result.out()).as(command).isEmpty();
       }
       Path stranger = controlPlane.kubeconfigFor("stranger", "strangers");
       for (String command : List.of("status", "pause")) {
-        CliRunner.Result result = reading(rig, stranger, command, "nobody");
+        CliRunner.Result result = reading(rig, stranger, command, "missing");
         assertThat(result.code()).as(command).isEqualTo(1);
         assertThat(result.err()).as(command).contains("forbidden").contains("stranger");
       }

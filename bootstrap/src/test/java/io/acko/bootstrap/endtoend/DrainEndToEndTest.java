@@ -33,18 +33,18 @@ class DrainEndToEndTest {
           .atMost(TIMEOUT)
           .until(() -> cluster.pods.recreations().get("memory-3-0-2") == 1 && ready(rig) == 3);
 
-      AtomicInteger refused = new AtomicInteger();
+      AtomicInteger rejected = new AtomicInteger();
       await("eviction of the second pod")
           .atMost(TIMEOUT)
           .until(
               () -> {
                 boolean allReady = ready(rig) == 3;
                 boolean gone = evicted(rig, "memory-3-0-1");
-                refused.addAndGet(allReady && !gone ? 1 : 0);
+                rejected.addAndGet(allReady && !gone ? 1 : 0);
                 return gone;
               });
 
-      assertThat(refused).as("denied although three pods are ready").hasPositiveValue();
+      assertThat(rejected).as("denied although three pods are ready").hasPositiveValue();
       assertThat(rest.before(Instant.now()))
           .as("stable at the time of the eviction")
           .hasValueSatisfying(begin -> assertThat(begin).isAfter(drained));

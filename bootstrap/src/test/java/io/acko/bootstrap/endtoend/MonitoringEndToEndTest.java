@@ -27,7 +27,7 @@ class MonitoringEndToEndTest {
 
   private static String sample() {
     try {
-      return Files.readString(Path.of("samples/watched-3.yaml"));
+      return Files.readString(Path.of("samples/monitoring.yaml"));
     } catch (IOException unreadable) {
       throw new AssertionError(unreadable);
     }

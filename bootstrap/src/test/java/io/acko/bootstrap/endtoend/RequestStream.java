@@ -31,9 +31,9 @@ final class RequestStream implements AutoCloseable {
   private void run() {
     for (int number = 0; !Thread.currentThread().isInterrupted(); number++) {
       boolean creates = number % 2 == 0;
-      String refusal = WebhookFixture.errorOf(() -> send(creates));
-      if (!refusal.isEmpty()) {
-        failures.add(refusal);
+      String rejection = WebhookFixture.errorOf(() -> send(creates));
+      if (!rejection.isEmpty()) {
+        failures.add(rejection);
       }
       done.incrementAndGet();
       try {

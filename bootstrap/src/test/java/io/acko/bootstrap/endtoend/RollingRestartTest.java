@@ -34,9 +34,9 @@ class RollingRestartTest {
 
       cluster.change(ClusterUnderLoad.yaml("aerospike:ce-8.1.1.1", OTHER_IMAGE));
       cluster.awaitConverged();
-      Instant told = Instant.now();
+      Instant requestedAt = Instant.now();
 
-      assertThat(Duration.between(rest.before(told).orElseThrow(), told))
+      assertThat(Duration.between(rest.before(requestedAt).orElseThrow(), requestedAt))
           .describedAs("delay from stability to the status update")
           .isLessThan(OWN_DELAY);
       assertThat(cluster.pods.recreations())

@@ -51,7 +51,7 @@ final class Shell {
 
   /** Runs a block of commands, all of which must succeed, and returns their output. */
   String runScript(String block) throws IOException, InterruptedException {
-    Path output = Files.createTempFile(bin, "told", ".txt");
+    Path output = Files.createTempFile(bin, "reported", ".txt");
     Process process = start(block, output);
     boolean ended = process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     process.destroyForcibly();
@@ -64,7 +64,7 @@ final class Shell {
   /** Runs a long-running command until an assertion passes, then stops it. */
   void runUntil(String command, ThrowingRunnable assertion)
       throws IOException, InterruptedException {
-    Path output = Files.createTempFile(bin, "told", ".txt");
+    Path output = Files.createTempFile(bin, "reported", ".txt");
     Process process = start("exec env " + command, output);
     try {
       await(command)

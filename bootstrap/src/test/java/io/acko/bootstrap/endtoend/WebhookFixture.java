@@ -172,8 +172,8 @@ final class WebhookFixture implements AutoCloseable {
     try {
       request.run();
       return "";
-    } catch (KubernetesClientException refused) {
-      return String.valueOf(refused.getMessage());
+    } catch (KubernetesClientException rejected) {
+      return String.valueOf(rejected.getMessage());
     }
   }
 

@@ -55,7 +55,7 @@ final class WriteStream implements AutoCloseable {
     String value = "value-" + number;
     Write outcome =
         anywhere(path -> path.write(key, value, System.currentTimeMillis()))
-            .orElseGet(() -> new Write.Refused(Write.UNAVAILABLE));
+            .orElseGet(() -> new Write.Rejected(Write.UNAVAILABLE));
     acknowledged += outcome instanceof Write.Acked ? 1 : 0;
     number++;
     writeLog.wrote(key, value, outcome);
@@ -98,7 +98,7 @@ final class WriteStream implements AutoCloseable {
                     .noneMatch(AuditResult.Unknown.class::isInstance));
     assertThat(writeLog.audit(this::read))
         .hasSizeGreaterThanOrEqualTo(KEYS)
-        .filteredOn(verdict -> !(verdict instanceof AuditResult.Kept))
+        .filteredOn(result -> !(result instanceof AuditResult.Kept))
         .describedAs("acknowledged and lost")
         .isEmpty();
   }

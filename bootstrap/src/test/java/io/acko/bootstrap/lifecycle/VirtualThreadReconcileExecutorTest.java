@@ -68,7 +68,7 @@ class VirtualThreadReconcileExecutorTest {
       execution.wakeAt(
           now.get(),
           () -> {
-            throw new StackOverflowError("played");
+            throw new StackOverflowError("simulated");
           });
 
       await().dontCatchUncaughtExceptions().until(() -> !execution.isTimerAlive());

@@ -57,9 +57,9 @@ class DistributionIT {
 
   @Test
   void printsVersion() throws IOException, InterruptedException {
-    Shell.Result told = acko("--version");
-    assertThat(told.code()).as(told.out()).isZero();
-    assertThat(told.out()).startsWith("acko 0.");
+    Shell.Result output = acko("--version");
+    assertThat(output.code()).as(output.out()).isZero();
+    assertThat(output.out()).startsWith("acko 0.");
   }
 
   @Test

@@ -90,9 +90,9 @@ class ImageIT {
     Container.assumeAvailable();
     Container container = Container.of(image, Files.createDirectory(folder.resolve("root")));
 
-    Shell.Result told = container.run("--version");
-    assertThat(told.code()).as(told.out()).isZero();
-    assertThat(told.out()).startsWith("acko 0.");
+    Shell.Result output = container.run("--version");
+    assertThat(output.code()).as(output.out()).isZero();
+    assertThat(output.out()).startsWith("acko 0.");
     Shell.Result manifests = container.run("webhook");
     assertThat(manifests.code()).as(manifests.out()).isZero();
     Shell.Result simulation = container.run("simulate");

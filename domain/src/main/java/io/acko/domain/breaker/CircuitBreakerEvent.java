@@ -11,7 +11,7 @@ public sealed interface CircuitBreakerEvent {
   record Failed(Failure failure, int failures, Instant nextAttempt)
       implements CircuitBreakerEvent {}
 
-  /** The breaker opened, so automatic retries have stopped. */
+  /** The breaker opened, so retries are suspended. */
   record Opened(
       BreakerOpenCause cause,
       FailureReason reason,

@@ -39,8 +39,8 @@ public record ClosedState(
 
   /** Restores the state from a status. */
   public static ClosedState after(
-      int failures, Optional<Instant> nextAttempt, Set<FailureReason> told, String message) {
-    return new ClosedState(failures, nextAttempt, new TreeSet<>(told), message);
+      int failures, Optional<Instant> nextAttempt, Set<FailureReason> reasons, String message) {
+    return new ClosedState(failures, nextAttempt, new TreeSet<>(reasons), message);
   }
 
   @Override

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The state in which retries have stopped until the next trial, an input change or a forced retry.
+ * The state in which retries are suspended until the next trial, an input change or a forced retry.
  *
  * @param cause why the breaker opened
  * @param reason the reason of the last failure

@@ -47,11 +47,11 @@ public final class CanaryRollout {
     String target = target(context.topology());
     boolean approved = target.equals(resource.annotations().get(APPROVAL_ANNOTATION));
     return isRollout && !approved && resource.lifecycle().hasCanary()
-        ? first(context).map(pod -> told(pod, resource.key(), target)).stream().toList()
+        ? first(context).map(pod -> approvalMessage(pod, resource.key(), target)).stream().toList()
         : List.of();
   }
 
-  private static String told(String pod, ClusterKey cluster, String target) {
+  private static String approvalMessage(String pod, ClusterKey cluster, String target) {
     return pod
         + " runs the new revision, and spec.lifecycle.canary pauses the rollout. To "
         + "continue, run: kubectl annotate --overwrite -n "

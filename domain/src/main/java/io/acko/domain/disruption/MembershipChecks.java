@@ -39,7 +39,12 @@ final class MembershipChecks {
       context
           .node(member)
           .unknownReason()
-          .ifPresent(why -> failures.add(member + " does not respond: " + why));
+          .ifPresent(
+              why ->
+                  failures.add(
+                      context.observed().aerospike().nodes().containsKey(member)
+                          ? member + " does not respond: " + why
+                          : member + " was not queried"));
     }
     return failures;
   }

@@ -50,7 +50,7 @@ class AckoRuleCoverageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"peer-rules.txt", "peer-gaps.txt"})
+  @ValueSource(strings = {"acko-rules.txt", "acko-gaps.txt"})
   void everyRowNamesExistingRulesOrGivesAReason(String table) {
     assertThat(rows(table)).extracting(Row::number).doesNotHaveDuplicates();
     for (Row row : rows(table)) {
@@ -63,15 +63,15 @@ class AckoRuleCoverageTest {
 
   @Test
   void coversEveryAckoRule() {
-    assertThat(rows("peer-rules.txt").stream().map(Row::number))
+    assertThat(rows("acko-rules.txt").stream().map(Row::number))
         .containsAll(numbers("V", 61))
         .containsAll(numbers("S", 15))
         .containsAll(numbers("T", 6))
         .containsAll(numbers("U", 2))
         .containsAll(numbers("R", 5));
-    assertThat(rows("peer-gaps.txt").stream().map(Row::number).toList())
+    assertThat(rows("acko-gaps.txt").stream().map(Row::number).toList())
         .isEqualTo(numbers("G", 41));
-    assertThat(rows("peer-defaults.txt").stream().map(Row::number))
+    assertThat(rows("acko-defaults.txt").stream().map(Row::number))
         .containsAll(numbers("D", 13))
         .contains("TD01", "TD02", "TD03");
   }
@@ -89,7 +89,7 @@ class AckoRuleCoverageTest {
     }
     assertThat(theirs).hasSizeGreaterThan(140);
     assertThat(
-            Stream.of("peer-rules.txt", "peer-gaps.txt", "peer-defaults.txt")
+            Stream.of("acko-rules.txt", "acko-gaps.txt", "acko-defaults.txt")
                 .flatMap(table -> rows(table).stream())
                 .map(Row::number))
         .containsAll(theirs);

@@ -72,11 +72,11 @@ class EveryRuleTest {
   @ParameterizedTest
   @MethodSource("examples")
   void deniesRequestExactlyWhenThereIsAnError(RuleExample example) {
-    boolean refused = findings(example).stream().anyMatch(one -> one.severity().isError());
+    boolean rejected = findings(example).stream().anyMatch(one -> one.severity().isError());
     assertThat(SpecValidator.validate(example.request()) instanceof AdmissionResult.Denied)
-        .isEqualTo(refused);
+        .isEqualTo(rejected);
     if (!example.valid() && rule(example.rule()).severity() != Severity.WARNING) {
-      assertThat(refused).isTrue();
+      assertThat(rejected).isTrue();
     }
   }
 

@@ -53,7 +53,7 @@ class ReconcileValidationParityTest {
             object,
             templates(example));
     AdmissionResult admission = SpecValidator.validate(create);
-    List<ValidationFinding> refused =
+    List<ValidationFinding> rejected =
         switch (admission) {
           case AdmissionResult.Allowed _ -> List.of();
           case AdmissionResult.Denied(var findings, _) -> findings;
@@ -63,11 +63,11 @@ class ReconcileValidationParityTest {
         .as("errors and warnings")
         .containsExactlyInAnyOrderElementsOf(findings(admission));
     ReconcileMode course = RECONCILER.plan(Clusters.bare(resource), Clusters.NOON).mode();
-    if (refused.isEmpty()) {
+    if (rejected.isEmpty()) {
       assertThat(course).isNotInstanceOf(ReconcileMode.Invalid.class);
     } else {
       Failure failure = ((ReconcileMode.Invalid) course).failure();
-      assertThat(failure).isEqualTo(new Failure.InvalidSpec(refused));
+      assertThat(failure).isEqualTo(new Failure.InvalidSpec(rejected));
       assertThat(failure.kind()).isEqualTo(FailureKind.PERMANENT);
     }
   }
@@ -101,8 +101,8 @@ class ReconcileValidationParityTest {
   private static List<ValidationFinding> findings(AdmissionResult admission) {
     return switch (admission) {
       case AdmissionResult.Allowed(var warnings) -> warnings;
-      case AdmissionResult.Denied(var refusals, var warnings) ->
-          Stream.concat(refusals.stream(), warnings.stream()).toList();
+      case AdmissionResult.Denied(var rejections, var warnings) ->
+          Stream.concat(rejections.stream(), warnings.stream()).toList();
     };
   }
 
@@ -112,7 +112,7 @@ class ReconcileValidationParityTest {
   void reportsSameErrorsForImmutableFields(RuleExample example) {
     JsonObject before = example.request().before().orElseThrow();
     JsonObject after = example.request().after();
-    List<ValidationFinding> refused =
+    List<ValidationFinding> rejected =
         switch (SpecValidator.validate(
             new AdmissionRequest(
                 AdmissionOperation.UPDATE,
@@ -131,8 +131,8 @@ class ReconcileValidationParityTest {
             .filter(one -> one.rule().equals(example.rule()))
             .toList();
 
-    assertThat(reported).isEqualTo(refused);
-    assertThat(refused.isEmpty()).isEqualTo(example.valid());
+    assertThat(reported).isEqualTo(rejected);
+    assertThat(rejected.isEmpty()).isEqualTo(example.valid());
   }
 
   private static List<RuleExample> changesOfWhatRuns() {

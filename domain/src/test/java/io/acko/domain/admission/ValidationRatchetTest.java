@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Existing errors become warnings; errors that an update introduces are denied. */
 class ValidationRatchetTest {
-  private static List<RuleExample> refused() {
+  private static List<RuleExample> rejected() {
     return RuleExamples.all().stream()
         .filter(example -> example.request().before().isEmpty())
         .filter(
@@ -48,7 +48,7 @@ class ValidationRatchetTest {
   }
 
   @ParameterizedTest
-  @MethodSource("refused")
+  @MethodSource("rejected")
   void allowsFinalizerRemovalOnInvalidResource(RuleExample example) {
     JsonObject stored = example.request().after();
     JsonObject held =
@@ -73,7 +73,7 @@ class ValidationRatchetTest {
   }
 
   @ParameterizedTest
-  @MethodSource("refused")
+  @MethodSource("rejected")
   void allowsUnrelatedUpdateOfInvalidResource(RuleExample example) {
     JsonObject stored = example.request().after();
     JsonObject changed = stored.with("spec", stored.map("spec").with("paused", JsonValue.of(true)));
@@ -81,7 +81,7 @@ class ValidationRatchetTest {
   }
 
   @ParameterizedTest
-  @MethodSource("refused")
+  @MethodSource("rejected")
   void allowsDeletionOfInvalidResource(RuleExample example) {
     JsonObject stored = example.request().after();
     assertThat(
@@ -101,7 +101,7 @@ class ValidationRatchetTest {
   }
 
   @ParameterizedTest
-  @MethodSource("refused")
+  @MethodSource("rejected")
   void deniesUpdateThatIntroducesAnError(RuleExample example) {
     JsonObject fine =
         example.request().kind() == ValidatedResourceKind.CLUSTER
@@ -153,7 +153,7 @@ class ValidationRatchetTest {
   }
 
   @ParameterizedTest
-  @MethodSource("refused")
+  @MethodSource("rejected")
   void validatesNewResourceWithDeletionTimestamp(RuleExample example) {
     JsonObject made = example.request().after();
     JsonObject copied =

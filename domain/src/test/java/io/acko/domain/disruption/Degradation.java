@@ -147,7 +147,7 @@ record Degradation(String name, Consumer<TestCluster> change) {
 
   private static Degradation unknown(String pod, String fact) {
     return new Degradation(
-        pod + ": " + fact + " is not told", at -> answer(at, pod, facts -> facts.omit(fact)));
+        pod + ": " + fact + " is not reported", at -> answer(at, pod, facts -> facts.omit(fact)));
   }
 
   /** Does nothing if the node is unreachable. */

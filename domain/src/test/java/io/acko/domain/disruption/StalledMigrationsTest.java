@@ -76,7 +76,7 @@ class StalledMigrationsTest {
             fact("a new process", "statistics/uptime", "5", false),
             Map.entry("a new pod", cluster -> frozen(again(cluster))),
             Map.entry(
-                "nobody saw them at rest",
+                "no stable state was observed",
                 cluster -> cluster.operatorState(PersistedOperatorState.EMPTY)));
     doubts.forEach(
         (name, doubt) -> {

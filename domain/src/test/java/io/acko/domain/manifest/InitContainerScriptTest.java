@@ -83,8 +83,8 @@ class InitContainerScriptTest {
 
   @Test
   void waitsForAllAccessAddresses() throws IOException, InterruptedException {
-    Path told = directory.resolve("addresses");
-    Files.writeString(told, "MY_ACCESS_ADDRESS=203.0.113.7");
+    Path addressFile = directory.resolve("addresses");
+    Files.writeString(addressFile, "MY_ACCESS_ADDRESS=203.0.113.7");
     Thread teller =
         Thread.ofVirtual()
             .start(
@@ -92,7 +92,8 @@ class InitContainerScriptTest {
                   try {
                     TimeUnit.MILLISECONDS.sleep(700);
                     Files.writeString(
-                        told, "MY_ACCESS_ADDRESS=203.0.113.7 MY_ALTERNATE_ACCESS_PORT=31234");
+                        addressFile,
+                        "MY_ACCESS_ADDRESS=203.0.113.7 MY_ALTERNATE_ACCESS_PORT=31234");
                   } catch (IOException | InterruptedException failed) {
                     throw new AssertionError(failed);
                   }

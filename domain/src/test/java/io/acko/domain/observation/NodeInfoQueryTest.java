@@ -28,10 +28,10 @@ class NodeInfoQueryTest {
     return observe().namespaces().known().orElseThrow().get("test");
   }
 
-  private void instead(String command, String told, String other) {
+  private void instead(String command, String reported, String other) {
     String text = server.get(command);
-    assertThat(text).contains(told);
-    server.put(command, text.replace(told, other));
+    assertThat(text).contains(reported);
+    server.put(command, text.replace(reported, other));
   }
 
   @Test
@@ -137,11 +137,11 @@ class NodeInfoQueryTest {
   void failedNamespaceQueryKeepsNamespace() {
     server.put("namespaces", "test;other");
     server.put("namespace/other", "type=unknown");
-    SortedMap<String, ObservedNamespace> told = observe().namespaces().known().orElseThrow();
-    assertThat(told).containsOnlyKeys("test", "other");
-    assertThat(told.get("other").stopWrites().unknownReason())
+    SortedMap<String, ObservedNamespace> reported = observe().namespaces().known().orElseThrow();
+    assertThat(reported).containsOnlyKeys("test", "other");
+    assertThat(reported.get("other").stopWrites().unknownReason())
         .contains("namespace/other returned ERROR:20:type=unknown");
-    assertThat(told.get("test").stopWrites().is(false)).isTrue();
+    assertThat(reported.get("test").stopWrites().is(false)).isTrue();
   }
 
   @ParameterizedTest
@@ -204,8 +204,8 @@ class NodeInfoQueryTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ERROR:\r4", "fail=\u2028", "ERROR:\u0085"})
-  void recognizesErrorWithUnusualCharacter(String told) {
-    server.put("cluster-name", told);
+  void recognizesErrorWithUnusualCharacter(String reported) {
+    server.put("cluster-name", reported);
     assertThat(observe().clusterName().known()).isEmpty();
   }
 }

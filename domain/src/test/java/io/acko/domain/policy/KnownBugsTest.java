@@ -105,20 +105,20 @@ class KnownBugsTest {
   @Tag("F025")
   void reportsEachRestartOnce() {
     TestCluster cluster = changed(3);
-    List<ClusterEvent> told = new ArrayList<>();
+    List<ClusterEvent> events = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       cluster.reconcile();
-      told.addAll(cluster.lastResult().events());
+      events.addAll(cluster.lastResult().events());
       cluster.later(Duration.ofSeconds(2));
     }
     for (int i = 0; i < 20; i++) {
       if (cluster.reconcile().plan().steps().isEmpty()) {
-        told.addAll(cluster.lastResult().events());
+        events.addAll(cluster.lastResult().events());
       }
       cluster.later(Duration.ofSeconds(1));
     }
-    assertThat(told).extracting(ClusterEvent::reason).doesNotContain("RollingRestartCompleted");
-    assertThat(told.stream().map(ClusterEvent::dedupKey)).doesNotHaveDuplicates();
+    assertThat(events).extracting(ClusterEvent::reason).doesNotContain("RollingRestartCompleted");
+    assertThat(events.stream().map(ClusterEvent::dedupKey)).doesNotHaveDuplicates();
   }
 
   @Test

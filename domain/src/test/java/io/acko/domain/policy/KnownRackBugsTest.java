@@ -40,7 +40,7 @@ class KnownRackBugsTest {
         .toList();
   }
 
-  private static List<String> told(ClusterSpec spec) {
+  private static List<String> reported(ClusterSpec spec) {
     return ValidatedSpec.of(Clusters.resource(spec)).findings().stream()
         .map(ValidationFinding::rule)
         .toList();
@@ -57,7 +57,7 @@ class KnownRackBugsTest {
     int grace =
         pod.get("terminationGracePeriodSeconds").flatMap(JsonValue::asInteger).orElseThrow();
     assertThat(grace - Integer.parseInt(hibernation)).isGreaterThanOrEqualTo(30);
-    assertThat(told(spec(3, "{podSpec: {terminationGracePeriodSeconds: 15}}")))
+    assertThat(reported(spec(3, "{podSpec: {terminationGracePeriodSeconds: 15}}")))
         .contains("grace-period-short");
   }
 
@@ -67,9 +67,9 @@ class KnownRackBugsTest {
     String racks = "{rackConfig: {racks: [{id: 1}, {id: 2}, {id: 3}]}}";
     for (int size = 3; size <= 8; size++) {
       assertThat(spec(size, racks).rackSizes()).allMatch(pods -> pods > 0);
-      assertThat(told(spec(size, racks))).doesNotContain("racks-without-pods");
+      assertThat(reported(spec(size, racks))).doesNotContain("racks-without-pods");
     }
-    assertThat(told(spec(2, racks))).contains("racks-without-pods");
+    assertThat(reported(spec(2, racks))).contains("racks-without-pods");
   }
 
   /** ACKO takes the percentage of the pods being removed. */
@@ -129,7 +129,7 @@ class KnownRackBugsTest {
   @Tag("F052")
   void warnsThatRacksDoNotPlaceReplicas() {
     ClusterSpec aware = spec(4, "{rackConfig: {namespaces: [test], racks: [{id: 1}, {id: 2}]}}");
-    assertThat(told(aware)).contains("racks-hold-no-replicas");
+    assertThat(reported(aware)).contains("rack-namespaces-ignored");
     assertThat(TestCluster.fresh(aware).observed().objects().values())
         .filteredOn(object -> object.ref().kind() == ObjectKind.CONFIG_MAP)
         .extracting(object -> object.body().map("data").text("aerospike.conf").orElse(""))

@@ -69,14 +69,14 @@ class KnownStatusBugsTest {
                 .document()
                 .with("disablePDB", JsonValue.of(true))
                 .with("maxUnavailable", JsonValue.of(2))));
-    List<ClusterEvent> told = new ArrayList<>();
+    List<ClusterEvent> events = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
       cluster.reconcile();
-      told.addAll(cluster.lastResult().events());
+      events.addAll(cluster.lastResult().events());
       cluster.later(Duration.ofMinutes(1));
     }
     assertThat(truth(cluster, ConditionType.SPEC_WARNINGS)).isEqualTo(Condition.Status.TRUE);
-    assertThat(told).noneMatch(event -> event.message().contains("maxUnavailable"));
+    assertThat(events).noneMatch(event -> event.message().contains("maxUnavailable"));
   }
 
   /** A failure occurred while the clock was a day ahead. */

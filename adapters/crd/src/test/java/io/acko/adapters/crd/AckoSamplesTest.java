@@ -34,13 +34,13 @@ class AckoSamplesTest {
   private static final Map<String, List<String>> EXPECTED_WARNINGS =
       Map.ofEntries(
           Map.entry("aerospike-3node", List.of()),
-          Map.entry("aerospike-acl", List.of("config-security-left-out", "acl-on-community")),
+          Map.entry("aerospike-acl", List.of("config-security-ignored", "acl-on-community")),
           Map.entry("aerospike-basic", List.of()),
-          Map.entry("aerospike-multirack", List.of("racks-hold-no-replicas")),
+          Map.entry("aerospike-multirack", List.of("rack-namespaces-ignored")),
           Map.entry(
               "hard-rack", List.of("config-data-size-moved", "template-local-volume-unchecked")),
           Map.entry(
-              "hard-rack-cluster", List.of("racks-hold-no-replicas", "config-data-size-left-out")),
+              "hard-rack-cluster", List.of("rack-namespaces-ignored", "config-data-size-ignored")),
           Map.entry("minimal", List.of("template-resources-not-guaranteed")),
           Map.entry("minimal-cluster", List.of("config-data-size-smallest", "memory-near-limit")),
           Map.entry(
@@ -51,7 +51,7 @@ class AckoSamplesTest {
           Map.entry(
               "soft-rack-cluster",
               List.of(
-                  "racks-hold-no-replicas",
+                  "rack-namespaces-ignored",
                   "config-data-size-moved",
                   "template-resources-not-guaranteed")));
 

@@ -24,7 +24,7 @@ record ApiCall(
     boolean isSpoiled) {
   static final int FORMS = 4;
   private static final int SLOTS = 2;
-  private static final List<String> MANAGERS = List.of("acko", "somebody-else");
+  private static final List<String> MANAGERS = List.of("acko", "other-manager");
 
   enum Verb {
     GET,

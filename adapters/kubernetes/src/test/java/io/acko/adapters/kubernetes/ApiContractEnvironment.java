@@ -314,14 +314,14 @@ public final class ApiContractEnvironment implements ContractEnvironment, AutoCl
     accepted(
         api.create(
             ApiPath.collection(key.namespace(), kind.apiVersion(), kind.plural())
-                .with("fieldManager", "somebody-else"),
+                .with("fieldManager", "other-manager"),
             body));
   }
 
   private void patch(ApiPath path, String field, JsonObject change) {
     accepted(
         api.patch(
-            path.with("fieldManager", "somebody-else"),
+            path.with("fieldManager", "other-manager"),
             RestClient.ContentType.MERGE_PATCH,
             JsonObject.EMPTY.with(field, change)));
   }

@@ -165,7 +165,7 @@ enum SampleObject {
   /** One pod is bound to a node, so its deletion waits for a kubelet. The other is not. */
   private static JsonObject pod(int form, int slot) {
     JsonObjectBuilder pod =
-        JsonObject.build().put("schedulerName", "nobody").put("containers", containers(form % 2));
+        JsonObject.build().put("schedulerName", "missing").put("containers", containers(form % 2));
     return slot == 0 ? pod.put("nodeName", ApiServerUnderTest.NODE).build() : pod.build();
   }
 

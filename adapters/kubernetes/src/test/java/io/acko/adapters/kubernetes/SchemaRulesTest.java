@@ -88,12 +88,12 @@ class SchemaRulesTest {
   @ParameterizedTest
   @MethodSource("broken")
   void rejectsInvalidSpecWithRuleMessage(Broken spec) {
-    KubernetesClientException refusal =
+    KubernetesClientException rejection =
         catchThrowableOfType(KubernetesClientException.class, () -> tryOut(spec.spec()));
 
-    assertThat(refusal).describedAs(spec.spec()).isNotNull();
-    assertThat(refusal.getCode()).isEqualTo(422);
-    assertThat(refusal.getMessage()).contains(spec.message());
+    assertThat(rejection).describedAs(spec.spec()).isNotNull();
+    assertThat(rejection.getCode()).isEqualTo(422);
+    assertThat(rejection.getMessage()).contains(spec.message());
   }
 
   static Stream<String> admitted() {

@@ -32,7 +32,7 @@ final class StatefulSetTrace {
   private final RestClient api;
   private final String namespace;
   private final Consumer<Duration> reconcileRun;
-  private final List<String> told = new ArrayList<>();
+  private final List<String> reported = new ArrayList<>();
   private final TreeSet<String> batch = new TreeSet<>();
   private final List<String> revisions = new ArrayList<>();
   private TreeMap<String, JsonObject> known = new TreeMap<>();
@@ -53,11 +53,11 @@ final class StatefulSetTrace {
             .build();
     accepted(api.create(SampleObject.STATEFUL_SET.collection(namespace), set));
     for (String step : story.steps()) {
-      told.add(step);
+      reported.add(step);
       begin(step.substring(0, step.indexOf(' ')), step.substring(step.indexOf(' ') + 1));
       rest();
     }
-    return told;
+    return reported;
   }
 
   private void begin(String action, String what) {
@@ -111,7 +111,7 @@ final class StatefulSetTrace {
       batch.addAll(news);
       return true;
     }
-    told.addAll(batch);
+    reported.addAll(batch);
     batch.clear();
     return runScenario(now);
   }

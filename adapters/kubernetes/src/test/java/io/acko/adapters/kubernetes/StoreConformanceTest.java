@@ -57,7 +57,7 @@ class StoreConformanceTest {
         boolean same = desired.equals(found);
         asked.add(same ? call : call.spoiled());
         if (!same) {
-          differences.add(told(asked, desired, found));
+          differences.add(reported(asked, desired, found));
         }
       }
     }
@@ -65,7 +65,7 @@ class StoreConformanceTest {
   }
 
   /** Describes the requests to the last object and both results. */
-  private static String told(
+  private static String reported(
       List<ApiCall> asked, ApiServerUnderTest.Result desired, ApiServerUnderTest.Result found) {
     return asked.stream()
             .filter(call -> call.isBeside(asked.getLast()))

@@ -47,7 +47,7 @@ public abstract class ClusterAnnotatorContract {
   void missingClusterIsTransientFailure() {
     StepOutcome outcome =
         annotator()
-            .annotate(new ClusterKey(world().createCluster().key().namespace(), "nobody"), FORCE);
+            .annotate(new ClusterKey(world().createCluster().key().namespace(), "missing"), FORCE);
 
     assertThat(outcome)
         .isInstanceOfSatisfying(

@@ -63,7 +63,7 @@ public abstract class ClusterEditorContract {
   @Test
   void missingResourceIsTransientFailure() {
     ClusterResource cluster = world().createCluster();
-    ClusterKey none = new ClusterKey(cluster.key().namespace(), "nobody");
+    ClusterKey none = new ClusterKey(cluster.key().namespace(), "missing");
 
     assertThat(editor().edit(none, seen(cluster), paused(cluster)))
         .isInstanceOfSatisfying(

@@ -50,7 +50,7 @@ public abstract class ClusterReaderContract {
   void reportsMissingClusterAsNotFound() {
     String namespace = world().createCluster().key().namespace();
 
-    assertThat(stored(new ClusterKey(namespace, "nobody"))).isEmpty();
+    assertThat(stored(new ClusterKey(namespace, "missing"))).isEmpty();
   }
 
   @Test
@@ -67,10 +67,10 @@ public abstract class ClusterReaderContract {
     assertThat(known(records().events(one.key())))
         .singleElement()
         .satisfies(
-            told -> {
-              assertThat(told.severity()).isEqualTo(ClusterEvent.Severity.WARNING);
-              assertThat(told.reason()).isEqualTo("Opened");
-              assertThat(told.message()).isEqualTo("stopped");
+            reported -> {
+              assertThat(reported.severity()).isEqualTo(ClusterEvent.Severity.WARNING);
+              assertThat(reported.reason()).isEqualTo("Opened");
+              assertThat(reported.message()).isEqualTo("stopped");
             });
   }
 

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 /** The contract of every {@link EventRecorder} implementation. */
 public abstract class EventRecorderContract {
   private static final ClusterEvent OPENED =
-      new ClusterEvent(
-          Severity.WARNING, "PermanentError", "automatic retries have stopped", "opened-1");
+      new ClusterEvent(Severity.WARNING, "PermanentError", "retries are suspended", "opened-1");
 
   protected abstract ContractEnvironment world();
 
@@ -27,8 +26,7 @@ public abstract class EventRecorderContract {
 
     assertThat(world().events(cluster.key()))
         .containsExactly(
-            new RecordedEvent(
-                Severity.WARNING, "PermanentError", "automatic retries have stopped"));
+            new RecordedEvent(Severity.WARNING, "PermanentError", "retries are suspended"));
   }
 
   @Test

@@ -71,11 +71,11 @@ public abstract class ResourceWriterContract {
     ClusterResource owner = world().createCluster();
     Manifest impossible = Fixtures.configMap(owner, Map.of("a key", "with a space"));
 
-    Optional<Failure> told =
+    Optional<Failure> reported =
         writer().dryRun(owner, new WriteStep.Apply(impossible, Optional.empty()));
 
-    assertThat(told.map(Failure::reason)).contains(FailureReason.REJECTED_BY_API_SERVER);
-    assertThat(create(owner, impossible)).isEqualTo(new StepOutcome.Failed(told.orElseThrow()));
+    assertThat(reported.map(Failure::reason)).contains(FailureReason.REJECTED_BY_API_SERVER);
+    assertThat(create(owner, impossible)).isEqualTo(new StepOutcome.Failed(reported.orElseThrow()));
   }
 
   @Test
@@ -529,7 +529,7 @@ public abstract class ResourceWriterContract {
     superseded(annotate(owner, ref, ANNOTATION, "late", seen));
     superseded(annotate(owner, ref, ANNOTATION, "other", new WritePrecondition(NONE, first)));
     superseded(
-        annotate(owner, new ObjectRef(ObjectKind.POD, "demo-9-9"), ANNOTATION, "nobody", seen));
+        annotate(owner, new ObjectRef(ObjectKind.POD, "demo-9-9"), ANNOTATION, "value", seen));
 
     assertThat(annotations(owner, pod))
         .containsEntry(ANNOTATION, "one")

@@ -114,7 +114,7 @@ public abstract class StatusWriterContract {
     Instant since = Instant.parse("2026-01-02T03:04:05Z");
     Condition ready =
         new Condition(
-            ConditionType.READY, Condition.Status.of(size > 0), "Tested", "as told", 1, since);
+            ConditionType.READY, Condition.Status.of(size > 0), "Tested", "test message", 1, since);
     return ClusterStatus.builder()
         .phase(Optional.of(phase))
         .phaseReason("tested")

@@ -77,8 +77,8 @@ public abstract class AerospikeCommanderContract {
 
   @Test
   void rejectedValueChangesNothing() {
-    for (String refused : List.of("migrate-threads=101", "no-such=1", "migrate-threads=x")) {
-      assertThat(change("set-config:context=service;" + refused))
+    for (String rejected : List.of("migrate-threads=101", "no-such=1", "migrate-threads=x")) {
+      assertThat(change("set-config:context=service;" + rejected))
           .hasSize(3)
           .allSatisfy(
               (_, outcome) ->

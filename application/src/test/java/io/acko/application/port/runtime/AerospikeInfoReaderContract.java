@@ -99,11 +99,11 @@ public abstract class AerospikeInfoReaderContract {
     List<AerospikeEndpoint> servers = threeServers();
     mute(servers.get(1));
 
-    SortedMap<String, Reading<AerospikeNodeInfo>> told = ask(servers);
+    SortedMap<String, Reading<AerospikeNodeInfo>> readings = ask(servers);
 
-    assertThat(told.get(servers.get(1).pod())).isInstanceOf(Reading.Unknown.class);
-    assertThat(told.get(servers.get(0).pod())).isInstanceOf(Reading.Known.class);
-    assertThat(told.get(servers.get(2).pod())).isInstanceOf(Reading.Known.class);
+    assertThat(readings.get(servers.get(1).pod())).isInstanceOf(Reading.Unknown.class);
+    assertThat(readings.get(servers.get(0).pod())).isInstanceOf(Reading.Known.class);
+    assertThat(readings.get(servers.get(2).pod())).isInstanceOf(Reading.Known.class);
   }
 
   @Test
@@ -111,10 +111,10 @@ public abstract class AerospikeInfoReaderContract {
     List<AerospikeEndpoint> asked = new ArrayList<>(threeServers());
     asked.add(closedPort());
 
-    SortedMap<String, Reading<AerospikeNodeInfo>> told = ask(asked);
+    SortedMap<String, Reading<AerospikeNodeInfo>> readings = ask(asked);
 
-    assertThat(told).hasSize(4);
-    assertThat(told.get(closedPort().pod()).unknownReason().orElseThrow()).isNotBlank();
+    assertThat(readings).hasSize(4);
+    assertThat(readings.get(closedPort().pod()).unknownReason().orElseThrow()).isNotBlank();
   }
 
   @Test
@@ -126,7 +126,8 @@ public abstract class AerospikeInfoReaderContract {
     return probe().read(nodes, within());
   }
 
-  private static List<AerospikeNodeInfo> known(SortedMap<String, Reading<AerospikeNodeInfo>> told) {
-    return told.values().stream().map(reading -> reading.known().orElseThrow()).toList();
+  private static List<AerospikeNodeInfo> known(
+      SortedMap<String, Reading<AerospikeNodeInfo>> readings) {
+    return readings.values().stream().map(reading -> reading.known().orElseThrow()).toList();
   }
 }

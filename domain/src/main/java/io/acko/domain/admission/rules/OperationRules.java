@@ -17,7 +17,7 @@ final class OperationRules {
   static final List<ValidationRule> ALL =
       List.of(
           ValidationRule.error(
-              "operation-not-alone",
+              "operations-too-many",
               "spec.operations",
               "has {} operations, but only one can run at a time",
               "keep one and remove the others",

@@ -51,7 +51,7 @@ final class PvcRules {
               "use none, deleteFiles, dd, blkdiscard or headerCleanup",
               input -> methods(input).filter(PvcRules::isUnknown).map(SpecField::invalid)),
           ValidationRule.warning(
-              "volume-method-unfit",
+              "volume-method-unsupported",
               "spec.storage.**.*Method",
               "'{}' does not work on a volume with volumeMode: {}",
               "use one of {}",

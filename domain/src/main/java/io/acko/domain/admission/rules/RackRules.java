@@ -65,7 +65,7 @@ final class RackRules {
               "remove racks or raise spec.size",
               RackRules::empty),
           ValidationRule.warning(
-              "racks-hold-no-replicas",
+              "rack-namespaces-ignored",
               "spec.rackConfig.namespaces",
               "{} has no effect: Community Edition is not rack-aware, so all replicas of a "
                   + "record may be in one rack",

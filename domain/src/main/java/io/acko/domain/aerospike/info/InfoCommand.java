@@ -33,7 +33,7 @@ public final class InfoCommand<T> {
   /** Parses a response. */
   public InfoResponse<T> read(String raw) {
     return InfoErrorParser.<T>read(raw)
-        .<InfoResponse<T>>map(refused -> refused)
+        .<InfoResponse<T>>map(rejected -> rejected)
         .orElseGet(() -> readValue(raw));
   }
 

@@ -12,17 +12,17 @@ import java.util.List;
 final class ConfigNormalizationRules {
   static final RuleDescriptor SECURITY =
       warning(
-          "config-security-left-out",
+          "config-security-ignored",
           "security",
           "is ignored, because Community Edition has no security features",
           "remove it");
 
   static final RuleDescriptor INFO =
-      warning("config-info-left-out", "network.info", "is obsolete and ignored", "remove it");
+      warning("config-info-ignored", "network.info", "is obsolete and ignored", "remove it");
 
   static final RuleDescriptor SEEDS =
       warning(
-          "config-seeds-left-out",
+          "config-seeds-ignored",
           "network.heartbeat.*",
           "is ignored, because the operator uses the cluster's pods as mesh seeds",
           "remove it");
@@ -43,7 +43,7 @@ final class ConfigNormalizationRules {
 
   static final RuleDescriptor NOT_IN_MEMORY =
       warning(
-          "config-data-in-memory-left-out",
+          "config-data-in-memory-ignored",
           "namespaces[*].storage-engine.data-in-memory",
           "is obsolete and ignored",
           "remove it");
@@ -55,9 +55,9 @@ final class ConfigNormalizationRules {
           "is not a namespace parameter and is treated as storage-engine.data-size",
           "move it to storage-engine");
 
-  static final RuleDescriptor DATA_SIZE_LEFT_OUT =
+  static final RuleDescriptor DATA_SIZE_IGNORED =
       warning(
-          "config-data-size-left-out",
+          "config-data-size-ignored",
           "namespaces[*].data-size",
           "is not a namespace parameter and is ignored",
           "remove it");
@@ -78,7 +78,7 @@ final class ConfigNormalizationRules {
           IN_MEMORY,
           NOT_IN_MEMORY,
           DATA_SIZE_MOVED,
-          DATA_SIZE_LEFT_OUT,
+          DATA_SIZE_IGNORED,
           DATA_SIZE_SMALLEST);
 
   private ConfigNormalizationRules() {}

@@ -75,7 +75,7 @@ final class ConfigSyntaxRules {
           "name '{}' contains a character that aerospike.conf does not allow",
           "remove line breaks, control characters, '#', '{' and '}'");
 
-  static final RuleDescriptor INVALID_VALUE = error("config-value-refused", "**", "{} {}", "{}");
+  static final RuleDescriptor INVALID_VALUE = error("config-value-invalid", "**", "{} {}", "{}");
 
   static final RuleDescriptor LINE_TOO_LONG =
       error(

@@ -98,7 +98,7 @@ final class LegacyNamespaceNormalizer {
       RuleDescriptor rule =
           needs
               ? ConfigNormalizationRules.DATA_SIZE_MOVED
-              : ConfigNormalizationRules.DATA_SIZE_LEFT_OUT;
+              : ConfigNormalizationRules.DATA_SIZE_IGNORED;
       findings.add(rule.finding(path + "." + DATA_SIZE));
     }
     if (!needs) {

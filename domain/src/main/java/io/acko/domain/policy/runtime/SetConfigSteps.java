@@ -61,16 +61,16 @@ final class SetConfigSteps {
   /** Describes the rejected settings of each pod. */
   static SortedMap<String, String> rejections(
       ReconcileContext context, SortedMap<String, Target> differing) {
-    SortedMap<String, String> refusals = new TreeMap<>();
+    SortedMap<String, String> messages = new TreeMap<>();
     differing.forEach(
         (pod, target) ->
-            refusals.put(
+            messages.put(
                 pod,
                 target.settings().stream()
                     .filter(setting -> differs(context, pod, setting))
                     .map(setting -> setting.displayName() + " " + setting.value())
                     .collect(Collectors.joining(", "))));
-    return refusals;
+    return messages;
   }
 
   /**

@@ -15,9 +15,9 @@ final class RemediationHints {
   static String breakerOpen(
       String failure, FailureReason reason, Instant nextTrial, ClusterKey key) {
     return failure
-        + ". Automatic retries have stopped. "
+        + ". "
         + forReason(reason)
-        + " The next trial is at "
+        + " Retries are suspended until "
         + nextTrial.truncatedTo(ChronoUnit.SECONDS)
         + "; to retry now, run: "
         + forceCommand(key);

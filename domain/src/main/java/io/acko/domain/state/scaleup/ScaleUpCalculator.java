@@ -64,11 +64,11 @@ public final class ScaleUpCalculator {
   }
 
   private static int hibernatedReplicas(ObservedCluster observed, int rack) {
-    boolean sleeps = observed.resource().status().operatorState().hibernation().isPresent();
+    boolean hibernated = observed.resource().status().operatorState().hibernation().isPresent();
     return RackTopology.of(observed)
         .forRack(rack)
         .map(set -> replicas(observed, set))
-        .orElseGet(() -> sleeps ? 0 : lastKnownReplicas(observed, rack));
+        .orElseGet(() -> hibernated ? 0 : lastKnownReplicas(observed, rack));
   }
 
   /**

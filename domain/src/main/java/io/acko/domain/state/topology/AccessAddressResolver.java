@@ -35,7 +35,7 @@ public final class AccessAddressResolver {
    */
   public Reading<String> of(ObservedPod pod) {
     Reading<String> text = new Reading.Known<>("");
-    for (AccessAddressSource one : told(pod)) {
+    for (AccessAddressSource one : sources(pod)) {
       AccessAddressType channel = one.type();
       if (one.isAddressInjected()) {
         text = joined(text, channel.addressPlaceholder(), address(pod, one));
@@ -52,7 +52,7 @@ public final class AccessAddressResolver {
         before -> value.map(known -> before + (before.isEmpty() ? "" : " ") + name + "=" + known));
   }
 
-  private List<AccessAddressSource> told(ObservedPod pod) {
+  private List<AccessAddressSource> sources(ObservedPod pod) {
     ClusterSpec spec = observed.resource().spec();
     List<Rack> racks = new ArrayList<>(spec.racks());
     racks.addAll(RemovedRacks.of(observed));

@@ -107,7 +107,7 @@ class ConfigNormalizationTest {
                 + "[config-unknown-name]",
             "spec.aerospikeConfig.service.proto-fd-max: proto-fd-max must be >= 1024 and "
                 + "<= 2147483647, not 1000; use an integer from 1024 to 2147483647 "
-                + "[config-value-refused]");
+                + "[config-value-invalid]");
   }
 
   @Test

@@ -51,7 +51,7 @@ class DeletionPolicyTest {
 
   @Test
   void deletesNothingOfProtectedCluster() {
-    PolicyResult result = verdict(dying(kept("true")));
+    PolicyResult result = evaluate(dying(kept("true")));
     assertThat(result)
         .isInstanceOfSatisfying(
             PolicyResult.Wait.class,
@@ -59,7 +59,7 @@ class DeletionPolicyTest {
               assertThat(hold.reason().reason()).isEqualTo("DeletionProtected");
               assertThat(hold.reason().message()).contains("spec.lifecycle.deletionProtection");
             });
-    assertThat(verdict(dying(kept("false")))).isInstanceOf(PolicyResult.Apply.class);
+    assertThat(evaluate(dying(kept("false")))).isInstanceOf(PolicyResult.Apply.class);
   }
 
   private static ClusterSpec kept(String is) {
@@ -81,7 +81,7 @@ class DeletionPolicyTest {
         alive.status());
   }
 
-  private static PolicyResult verdict(ClusterResource resource) {
+  private static PolicyResult evaluate(ClusterResource resource) {
     return new DeletionPolicy()
         .evaluate(new ReconcileContext(Clusters.bare(resource), Clusters.NOON));
   }
@@ -104,7 +104,7 @@ class DeletionPolicyTest {
             alive.annotations(),
             alive.spec(),
             alive.status());
-    PolicyResult result = verdict(resource);
+    PolicyResult result = evaluate(resource);
     if (!(result instanceof PolicyResult.Apply(List<WriteStep> steps, var _, var _))) {
       return Optional.empty();
     }

@@ -133,9 +133,9 @@ class TemplateResyncPolicyTest {
   @Test
   void newSnapshotClosesOpenCircuitBreaker() {
     JsonObject broken = SMALL.with("image", JsonValue.of("not an image"));
-    ReconcileDecision refused = decided(resource(ClusterStatus.NONE, false, live(broken)));
-    assertThat(refused.mode()).isInstanceOf(ReconcileMode.Invalid.class);
-    ClusterStatus open = settled(refused).status().orElseThrow();
+    ReconcileDecision rejected = decided(resource(ClusterStatus.NONE, false, live(broken)));
+    assertThat(rejected.mode()).isInstanceOf(ReconcileMode.Invalid.class);
+    ClusterStatus open = settled(rejected).status().orElseThrow();
     assertThat(decided(resource(open, false, live(SMALL))).mode())
         .as("same snapshot")
         .isInstanceOf(ReconcileMode.BreakerBlocked.class);

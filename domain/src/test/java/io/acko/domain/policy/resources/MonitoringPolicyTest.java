@@ -117,10 +117,10 @@ class MonitoringPolicyTest {
   void reportsMissingCrd() {
     TestCluster cluster = world(ALL, new ObjectLookup.KindUnknown());
     cluster.reconcile();
-    Condition told = cluster.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow();
-    assertThat(told.status()).isEqualTo(Status.FALSE);
-    assertThat(told.reason()).isEqualTo("CRDNotInstalled");
-    assertThat(told.message()).contains("ServiceMonitor", "CRDs");
+    Condition reported = cluster.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow();
+    assertThat(reported.status()).isEqualTo(Status.FALSE);
+    assertThat(reported.reason()).isEqualTo("CRDNotInstalled");
+    assertThat(reported.message()).contains("ServiceMonitor", "CRDs");
     assertThat(cluster.status().condition(ConditionType.READY).orElseThrow().status())
         .as("monitoring does not affect readiness")
         .isEqualTo(Status.TRUE);
@@ -162,7 +162,7 @@ class MonitoringPolicyTest {
                 object.ref(),
                 new Uid("other"),
                 new ResourceVersion("7"),
-                Optional.of(new Uid("somebody")),
+                Optional.of(new Uid("other")),
                 false,
                 object.body()));
     assertThat(steps(cluster)).isEmpty();

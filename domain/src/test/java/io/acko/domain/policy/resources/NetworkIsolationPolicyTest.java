@@ -52,9 +52,9 @@ class NetworkIsolationPolicyTest {
             from ->
                 assertThat(from.map("podSelector").map("matchLabels").texts())
                     .isEqualTo(spec.map("podSelector").map("matchLabels").texts()));
-    JsonObject anybody = spec.list("ingress").maps().getLast();
-    assertThat(anybody.get("from")).isEmpty();
-    assertThat(ports(anybody)).as("clients and the operator").containsExactly("3000");
+    JsonObject openRule = spec.list("ingress").maps().getLast();
+    assertThat(openRule.get("from")).isEmpty();
+    assertThat(ports(openRule)).as("clients and the operator").containsExactly("3000");
   }
 
   @Test
@@ -66,9 +66,9 @@ class NetworkIsolationPolicyTest {
     JsonObject members = spec.list("ingress").maps().getFirst();
     assertThat(members.list("fromEndpoints").maps()).hasSize(1);
     assertThat(ports(members.list("toPorts").maps().getFirst())).containsExactly("3001", "3002");
-    JsonObject anybody = spec.list("ingress").maps().getLast();
-    assertThat(anybody.get("fromEndpoints")).isEmpty();
-    assertThat(ports(anybody.list("toPorts").maps().getFirst())).containsExactly("3000");
+    JsonObject openRule = spec.list("ingress").maps().getLast();
+    assertThat(openRule.get("fromEndpoints")).isEmpty();
+    assertThat(ports(openRule.list("toPorts").maps().getFirst())).containsExactly("3000");
   }
 
   @Test

@@ -123,7 +123,7 @@ class PendingPvcDeletionsTest {
   }
 
   private static TestCluster restarting(DisruptionType purpose, String pod, String storageClass) {
-    PendingDisruption told =
+    PendingDisruption recorded =
         new PendingDisruption(
             purpose,
             new TreeMap<>(Map.of(pod, new Uid("uid-" + pod))),
@@ -132,7 +132,7 @@ class PendingPvcDeletionsTest {
             Clusters.NOON.minus(Duration.ofSeconds(20)));
     TestCluster cluster = TestCluster.stable(PvcFixtures.local(3, storageClass, true)).withPvcs();
     PersistedOperatorState stable = cluster.context().operatorState();
-    return cluster.operatorState(stable.withDisruption(state -> state.withCurrent(told)));
+    return cluster.operatorState(stable.withDisruption(state -> state.withCurrent(recorded)));
   }
 
   private static List<WriteStep> steps(TestCluster cluster) {

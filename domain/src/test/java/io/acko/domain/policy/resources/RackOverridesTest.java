@@ -33,12 +33,12 @@ class RackOverridesTest {
         "nodeName: b | StatefulSet/demo-2 | kubernetes.io/hostname",
         "rackLabel: b | StatefulSet/demo-2 | acko.io/rack",
       })
-  void overridesAffectOnlyTheirRack(String own, String object, String says) {
+  void overridesAffectOnlyTheirRack(String own, String object, String expectedText) {
     SortedMap<String, String> plain = objects("");
     SortedMap<String, String> with = objects(", " + own.replace("$NEXT_TO", NEXT_TO));
 
     assertThat(with.keySet()).isEqualTo(plain.keySet());
-    assertThat(with.get(object)).contains(says).isNotEqualTo(plain.get(object));
+    assertThat(with.get(object)).contains(expectedText).isNotEqualTo(plain.get(object));
     for (String other : plain.keySet()) {
       if (!other.contains("/demo-2")) {
         assertThat(with.get(other)).as(other).isEqualTo(plain.get(other));

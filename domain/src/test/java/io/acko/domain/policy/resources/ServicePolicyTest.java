@@ -48,9 +48,9 @@ class ServicePolicyTest {
         service(
             Clusters.specDocument(3)
                 .with("headlessService", JsonObject.build().put("metadata", metadata).build()));
-    JsonObject told = body.map("metadata").map("labels");
-    assertThat(told.text("app.kubernetes.io/name")).contains("aerospike-cluster");
-    assertThat(told.text("team")).contains("data");
+    JsonObject actual = body.map("metadata").map("labels");
+    assertThat(actual.text("app.kubernetes.io/name")).contains("aerospike-cluster");
+    assertThat(actual.text("team")).contains("data");
   }
 
   private static JsonObject service(JsonObject document) {

@@ -115,9 +115,9 @@ class StatefulSetPolicyTest {
 
   private static Map<String, String> bandwidth(JsonObject spec) {
     JsonObject pod = statefulSets(spec).getFirst().map("spec").map("template").map("metadata");
-    Map<String, String> told = new TreeMap<>(pod.map("annotations").texts());
-    told.keySet().removeIf(name -> !name.endsWith("-bandwidth"));
-    return told;
+    Map<String, String> actual = new TreeMap<>(pod.map("annotations").texts());
+    actual.keySet().removeIf(name -> !name.endsWith("-bandwidth"));
+    return actual;
   }
 
   @Test

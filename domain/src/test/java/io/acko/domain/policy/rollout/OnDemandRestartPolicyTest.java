@@ -369,18 +369,18 @@ class OnDemandRestartPolicyTest {
   @Test
   void reportsStartAndEndOnce() {
     TestCluster cluster = asked(3, "demo-0-1");
-    List<String> told = new ArrayList<>();
+    List<String> reported = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       List<WriteStep> steps = cluster.later(Duration.ofSeconds(6)).reconcile().plan().steps();
       cluster.lastResult().events().stream()
           .filter(event -> event.reason().equals("Operation"))
           .map(ClusterEvent::message)
-          .forEach(told::add);
+          .forEach(reported::add);
       if (steps.stream().anyMatch(WriteStep::disrupts)) {
         comesBack(cluster, "demo-0-1", "A1");
       }
     }
-    assertThat(told)
+    assertThat(reported)
         .containsExactly(
             "PodRestart one started: 0 pods done, 1 remaining",
             "PodRestart one completed: 1 pods done, 0 remaining");

@@ -527,14 +527,14 @@ class RollingRestartPolicyTest {
   void timeoutIsReportedAndSkipsNoCheck() {
     TestCluster cluster = changed(3);
     cluster.pod("demo-0-0").unreachable();
-    List<ClusterEvent> told = new ArrayList<>();
+    List<ClusterEvent> reported = new ArrayList<>();
     for (int minute = 0; minute < 120; minute++) {
       assertThat(taken(cluster.reconcile().plan())).isEmpty();
-      told.addAll(cluster.lastResult().events());
+      reported.addAll(cluster.lastResult().events());
       cluster.later(Duration.ofMinutes(1));
     }
     assertThat(truth(cluster, ConditionType.DISRUPTION_OVERDUE)).isEqualTo(Status.TRUE);
-    assertThat(told)
+    assertThat(reported)
         .extracting(ClusterEvent::reason)
         .containsExactly("PDBUpdated", "RollingRestartDeferred", "DisruptionOverdue");
 
@@ -613,9 +613,9 @@ class RollingRestartPolicyTest {
   @Tag("B064")
   @Tag("F029")
   void zeroIgnorablePodsIgnoresNone(String share) {
-    JsonValue told =
+    JsonValue limit =
         share.endsWith("%") ? JsonValue.of(share) : JsonValue.of(Integer.parseInt(share));
-    JsonObject racks = TestCluster.oneRack().with("maxIgnorablePods", told);
+    JsonObject racks = TestCluster.oneRack().with("maxIgnorablePods", limit);
     TestCluster cluster =
         TestCluster.stable(ClusterSpec.read(Clusters.specDocument(3).with("rackConfig", racks)));
     cluster.pod("demo-1-0").server(ServerContainerState.ABSENT);

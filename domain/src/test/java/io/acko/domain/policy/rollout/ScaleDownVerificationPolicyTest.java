@@ -58,18 +58,18 @@ class ScaleDownVerificationPolicyTest {
     TestCluster cluster = scalingDown(5, 3);
     completeRemoval(cluster, rescale(cluster), "A1");
     cluster.pod("demo-0-0").responses().set("namespace/test/master_objects", "100");
-    List<ClusterEvent> told = new ArrayList<>();
+    List<ClusterEvent> events = new ArrayList<>();
     WriteStep.Scale back = null;
     for (int i = 0; i < 10 && back == null; i++) {
       List<WriteStep> steps = cluster.reconcile().plan().steps();
-      told.addAll(cluster.lastResult().events());
+      events.addAll(cluster.lastResult().events());
       back = steps.isEmpty() ? null : (WriteStep.Scale) steps.getFirst();
       cluster.later(Duration.ofSeconds(1));
     }
     assertThat(back).isNotNull();
     assertThat(back.replicas()).isEqualTo(5);
     assertThat(back.disrupts()).isFalse();
-    assertThat(told).extracting(ClusterEvent::reason).contains("ScaleDownRolledBack");
+    assertThat(events).extracting(ClusterEvent::reason).contains("ScaleDownRolledBack");
     assertThat(cluster.operatorState().disruption().scaleDownRollback().orElseThrow().missing())
         .contains("namespace test");
 

@@ -76,11 +76,11 @@ class DynamicConfigPolicyTest {
       cluster.pod(pod).marked(hash, process);
     }
     if (step instanceof WriteStep.SendInfoCommands(var _, var nodes, var orders)) {
-      nodes.forEach(node -> orders.forEach(order -> told(cluster, node.pod(), order)));
+      nodes.forEach(node -> orders.forEach(order -> execute(cluster, node.pod(), order)));
     }
   }
 
-  private void told(TestCluster cluster, String pod, AdminCommand order) {
+  private void execute(TestCluster cluster, String pod, AdminCommand order) {
     if (order instanceof AdminCommand.SetConfig(var change)) {
       int end = change.text().lastIndexOf('=') + 1;
       String value = change.text().substring(end);
@@ -99,7 +99,7 @@ class DynamicConfigPolicyTest {
     return cluster.status().condition(ConditionType.DYNAMIC_CONFIG_DEGRADED).orElseThrow();
   }
 
-  private static List<Optional<DynamicConfigStatus>> told(TestCluster cluster) {
+  private static List<Optional<DynamicConfigStatus>> statuses(TestCluster cluster) {
     return cluster.status().pods().values().stream().map(PodStatus::dynamicConfigStatus).toList();
   }
 
@@ -117,10 +117,10 @@ class DynamicConfigPolicyTest {
     assertThat(cluster.operatorState().dynamicConfig()).isEmpty();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
     assertThat(cluster.status().condition(ConditionType.DYNAMIC_CONFIG_DEGRADED)).isEmpty();
-    assertThat(told(cluster)).containsOnly(Optional.of(DynamicConfigStatus.APPLIED));
+    assertThat(statuses(cluster)).containsOnly(Optional.of(DynamicConfigStatus.APPLIED));
     cluster.pod("demo-0-1").restartContainer();
     cluster.reconcile();
-    assertThat(told(cluster).get(1)).as("dynamic settings are lost").isEmpty();
+    assertThat(statuses(cluster).get(1)).as("dynamic settings are lost").isEmpty();
   }
 
   @Test
@@ -177,7 +177,7 @@ class DynamicConfigPolicyTest {
     assertThat(
             cluster.operatorState().dynamicConfig().orElseThrow().previousValues().get("demo-0-1"))
         .containsEntry(FILES, "15000");
-    assertThat(told(cluster)).containsOnly(Optional.of(DynamicConfigStatus.PENDING));
+    assertThat(statuses(cluster)).containsOnly(Optional.of(DynamicConfigStatus.PENDING));
     assertThat(cluster.later(SOON).reconcile().plan().steps())
         .hasOnlyElementsOfType(WriteStep.SendInfoCommands.class);
   }
@@ -238,7 +238,7 @@ class DynamicConfigPolicyTest {
                   .doesNotContain("demo-0-0", "demo-0-2");
             });
     assertThat(cluster.status().phaseReason()).contains("enableDynamicConfigUpdate");
-    assertThat(told(cluster))
+    assertThat(statuses(cluster))
         .containsExactly(
             Optional.empty(), Optional.of(DynamicConfigStatus.FAILED), Optional.empty());
     int output = ofKind(WriteStep.SendInfoCommands.class).size();

@@ -26,14 +26,14 @@ class ReplicationFactorPolicyTest {
     return TestCluster.stable(3).withUnappliedSpec(THREE_COPIES);
   }
 
-  private static TestCluster told(TestCluster cluster) {
+  private static TestCluster reported(TestCluster cluster) {
     cluster.podNames().forEach(pod -> cluster.pod(pod).has(COPIES, "3"));
     return cluster;
   }
 
   /** One container has restarted with the previous factor. */
   private static TestCluster oneStartedAgain() {
-    TestCluster cluster = told(TestCluster.stable(3).withSpec(THREE_COPIES));
+    TestCluster cluster = reported(TestCluster.stable(3).withSpec(THREE_COPIES));
     cluster.pod("demo-0-1").restartContainer().has(COPIES, "2");
     return cluster;
   }
@@ -79,7 +79,7 @@ class ReplicationFactorPolicyTest {
     List<WriteStep> steps = steps(cluster);
     assertThat(steps).hasOnlyElementsOfType(WriteStep.SendInfoCommands.class);
     assertThat(sentTo(steps)).containsExactly("demo-0-0", "demo-0-1", "demo-0-2");
-    assertThat(applied(steps(told(cluster))))
+    assertThat(applied(steps(reported(cluster))))
         .extracting(step -> step.target().kind())
         .contains(ObjectKind.CONFIG_MAP, ObjectKind.STATEFUL_SET);
   }
@@ -106,7 +106,7 @@ class ReplicationFactorPolicyTest {
 
   @Test
   void waitsForStartingPodButNotDeadPod() {
-    TestCluster cluster = told(changing());
+    TestCluster cluster = reported(changing());
     cluster.pod("demo-0-1").server(ServerContainerState.RUNNING);
     assertThat(applied(steps(cluster))).isEmpty();
     cluster.pod("demo-0-1").down("CrashLoopBackOff");
@@ -123,7 +123,7 @@ class ReplicationFactorPolicyTest {
         .doesNotContain("demo-0-0", "demo-0-2");
     cluster.without("demo-0-1");
     assertThat(sentTo(steps(cluster))).containsExactly("demo-0-0", "demo-0-2");
-    assertThat(applied(steps(told(cluster))))
+    assertThat(applied(steps(reported(cluster))))
         .extracting(step -> step.target().kind())
         .contains(ObjectKind.CONFIG_MAP);
   }
@@ -146,7 +146,7 @@ class ReplicationFactorPolicyTest {
   void recreatesOrphanOnceFactorsAreEqual() {
     TestCluster unequal = shutOut(oneStartedAgain(), "demo-0-1");
     assertThat(steps(unequal)).noneMatch(WriteStep.Delete.class::isInstance);
-    TestCluster equal = shutOut(told(TestCluster.stable(3).withSpec(THREE_COPIES)), "demo-0-1");
+    TestCluster equal = shutOut(reported(TestCluster.stable(3).withSpec(THREE_COPIES)), "demo-0-1");
     assertThat(steps(equal))
         .as("awaiting confirmation")
         .noneMatch(WriteStep.Delete.class::isInstance);
@@ -158,7 +158,8 @@ class ReplicationFactorPolicyTest {
 
   @Test
   void keepsOrphanWhileFactorIsUnknown() {
-    TestCluster cluster = shutOut(told(TestCluster.stable(3).withSpec(THREE_COPIES)), "demo-0-1");
+    TestCluster cluster =
+        shutOut(reported(TestCluster.stable(3).withSpec(THREE_COPIES)), "demo-0-1");
     cluster.pod("demo-0-2").unreachable();
     steps(cluster);
     assertThat(steps(cluster.later(Duration.ofSeconds(6))))
@@ -168,7 +169,7 @@ class ReplicationFactorPolicyTest {
   /** An unobserved member with a different factor would stall the cluster. */
   @Test
   void skipsReclusterWithUnqueriedMember() {
-    TestCluster cluster = told(TestCluster.stable(4).withSpec(THREE_COPIES));
+    TestCluster cluster = reported(TestCluster.stable(4).withSpec(THREE_COPIES));
     cluster.pod("demo-0-3").down("ContainerCreating");
     assertThat(steps(cluster))
         .filteredOn(WriteStep.SendInfoCommands.class::isInstance)
@@ -178,7 +179,7 @@ class ReplicationFactorPolicyTest {
 
   @Test
   void reclustersOnceAllNodesHaveNewFactor() {
-    TestCluster cluster = told(TestCluster.stable(3).withSpec(THREE_COPIES));
+    TestCluster cluster = reported(TestCluster.stable(3).withSpec(THREE_COPIES));
     assertThat(steps(cluster))
         .filteredOn(WriteStep.SendInfoCommands.class::isInstance)
         .extracting(step -> ((WriteStep.SendInfoCommands) step).commands())

@@ -113,11 +113,11 @@ class PdbPolicyTest {
   @Test
   void blocksEvictionsOnceForWholeRollout() {
     TestCluster cluster = TestCluster.stable(3).withSpec(TestCluster.changed(TestCluster.spec(3)));
-    List<String> told = new ArrayList<>();
+    List<String> reported = new ArrayList<>();
     int taken = 0;
     for (int second = 0; second < 80; second++) {
       List<WriteStep> steps = cluster.reconcile().plan().steps();
-      steps.forEach(step -> told.add(word(step)));
+      steps.forEach(step -> reported.add(word(step)));
       for (WriteStep step : steps) {
         if (step instanceof WriteStep.RestartPod one) {
           assertThat(allowed(cluster)).contains("0");
@@ -129,7 +129,7 @@ class PdbPolicyTest {
       }
       cluster.later(Duration.ofSeconds(1));
     }
-    assertThat(told)
+    assertThat(reported)
         .containsExactly(
             "budget 0", "takes demo-0-2", "takes demo-0-1", "takes demo-0-0", "budget 1");
   }

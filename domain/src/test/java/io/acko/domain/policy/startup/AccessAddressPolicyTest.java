@@ -119,7 +119,7 @@ class AccessAddressPolicyTest {
   void annotatesPodWithExternalIp() {
     TestCluster cluster = waiting(EXTERNAL).hosted(POD, host(Optional.of(OUTSIDE), Map.of()));
 
-    assertThat(told(cluster)).containsExactly(POD + " MY_ACCESS_ADDRESS=" + OUTSIDE);
+    assertThat(reported(cluster)).containsExactly(POD + " MY_ACCESS_ADDRESS=" + OUTSIDE);
   }
 
   @Test
@@ -148,7 +148,7 @@ class AccessAddressPolicyTest {
         waiting(EXTERNAL)
             .hosted(POD, host(Optional.empty(), Map.of("acko.io/access-address", "db.example")));
 
-    assertThat(told(cluster)).containsExactly(POD + " MY_ACCESS_ADDRESS=db.example");
+    assertThat(reported(cluster)).containsExactly(POD + " MY_ACCESS_ADDRESS=db.example");
   }
 
   /** It must not fall back to the internal address. */
@@ -157,7 +157,7 @@ class AccessAddressPolicyTest {
   void reportsNodeWithoutExternalIp() {
     TestCluster cluster = waiting(EXTERNAL).hosted(POD, host(Optional.empty(), Map.of()));
 
-    assertThat(told(cluster)).isEmpty();
+    assertThat(reported(cluster)).isEmpty();
     assertThat(known(cluster).status()).isEqualTo(Status.FALSE);
     assertThat(known(cluster).reason()).isEqualTo("AddressUnknown");
     assertThat(known(cluster).message()).contains(POD, "Kubernetes node n1 has no ExternalIP");
@@ -184,7 +184,7 @@ class AccessAddressPolicyTest {
   void waitsForUnreadableNode() {
     TestCluster cluster = waiting(EXTERNAL).hosted(POD, new Reading.Unknown<>("forbidden"));
 
-    assertThat(told(cluster)).isEmpty();
+    assertThat(reported(cluster)).isEmpty();
     assertThat(known(cluster).message()).contains("forbidden");
   }
 
@@ -193,12 +193,12 @@ class AccessAddressPolicyTest {
     String desired =
         "{aerospikeNetworkPolicy: {accessType: configuredIP, alternateAccessType: hostExternal}}";
     TestCluster half = waiting(desired).hosted(POD, host(Optional.of(OUTSIDE), Map.of()));
-    assertThat(told(half)).isEmpty();
+    assertThat(reported(half)).isEmpty();
 
     TestCluster whole =
         waiting(desired)
             .hosted(POD, host(Optional.of(OUTSIDE), Map.of("acko.io/access-address", "10.9.9.9")));
-    assertThat(told(whole))
+    assertThat(reported(whole))
         .containsExactly(
             POD + " MY_ACCESS_ADDRESS=10.9.9.9 MY_ALTERNATE_ACCESS_ADDRESS=" + OUTSIDE);
   }
@@ -206,23 +206,23 @@ class AccessAddressPolicyTest {
   @Test
   void usesNodePortOfPodService() {
     TestCluster cluster = waiting(request("hostInternal", "NodePort"));
-    assertThat(told(cluster)).as("no node port is allocated").isEmpty();
+    assertThat(reported(cluster)).as("no node port is allocated").isEmpty();
 
     cluster.withObject(service("{spec: {ports: [{name: service, port: 3000, nodePort: 31234}]}}"));
 
-    assertThat(told(cluster)).containsExactly(POD + " MY_ACCESS_PORT=31234");
+    assertThat(reported(cluster)).containsExactly(POD + " MY_ACCESS_PORT=31234");
   }
 
   @ParameterizedTest
   @CsvSource({"ip, 198.51.100.4", "hostname, lb.example"})
   void waitsForLoadBalancerAddress(String form, String address) {
     TestCluster cluster = waiting(request("hostExternal", "LoadBalancer"));
-    assertThat(told(cluster)).isEmpty();
+    assertThat(reported(cluster)).isEmpty();
 
     cluster.withObject(
         service("{status: {loadBalancer: {ingress: [{" + form + ": " + address + "}]}}}"));
 
-    assertThat(told(cluster)).containsExactly(POD + " MY_ACCESS_ADDRESS=" + address);
+    assertThat(reported(cluster)).containsExactly(POD + " MY_ACCESS_ADDRESS=" + address);
   }
 
   /** The value passes through a shell into aerospike.conf. */
@@ -232,7 +232,7 @@ class AccessAddressPolicyTest {
   void invalidAddressIsUnknown(String address) {
     TestCluster cluster = waiting(EXTERNAL).hosted(POD, host(Optional.of(address), Map.of()));
 
-    assertThat(told(cluster)).isEmpty();
+    assertThat(reported(cluster)).isEmpty();
   }
 
   @Test
@@ -241,7 +241,7 @@ class AccessAddressPolicyTest {
     cluster.podNames().forEach(name -> cluster.pod(name).withAddresses("MY_ACCESS_PORT=31000"));
     cluster.withObject(service("{spec: {ports: [{name: service, port: 3000, nodePort: 31234}]}}"));
 
-    assertThat(told(cluster)).isEmpty();
+    assertThat(reported(cluster)).isEmpty();
     Condition condition = known(cluster);
     assertThat(condition.reason()).isEqualTo("AddressChanged");
     assertThat(condition.message()).contains("31000", "31234");
@@ -288,7 +288,7 @@ class AccessAddressPolicyTest {
         Doc.of(body));
   }
 
-  private static List<String> told(TestCluster cluster) {
+  private static List<String> reported(TestCluster cluster) {
     List<WriteStep> steps =
         new AccessAddressPolicy().evaluate(cluster.context()) instanceof PolicyResult.Apply act
             ? act.steps()

@@ -49,7 +49,7 @@ record VolumeInitModel(
    * @param heard the command that the kubelet exposes, which may be stale
    * @param done whether the completion file exists
    */
-  record Pod(Recorded told, String heard, Phase phase, boolean done) {
+  record Pod(Recorded recorded, String heard, Phase phase, boolean done) {
     static final Pod NONE = new Pod(Recorded.NONE, "", Phase.PREPARING, false);
 
     static Pod made(int number, String mark) {
@@ -57,22 +57,27 @@ record VolumeInitModel(
     }
 
     Pod ordered(String next) {
-      Recorded more = new Recorded(told.number(), true, told.mark(), next, told.carriedOut());
+      Recorded more =
+          new Recorded(recorded.number(), true, recorded.mark(), next, recorded.carriedOut());
       return new Pod(more, heard, phase, done);
     }
 
     Pod hearing() {
-      return new Pod(told, told.order(), phase, done);
+      return new Pod(recorded, recorded.order(), phase, done);
     }
 
     Pod at(Phase next, boolean ended, boolean kept) {
-      Recorded more = new Recorded(told.number(), true, told.mark(), told.order(), ended);
+      Recorded more =
+          new Recorded(recorded.number(), true, recorded.mark(), recorded.order(), ended);
       return new Pod(more, heard, next, kept);
     }
 
     Pod gone() {
       return new Pod(
-          new Recorded(told.number(), false, told.mark(), "", false), "", Phase.PREPARING, false);
+          new Recorded(recorded.number(), false, recorded.mark(), "", false),
+          "",
+          Phase.PREPARING,
+          false);
     }
   }
 
@@ -110,7 +115,7 @@ record VolumeInitModel(
     List<VolumeInitModel> next = new ArrayList<>();
     for (int i = 0; i < views.size(); i++) {
       next.add(seen(i, new View(claim, views.get(i).pod())));
-      next.add(seen(i, new View(views.get(i).claim(), pod.told())));
+      next.add(seen(i, new View(views.get(i).claim(), pod.recorded())));
       next.add(recording(views.get(i), method, guarded));
       next.add(ordering(views.get(i), method));
       next.add(discarding(views.get(i)));
@@ -122,16 +127,16 @@ record VolumeInitModel(
   /** Returns the actions of the kubelet, the StatefulSet controller and the user. */
   private List<VolumeInitModel> surroundings() {
     List<VolumeInitModel> next = new ArrayList<>();
-    if (pod.told().exists()) {
+    if (pod.recorded().exists()) {
       next.add(with(pod.hearing()));
       next.add(goingOn());
       next.add(interrupted());
       next.add(with(pod.at(Phase.PREPARING, false, pod.done()))); // The init containers run again.
       next.add(with(pod.gone()));
     } else {
-      if (pod.told().number() < PODS + (views.size() == 1 ? 1 : 0)) {
-        next.add(with(Pod.made(pod.told().number() + 1, mark())));
-        next.add(with(Pod.made(pod.told().number() + 1, LATER_MARK)));
+      if (pod.recorded().number() < PODS + (views.size() == 1 ? 1 : 0)) {
+        next.add(with(Pod.made(pod.recorded().number() + 1, mark())));
+        next.add(with(Pod.made(pod.recorded().number() + 1, LATER_MARK)));
       }
       if (claim.made() < CLAIMS) {
         Claim another =
@@ -147,7 +152,7 @@ record VolumeInitModel(
 
   /** The StatefulSet is recreated at most once, with a new marker. */
   private String mark() {
-    return pod.told().mark();
+    return pod.recorded().mark();
   }
 
   private VolumeInitModel recording(View view, VolumeInitMethod method, boolean guarded) {
@@ -163,7 +168,7 @@ record VolumeInitModel(
         view.pod().exists()
             ? VolumeInitCommand.next(observed(view.pod()), List.of(handover(view, method)), 1)
             : Optional.empty();
-    return view.pod().equals(pod.told()) && order.isPresent()
+    return view.pod().equals(pod.recorded()) && order.isPresent()
         ? with(pod.ordered(order.get()))
         : this;
   }
@@ -171,7 +176,7 @@ record VolumeInitModel(
   /** The user approves the reuse of a removed pod's PVC. */
   private VolumeInitModel discarding(View view) {
     boolean may =
-        !pod.told().exists()
+        !pod.recorded().exists()
             && view.claim().equals(claim)
             && claim.discards() < DISCARDS
             && VolumeInitState.read(claim.state()) instanceof VolumeInitState.InUse;
@@ -244,7 +249,7 @@ record VolumeInitModel(
   /** Returns the state that is reached without further faults. */
   VolumeInitModel settled(VolumeInitMethod method) {
     VolumeInitModel cluster =
-        pod.told().exists() ? this : with(Pod.made(pod.told().number() + 1, mark()));
+        pod.recorded().exists() ? this : with(Pod.made(pod.recorded().number() + 1, mark()));
     for (int i = 0; i < 12; i++) {
       cluster = cluster.settling(method);
     }
@@ -252,9 +257,9 @@ record VolumeInitModel(
   }
 
   private VolumeInitModel settling(VolumeInitMethod method) {
-    VolumeInitModel seen = seen(0, new View(claim, pod.told()));
+    VolumeInitModel seen = seen(0, new View(claim, pod.recorded()));
     VolumeInitModel recorded = seen.recording(seen.views().getFirst(), method, true);
-    VolumeInitModel fresh = recorded.seen(0, new View(recorded.claim(), recorded.pod().told()));
+    VolumeInitModel fresh = recorded.seen(0, new View(recorded.claim(), recorded.pod().recorded()));
     VolumeInitModel ordered = fresh.ordering(fresh.views().getFirst(), method);
     return ordered.with(ordered.pod().hearing()).goingOn();
   }

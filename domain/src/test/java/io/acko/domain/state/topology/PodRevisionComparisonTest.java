@@ -175,9 +175,9 @@ class PodRevisionComparisonTest {
     JsonObject values = JsonObject.build().put("image", whole.get("image")).put("size", 2).build();
     TemplateSnapshot copy = new TemplateSnapshot("small", "7", Clusters.NOON, true, values);
     ObservedCluster peers = ofAcko(Statuses.withTemplateSnapshot(ClusterStatus.NONE, copy));
-    ClusterStatus told = Statuses.applied(peers.resource().status(), written);
+    ClusterStatus stored = Statuses.applied(peers.resource().status(), written);
     ClusterResource resource =
-        Clusters.resource(ClusterSpec.read(written), 1, told)
+        Clusters.resource(ClusterSpec.read(written), 1, stored)
             .with(new TemplateResolution.Applied(copy));
 
     ObservedCluster ours = taken(peers.withResource(resource));

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 /** Waits until real Aerospike nodes form a stable cluster. */
 final class ClusterFormationWait {
   private static final Duration LONGEST = Duration.ofMinutes(2);
-  private static final Duration ONE_LOOK = Duration.ofSeconds(2);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
 
   private ClusterFormationWait() {}
 
@@ -23,15 +23,16 @@ final class ClusterFormationWait {
    */
   static void await(List<AerospikeEndpoint> servers, Supplier<String> log) {
     long end = System.nanoTime() + LONGEST.toNanos();
-    Map<String, Reading<AerospikeNodeInfo>> told = Map.of();
+    Map<String, Reading<AerospikeNodeInfo>> readings = Map.of();
     while (System.nanoTime() < end) {
-      told = new InfoProtocolReader().read(servers, ONE_LOOK);
-      if (told.values().stream().allMatch(ClusterFormationWait::isStable)) {
+      readings = new InfoProtocolReader().read(servers, READ_TIMEOUT);
+      if (readings.values().stream().allMatch(ClusterFormationWait::isStable)) {
         return;
       }
       pause();
     }
-    throw new IllegalStateException("the servers formed no cluster: " + told + "\n" + log.get());
+    throw new IllegalStateException(
+        "the servers formed no cluster: " + readings + "\n" + log.get());
   }
 
   private static boolean isStable(Reading<AerospikeNodeInfo> reading) {

@@ -18,6 +18,6 @@ final class Loopback {
   }
 
   static AerospikeEndpoint closedPort() {
-    return new AerospikeEndpoint("pod-nobody", "127." + BLOCK + ".9.9", 3000);
+    return new AerospikeEndpoint("pod-missing", "127." + BLOCK + ".9.9", 3000);
   }
 }

@@ -51,7 +51,7 @@ final class StatusGlossary {
 
   /** Returns the meaning of a term, or an empty string if it has no entry. */
   String meaning(String word) {
-    return meanings.getProperty(word + ".says", "");
+    return meanings.getProperty(word + ".meaning", "");
   }
 
   /** Returns the recommended action for a term. */

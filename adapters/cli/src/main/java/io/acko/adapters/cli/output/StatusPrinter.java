@@ -122,7 +122,7 @@ public final class StatusPrinter {
     entry(
         out,
         "breaker",
-        "%s since %s, %s (%s): automatic retries have stopped"
+        "%s since %s, %s (%s): retries are suspended"
             .formatted(state, age(open.since()), open.cause().text(), open.reason().text()));
     entry(out, "", open.message());
     entry(

@@ -38,7 +38,7 @@ class StatusPrinterTest {
               new Event(
                   Severity.WARNING,
                   "PermanentError",
-                  "automatic retries have stopped",
+                  "retries are suspended",
                   Optional.of(NOON.minusSeconds(720)))));
 
   @ParameterizedTest

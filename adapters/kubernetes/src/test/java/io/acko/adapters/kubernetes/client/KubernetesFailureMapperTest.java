@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class KubernetesFailureMapperTest {
   private final KubernetesFailureMapper mapper = new KubernetesFailureMapper();
 
-  static Stream<Arguments> refusals() {
+  static Stream<Arguments> rejections() {
     return Stream.of(
         arguments(
             422,
@@ -166,7 +166,7 @@ class KubernetesFailureMapperTest {
   }
 
   @ParameterizedTest
-  @MethodSource("refusals")
+  @MethodSource("rejections")
   void rejectionKeepsServerMessage(int code, String body, FailureReason reason, String message) {
     assertThat(mapper.outcome(rejected(code, body)))
         .isInstanceOfSatisfying(
@@ -179,16 +179,17 @@ class KubernetesFailureMapperTest {
 
   @Test
   void onlyInvalidBodyIsPermanent() {
-    assertThat(refusals().map(row -> (FailureReason) row.get()[2]))
+    assertThat(rejections().map(row -> (FailureReason) row.get()[2]))
         .filteredOn(reason -> reason.kind() == FailureKind.PERMANENT)
         .containsOnly(FailureReason.REJECTED_BY_API_SERVER);
   }
 
   @Test
   void invalidWebhookPatchIsTransient() {
-    String told = "Internal error occurred: unable to decode the patched object";
+    String serverMessage = "Internal error occurred: unable to decode the patched object";
 
-    assertThat(failure(mapper.outcome(rejected(500, status("InternalError", told)))).kind())
+    assertThat(
+            failure(mapper.outcome(rejected(500, status("InternalError", serverMessage)))).kind())
         .isEqualTo(FailureKind.TRANSIENT);
   }
 
@@ -274,7 +275,7 @@ class KubernetesFailureMapperTest {
         arguments(new UnknownHostException("api.invalid"), FailureReason.UNREACHABLE),
         arguments(new SocketException("Connection reset"), FailureReason.UNREACHABLE),
         arguments(new IOException("unexpected end of stream"), FailureReason.UNREACHABLE),
-        arguments(new IllegalStateException("nobody foresaw this"), FailureReason.UNEXPECTED));
+        arguments(new IllegalStateException("unexpected state"), FailureReason.UNEXPECTED));
   }
 
   @ParameterizedTest

@@ -57,10 +57,10 @@ class InformerTemplateRepositoryTest {
                   assertThat(catalog.template("small").found().orElseThrow())
                       .matches(found -> found.text("spec", "size").equals(Optional.of("3"))));
       assertThat(changed).containsOnly("small");
-      int told = changed.size();
+      int reported = changed.size();
       client.resource(template).delete();
       await().atMost(TIMEOUT).until(() -> catalog.template("small") instanceof ReadResult.NotFound);
-      assertThat(changed).as("the deletion is reported").hasSizeGreaterThan(told);
+      assertThat(changed).as("the deletion is reported").hasSizeGreaterThan(reported);
       catalog.stop();
     }
   }

@@ -109,13 +109,14 @@ class ListingClusterObserverTest extends ClusterObserverContract {
 
   @Test
   void reportsForbiddenImmediately() {
-    Path none = controlPlane.kubeconfigFor("nobody", "nobodies");
+    Path none = controlPlane.kubeconfigFor("unprivileged", "unprivileged-users");
     try (KubernetesClient client = controlPlane.newClient(none)) {
       assertThat(observer(client).observe(new ClusterKey(world.namespace(), "any")))
           .isInstanceOfSatisfying(
               ReadResult.Unknown.class,
               unknown ->
-                  assertThat(unknown.reason()).contains("cannot list", "forbidden", "nobody"));
+                  assertThat(unknown.reason())
+                      .contains("cannot list", "forbidden", "unprivileged"));
     }
   }
 

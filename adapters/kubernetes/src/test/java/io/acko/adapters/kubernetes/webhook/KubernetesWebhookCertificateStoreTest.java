@@ -131,7 +131,7 @@ class KubernetesWebhookCertificateStoreTest extends WebhookCertificateStoreContr
 
   @Test
   void forbiddenReadIsUnknown() {
-    Path none = controlPlane.kubeconfigFor("nobody");
+    Path none = controlPlane.kubeconfigFor("unprivileged");
     try (KubernetesClient limited = controlPlane.newClient(none)) {
       assertThat(registry(limited).keys()).isInstanceOf(ReadResult.Unknown.class);
       assertThat(registry(limited).registrations()).isInstanceOf(Reading.Unknown.class);

@@ -163,7 +163,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
     WriteStep.Apply before = service(owner, "publishNotReadyAddresses", JsonValue.of(true));
     ApiPath all = ApiPath.collection(owner.key().namespace(), "v1", "services");
     api().create(all.with("fieldManager", "manager"), before.manifest().body());
-    annotate(path, "somebody-else", "theirs");
+    annotate(path, "other-manager", "theirs");
     Service made = serviceOf(owner);
     JsonObject port = JsonObject.build().put("name", "service").put("port", 4000).build();
     WriteStep.Apply change =

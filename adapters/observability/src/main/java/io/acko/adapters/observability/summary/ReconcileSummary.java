@@ -7,7 +7,6 @@ import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -88,8 +87,19 @@ public record ReconcileSummary(
     return verb(run.step()) + " " + run.step().target() + " " + outcomeText(run.outcome());
   }
 
+  /** Returns the name of a step in logs and traces. */
   public static String verb(WriteStep step) {
-    return step.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+    return switch (step) {
+      case WriteStep.Apply _ -> "apply";
+      case WriteStep.PatchMetadata _ -> "patch-metadata";
+      case WriteStep.Delete _ -> "delete";
+      case WriteStep.Scale _ -> "scale";
+      case WriteStep.RestartPod _ -> "restart";
+      case WriteStep.RecordConfigHash _ -> "record-config-hash";
+      case WriteStep.Annotate _ -> "annotate";
+      case WriteStep.SetReadinessGate _ -> "set-readiness-gate";
+      case WriteStep.SendInfoCommands _ -> "send-info-commands";
+    };
   }
 
   public static String outcomeText(StepOutcome outcome) {

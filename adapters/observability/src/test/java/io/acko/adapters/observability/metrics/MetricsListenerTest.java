@@ -142,8 +142,8 @@ class MetricsListenerTest {
   void probesReturnTheFailureReason() throws Exception {
     assertThat(get("/healthz")).isEqualTo("ok\n");
     assertThat(get("/readyz")).isEqualTo("not yet\n");
-    illness = Optional.of("asleep");
-    assertThat(get("/healthz")).isEqualTo("asleep\n");
+    illness = Optional.of("stalled");
+    assertThat(get("/healthz")).isEqualTo("stalled\n");
   }
 
   private ClusterStatus reconcile(

@@ -90,13 +90,13 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   /** Returns how the server would exit if it cannot start in this pod. */
   public Optional<ContainerExit> startupFailure(StoredObject pod) {
-    Optional<StartupError> refusal = verdict(pod).refused();
-    refusal.ifPresent(
+    Optional<StartupError> rejection = parseConf(pod).rejected();
+    rejection.ifPresent(
         output -> world.addTrace("server", "refused", pod.key().name() + " " + output.text()));
-    return refusal.map(output -> new ContainerExit(StartupError.IN_A_CONTAINER, output.text()));
+    return rejection.map(output -> new ContainerExit(StartupError.IN_A_CONTAINER, output.text()));
   }
 
-  private ServerConf.ParseResult verdict(StoredObject pod) {
+  private ServerConf.ParseResult parseConf(StoredObject pod) {
     return ServerConf.open(new ServerPodSpec(store, pod).conf(), machine(pod));
   }
 
@@ -171,7 +171,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   }
 
   private void start(StoredObject pod) {
-    Optional<ServerConf> conf = verdict(pod).accepted();
+    Optional<ServerConf> conf = parseConf(pod).accepted();
     if (conf.isPresent()) {
       ServerStartParameters order = new ServerPodSpec(store, pod).order(conf.get(), machine(pod));
       Server server = mesh.start(order, now());

@@ -49,7 +49,7 @@ final class PvcController implements StoreChange.Listener {
   public void changed(StoreChange change) {
     if (change.isOf(Kinds.PVC) && change.kind() == StoreChange.Kind.ADDED) {
       provide(change.after());
-    } else if (change.isOf(Kinds.PVC) && asksForMore(change)) {
+    } else if (change.isOf(Kinds.PVC) && requestsMoreStorage(change)) {
       world.after(Duration.ZERO, () -> report(change.after(), RESIZING));
       provide(change.after());
     } else if (change.isOf(Kinds.PVC) || isPodGone(change)) {
@@ -57,7 +57,7 @@ final class PvcController implements StoreChange.Listener {
     }
   }
 
-  private static boolean asksForMore(StoreChange change) {
+  private static boolean requestsMoreStorage(StoreChange change) {
     return isBound(change.after())
         && !change.after().spec().map("resources").equals(change.before().spec().map("resources"));
   }

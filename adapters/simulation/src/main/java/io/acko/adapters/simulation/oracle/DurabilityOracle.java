@@ -17,7 +17,7 @@ public final class DurabilityOracle implements Oracle {
   /** Reads back all acknowledged records. */
   public void requireAll() {
     List<AuditResult> missing =
-        client.audit().stream().filter(verdict -> !(verdict instanceof AuditResult.Kept)).toList();
+        client.audit().stream().filter(result -> !(result instanceof AuditResult.Kept)).toList();
     if (!missing.isEmpty()) {
       violations.report(
           this,

@@ -17,7 +17,7 @@ import java.util.SequencedMap;
  * @param problems the violations found, each prefixed with its time
  */
 public record SimulationSummary(
-    SequencedMap<String, String> figures, String verdict, List<String> problems) {
+    SequencedMap<String, String> figures, String conclusion, List<String> problems) {
 
   public static SimulationSummary of(RunRecording run) {
     ClusterSample last = run.chart().last();
@@ -34,11 +34,11 @@ public record SimulationSummary(
               ? "unknown (no Aerospike node is available)"
               : String.valueOf(last.missing()));
     }
-    figures.put("circuit breaker opened", openings(run) + " ×");
+    figures.put("circuit breaker openings", String.valueOf(openings(run)));
     figures.put("API server writes", String.valueOf(run.timeline().writes()));
     return new SimulationSummary(
         figures,
-        verdict(run, last),
+        conclusion(run, last),
         run.problems().stream()
             .map(problem -> Elapsed.clock(problem.at()) + " " + problem.text())
             .toList());
@@ -49,7 +49,7 @@ public record SimulationSummary(
     figures.forEach((label, value) -> out.println("  " + label + ": " + value));
     problems.forEach(problem -> out.println("✗ " + problem));
     if (passed()) {
-      out.println("✓ " + verdict);
+      out.println("✓ " + conclusion);
     }
   }
 
@@ -57,7 +57,7 @@ public record SimulationSummary(
     return problems.isEmpty();
   }
 
-  private static String verdict(RunRecording run, ClusterSample last) {
+  private static String conclusion(RunRecording run, ClusterSample last) {
     if (!run.passed()) {
       return "Failed.";
     }

@@ -26,7 +26,7 @@ final class ActionRunner {
   private final FaultScheduler scheduler;
   private final SimulatedUser user;
   private final SimulatedOperator operator;
-  private final ScriptedWriteRejections refusals;
+  private final ScriptedWriteRejections rejections;
   private final RandomStream random;
   private int turns;
 
@@ -35,7 +35,7 @@ final class ActionRunner {
     this.scheduler = env.faultScheduler();
     this.user = env.user();
     this.operator = env.operator();
-    this.refusals = env.writeRejections();
+    this.rejections = env.writeRejections();
     this.random = world.seed().stream("drama");
   }
 
@@ -68,9 +68,9 @@ final class ActionRunner {
       case FORCE -> user.force();
       case RECREATE -> recreate();
       case FAIL_STATEFULSET_WRITES ->
-          refusals.reject(Kinds.STATEFUL_SET, ApiFault.serverError(), writes(scheduled, 14));
+          rejections.reject(Kinds.STATEFUL_SET, ApiFault.serverError(), writes(scheduled, 14));
       case FAIL_STATUS_WRITES ->
-          refusals.reject(Kinds.CLUSTER, ApiFault.unavailable(), writes(scheduled, 6));
+          rejections.reject(Kinds.CLUSTER, ApiFault.unavailable(), writes(scheduled, 6));
       case KILL_POD -> killPod(scheduled);
       case KILL_OPERATOR -> operator.crash();
       case LOSE_LEASE -> loseLease(scheduled);

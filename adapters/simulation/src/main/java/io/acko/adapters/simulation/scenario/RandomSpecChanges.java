@@ -122,7 +122,7 @@ final class RandomSpecChanges {
 
   private String anyPod(ScheduledAction scheduled) {
     List<StoredObject> pods = env.user().pods();
-    return pods.isEmpty() ? "nobody" : TargetPod.pod(scheduled, pods, random).key().name();
+    return pods.isEmpty() ? "missing" : TargetPod.pod(scheduled, pods, random).key().name();
   }
 
   private void restoreImage() {

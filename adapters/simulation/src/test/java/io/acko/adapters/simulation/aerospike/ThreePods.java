@@ -73,6 +73,6 @@ final class ThreePods {
   }
 
   static AerospikeEndpoint none() {
-    return new AerospikeEndpoint("nobody", "10.255.255.1", 3000);
+    return new AerospikeEndpoint("missing", "10.255.255.1", 3000);
   }
 }

@@ -24,9 +24,9 @@ final class RecordedInfoReader implements AerospikeInfoReader {
   public SortedMap<String, Reading<AerospikeNodeInfo>> read(
       List<AerospikeEndpoint> nodes, Duration within) {
     NodeInfoQuery inquiry = new NodeInfoQuery(nodes.size());
-    SortedMap<String, Reading<AerospikeNodeInfo>> told = new TreeMap<>();
+    SortedMap<String, Reading<AerospikeNodeInfo>> readings = new TreeMap<>();
     for (AerospikeEndpoint node : nodes) {
-      told.put(
+      readings.put(
           node.pod(),
           recording
               .of(node.pod())
@@ -36,6 +36,6 @@ final class RecordedInfoReader implements AerospikeInfoReader {
                           inquiry.of(command -> answers.getOrDefault(command, NEVER_ASKED))))
               .orElseGet(() -> new Reading.Unknown<>("no recording of " + node.pod())));
     }
-    return told;
+    return readings;
   }
 }

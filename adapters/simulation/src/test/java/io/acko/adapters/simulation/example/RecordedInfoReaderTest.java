@@ -26,6 +26,6 @@ class RecordedInfoReaderTest extends AerospikeInfoReaderContract {
 
   @Override
   protected AerospikeEndpoint closedPort() {
-    return new AerospikeEndpoint("nobody", "10.255.255.1", 3000);
+    return new AerospikeEndpoint("missing", "10.255.255.1", 3000);
   }
 }

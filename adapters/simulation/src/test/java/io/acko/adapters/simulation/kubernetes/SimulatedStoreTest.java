@@ -82,7 +82,7 @@ class SimulatedStoreTest {
 
   @Test
   void applyChecksExpectedUid() {
-    Optional<Uid> none = Optional.of(new Uid("nobody"));
+    Optional<Uid> none = Optional.of(new Uid("missing"));
 
     assertThat(rejected(store.apply(StoreWriter.OPERATOR, KEY, data("a", "1"), none)).code())
         .isEqualTo(409);
@@ -160,11 +160,11 @@ class SimulatedStoreTest {
   @Test
   void unforcedApplyConflictsWithOtherManager() {
     accepted(store.create(StoreWriter.USER, KEY, data("a", "1")));
-    ObjectStore.ApplyRequest mild = new ObjectStore.ApplyRequest("somebody", false, data("a", "2"));
+    ObjectStore.ApplyRequest mild = new ObjectStore.ApplyRequest("other", false, data("a", "2"));
 
     assertThat(rejected(store.apply(StoreWriter.USER, mild, KEY, WriteCondition.ANY)).reason())
         .isEqualTo(FieldOwners.CONFLICT);
-    ObjectStore.ApplyRequest firm = new ObjectStore.ApplyRequest("somebody", true, data("a", "2"));
+    ObjectStore.ApplyRequest firm = new ObjectStore.ApplyRequest("other", true, data("a", "2"));
     accepted(store.apply(StoreWriter.USER, firm, KEY, WriteCondition.ANY));
     assertThat(current().written().map("data").text("a")).contains("2");
   }

@@ -71,7 +71,7 @@ class DrainTest {
 
     env.kubernetes().store().delete(StoreWriter.USER, key("demo-0-3"), WriteCondition.ANY);
     await(
-        "told",
+        "reported",
         () ->
             condition(ConditionType.DATA_AT_RISK)
                 .filter(risk -> risk.reason().equals("RecordsMayBeLost"))

@@ -181,7 +181,7 @@ final class FieldRoundTrip {
   private ObservedEffect seen(
       ChangeEffectRecorder there, boolean complete, AdmissionResults admission) {
     if (status().breaker().state() instanceof OpenState open) {
-      return refused(open, admission);
+      return denied(open, admission);
     }
     if (!admission.denials().isEmpty()) {
       problems.add("rejected by the webhook but accepted by the operator: " + admission.denials());
@@ -205,13 +205,13 @@ final class FieldRoundTrip {
             .anyMatch(one -> one == ObservedEffect.LATER || one == ObservedEffect.NOTHING);
   }
 
-  private ObservedEffect refused(OpenState open, AdmissionResults admission) {
-    boolean told = isOfTemplate() && open.message().contains("template");
+  private ObservedEffect denied(OpenState open, AdmissionResults admission) {
+    boolean reported = isOfTemplate() && open.message().contains("template");
     if (open.cause() != BreakerOpenCause.PERMANENT_ERROR) {
       problems.add("unexpected breaker cause: " + open.cause());
-    } else if (admission.denials().isEmpty() && !told) {
+    } else if (admission.denials().isEmpty() && !reported) {
       problems.add("accepted by the webhook but rejected by the operator: " + open.message());
-    } else if (admission.denials().stream().noneMatch(this::isAboutIt) && !told) {
+    } else if (admission.denials().stream().noneMatch(this::isAboutIt) && !reported) {
       problems.add("no error names the field: " + admission.denials());
     }
     return ObservedEffect.REJECTED;

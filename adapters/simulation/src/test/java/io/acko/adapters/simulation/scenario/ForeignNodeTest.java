@@ -85,7 +85,7 @@ class ForeignNodeTest {
     return env.aerospike().mesh().start(order, env.engine().now().toEpochMilli());
   }
 
-  private void changeWaits(String reason, String says) {
+  private void changeWaits(String reason, String expectedText) {
     SortedSet<String> before = pods();
     env.user().spec().label("another", "label");
     env.user().applySpec();
@@ -93,7 +93,7 @@ class ForeignNodeTest {
     assertThat(pods()).isEqualTo(before);
     Condition held = status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow();
     assertThat(held.reason()).isEqualTo(reason);
-    assertThat(held.message()).contains(says);
+    assertThat(held.message()).contains(expectedText);
   }
 
   @Test

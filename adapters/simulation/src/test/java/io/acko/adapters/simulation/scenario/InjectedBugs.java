@@ -138,7 +138,7 @@ final class InjectedBugs {
   /** Emits every event as a new breaker opening. */
   static InjectedBug duplicatingEvents() {
     return new InjectedBug() {
-      private int tellings;
+      private int eventCount;
 
       @Override
       public IoRequest onRequest(IoRequest call) {
@@ -146,7 +146,7 @@ final class InjectedBugs {
             ? new IoRequest.RecordEvent(
                 about,
                 new ClusterEvent(
-                    event.severity(), "PermanentError", event.message(), "told " + tellings++))
+                    event.severity(), "PermanentError", event.message(), "event " + eventCount++))
             : call;
       }
     };
@@ -186,8 +186,10 @@ final class InjectedBugs {
         .ifPresent(
             good ->
                 heard.replaceAll(
-                    (pod, told) ->
-                        told.known().isPresent() ? told : good.map(one -> named(pod, one))));
+                    (pod, reported) ->
+                        reported.known().isPresent()
+                            ? reported
+                            : good.map(one -> named(pod, one))));
     return heard;
   }
 

@@ -82,13 +82,13 @@ class ShrunkScenarioTest {
 
   @Test
   void stopsAtRunLimit() {
-    List<Integer> told = new ArrayList<>();
+    List<Integer> reported = new ArrayList<>();
     ShrinkResult some =
-        new Shrinker(3, (runs, _, _) -> told.add(runs))
+        new Shrinker(3, (runs, _, _) -> reported.add(runs))
             .shrink(ShrunkScenarioTest::faulty)
             .orElseThrow();
 
-    assertThat(told).containsExactly(1, 2, 3);
+    assertThat(reported).containsExactly(1, 2, 3);
     assertThat(some.exhausted()).isTrue();
     assertThat(some.violation().oracle()).isEqualTo("TransientFailureOracle");
   }

@@ -65,7 +65,7 @@ public final class ApiRequestHandler {
       return store
           .get(target.key())
           .map(stored -> Response.ok(printed.of(stored)))
-          .orElseGet(() -> StatusResponses.refused(target, WriteHandler.missing(target)));
+          .orElseGet(() -> StatusResponses.rejected(target, WriteHandler.missing(target)));
     }
     Selector selector = Selector.of(request);
     List<JsonObject> items =
@@ -177,7 +177,8 @@ public final class ApiRequestHandler {
     return switch (answer) {
       case WriteResponse.Accepted(StoredObject object, boolean _) ->
           Optional.of(new Response(code, Optional.empty(), shown(target, printed.of(object))));
-      case WriteResponse.Rejected refused -> Optional.of(StatusResponses.refused(target, refused));
+      case WriteResponse.Rejected rejected ->
+          Optional.of(StatusResponses.rejected(target, rejected));
       case WriteResponse.NoResponse _ -> Optional.empty();
     };
   }

@@ -33,7 +33,7 @@ final class Discovery {
     List<JsonObject> found =
         Arrays.stream(Resource.values())
             .filter(resource -> resource.apiVersion().equals(version))
-            .map(Discovery::told)
+            .map(Discovery::describe)
             .toList();
     return found.isEmpty() || !request.method().equals("GET")
         ? Optional.empty()
@@ -47,7 +47,7 @@ final class Discovery {
                     .build()));
   }
 
-  private static JsonObject told(Resource resource) {
+  private static JsonObject describe(Resource resource) {
     return JsonObject.build()
         .put("name", resource.plural())
         .put("singularName", "")

@@ -13,41 +13,41 @@ import java.util.Optional;
 final class StatusResponses {
   private StatusResponses() {}
 
-  static Response refused(Rejected refused) {
-    return refused(Optional.empty(), refused);
+  static Response rejected(Rejected rejected) {
+    return rejected(Optional.empty(), rejected);
   }
 
-  static Response refused(RequestTarget target, Rejected refused) {
-    return refused(Optional.of(target), refused);
+  static Response rejected(RequestTarget target, Rejected rejected) {
+    return rejected(Optional.of(target), rejected);
   }
 
   static Response notFound(String what) {
-    return refused(Rejected.because(404, "NotFound", what + " not found"));
+    return rejected(Rejected.because(404, "NotFound", what + " not found"));
   }
 
-  private static Response refused(Optional<RequestTarget> target, Rejected refused) {
+  private static Response rejected(Optional<RequestTarget> target, Rejected rejected) {
     JsonObjectBuilder details = JsonObject.build();
     target
-        .filter(one -> !refused.reason().equals("Untold"))
+        .filter(one -> !rejected.reason().equals("InvalidPatch"))
         .ifPresent(
             one ->
                 details
                     .put("name", one.name())
                     .put("group", one.resource().group())
                     .put("kind", one.resource().plural()));
-    cause(refused).ifPresent(cause -> details.put("causes", JsonArray.of(cause)));
-    refused.retryAfter().ifPresent(wait -> details.put("retryAfterSeconds", seconds(wait)));
+    cause(rejected).ifPresent(cause -> details.put("causes", JsonArray.of(cause)));
+    rejected.retryAfter().ifPresent(wait -> details.put("retryAfterSeconds", seconds(wait)));
     JsonObject status =
         JsonObject.build()
             .put("apiVersion", "v1")
             .put("kind", "Status")
             .put("status", "Failure")
-            .put("message", refused.message())
-            .put("reason", reason(refused))
-            .put("code", refused.code())
+            .put("message", rejected.message())
+            .put("reason", reason(rejected))
+            .put("code", rejected.code())
             .put("details", details.build())
             .build();
-    return new Response(refused.code(), refused.retryAfter(), status);
+    return new Response(rejected.code(), rejected.retryAfter(), status);
   }
 
   static Response success(RequestTarget target, String uid) {
@@ -67,31 +67,31 @@ final class StatusResponses {
             .build());
   }
 
-  private static Optional<JsonObject> cause(Rejected refused) {
-    return switch (refused.reason()) {
+  private static Optional<JsonObject> cause(Rejected rejected) {
+    return switch (rejected.reason()) {
       case FieldOwners.CONFLICT, EvictionApi.PROTECTED ->
           Optional.of(
               JsonObject.build()
-                  .put("reason", refused.reason())
-                  .put("message", refused.message())
+                  .put("reason", rejected.reason())
+                  .put("message", rejected.message())
                   .build());
       case "Invalid" ->
           Optional.of(
               JsonObject.build()
                   .put("reason", "FieldValueInvalid")
-                  .put("message", refused.message())
-                  .put("field", refused.message().replaceAll(":.*", ""))
+                  .put("message", rejected.message())
+                  .put("field", rejected.message().replaceAll(":.*", ""))
                   .build());
       default -> Optional.empty();
     };
   }
 
-  private static String reason(Rejected refused) {
-    return switch (refused.reason()) {
+  private static String reason(Rejected rejected) {
+    return switch (rejected.reason()) {
       case FieldOwners.CONFLICT -> "Conflict";
       case EvictionApi.PROTECTED -> "TooManyRequests";
-      case "Untold" -> "Invalid";
-      default -> refused.reason();
+      case "InvalidPatch" -> "Invalid";
+      default -> rejected.reason();
     };
   }
 

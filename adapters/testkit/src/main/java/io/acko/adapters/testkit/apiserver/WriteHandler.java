@@ -119,7 +119,7 @@ final class WriteHandler {
       try {
         after = JsonPatches.apply(before, request.body().asList());
       } catch (IllegalArgumentException e) {
-        return Rejected.because(422, "Untold", String.valueOf(e.getMessage()));
+        return Rejected.because(422, "InvalidPatch", String.valueOf(e.getMessage()));
       }
     } else if (request.mediaType().startsWith(STRATEGIC)) {
       after = strategicMerge(before, request.body().asMap());
@@ -155,13 +155,13 @@ final class WriteHandler {
             new ObjectStore.ApplyRequest(request.manager(), force, meant),
             target.key(),
             expected(body.map("metadata")));
-    return live.map(there -> told(there, body, answer)).orElseGet(() -> bound(target, answer));
+    return live.map(there -> response(there, body, answer)).orElseGet(() -> bound(target, answer));
   }
 
   /** Server-side apply reports a different UID as a change of an immutable field. */
-  private static WriteResponse told(StoredObject live, JsonObject body, WriteResponse answer) {
+  private static WriteResponse response(StoredObject live, JsonObject body, WriteResponse answer) {
     WriteCondition expected = expected(body.map("metadata"));
-    boolean conflict = answer instanceof Rejected refused && refused.reason().equals("Conflict");
+    boolean conflict = answer instanceof Rejected rejected && rejected.reason().equals("Conflict");
     return conflict && expected.version().map(live.resourceVersion()::equals).orElse(true)
         ? OTHER_UID
         : answer;

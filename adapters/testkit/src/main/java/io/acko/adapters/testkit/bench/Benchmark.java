@@ -118,7 +118,7 @@ public final class Benchmark {
     ground.awaitComplete(specs.size(), TIMEOUT);
     Duration took = Duration.ofNanos(System.nanoTime() - began);
     rest(SETTLING);
-    return told(new OperationMeasurement(name, took, operator.cost().since(before)));
+    return report(new OperationMeasurement(name, took, operator.cost().since(before)));
   }
 
   private OperationMeasurement idle(MeasuredOperator operator) {
@@ -126,10 +126,10 @@ public final class Benchmark {
     progress.accept(name);
     ResourceUsage before = operator.cost();
     rest(quiet);
-    return told(new OperationMeasurement(name, quiet, operator.cost().since(before)));
+    return report(new OperationMeasurement(name, quiet, operator.cost().since(before)));
   }
 
-  private OperationMeasurement told(OperationMeasurement job) {
+  private OperationMeasurement report(OperationMeasurement job) {
     progress.accept(BenchmarkReport.sentence(job));
     return job;
   }

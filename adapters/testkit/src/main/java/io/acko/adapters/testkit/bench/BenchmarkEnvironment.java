@@ -55,7 +55,7 @@ public final class BenchmarkEnvironment implements AutoCloseable {
             .withConfig(Config.fromKubeconfig(kubeconfig.toFile()))
             .build();
     try {
-      refuseMachines(client);
+      rejectRealNodes(client);
       CustomResourceDefinitions.all()
           .forEach(ours -> client.resource(ours.parsed()).forceConflicts().serverSideApply());
       await("the CRDs", SERVED_WITHIN, () -> areServed(client));
@@ -87,7 +87,7 @@ public final class BenchmarkEnvironment implements AutoCloseable {
         .allMatch(CrdStatus::isServed);
   }
 
-  private static void refuseMachines(KubernetesClient client) {
+  private static void rejectRealNodes(KubernetesClient client) {
     List<String> real =
         client.nodes().list().getItems().stream()
             .map(node -> node.getMetadata().getName())

@@ -11,22 +11,22 @@ import java.util.function.Predicate;
  * Fault injection hooks for simulated pods.
  *
  * @param behaviour the network behaviour of a pod's server, polled about every second
- * @param refusal the startup error for an {@code aerospike.conf}, if any
+ * @param rejection the startup error for an {@code aerospike.conf}, if any
  * @param pullable whether an image can be pulled
  * @param machine the host properties of a Kubernetes node, by name
  */
 public record PodHooks(
     Function<Pod, ServerBehaviour> behaviour,
-    Function<String, Optional<String>> refusal,
+    Function<String, Optional<String>> rejection,
     Predicate<String> pullable,
     Function<String, HostEnvironment> machine) {
 
   /** Creates hooks for healthy hosts. */
   public PodHooks(
       Function<Pod, ServerBehaviour> behaviour,
-      Function<String, Optional<String>> refusal,
+      Function<String, Optional<String>> rejection,
       Predicate<String> pullable) {
-    this(behaviour, refusal, pullable, _ -> HostEnvironment.GOOD);
+    this(behaviour, rejection, pullable, _ -> HostEnvironment.GOOD);
   }
 
   /** Returns hooks that inject no faults. */
@@ -35,6 +35,6 @@ public record PodHooks(
   }
 
   public PodHooks withHosts(Function<String, HostEnvironment> byNode) {
-    return new PodHooks(behaviour, refusal, pullable, byNode);
+    return new PodHooks(behaviour, rejection, pullable, byNode);
   }
 }

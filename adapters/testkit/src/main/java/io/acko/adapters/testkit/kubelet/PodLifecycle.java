@@ -179,11 +179,11 @@ final class PodLifecycle {
       throws IOException {
     PodHooks hooks = world.settings().hooks();
     HostEnvironment machine = hooks.machine().apply(pod.getSpec().getNodeName());
-    ServerConf.ParseResult verdict = ServerConf.open(file, machine);
-    Optional<String> refusal =
-        file.flatMap(hooks.refusal()).or(() -> verdict.refused().map(StartupError::text));
-    if (refusal.isPresent()) {
-      crash(now, StartupError.IN_A_CONTAINER, "Error", refusal.get());
+    ServerConf.ParseResult parsed = ServerConf.open(file, machine);
+    Optional<String> rejection =
+        file.flatMap(hooks.rejection()).or(() -> parsed.rejected().map(StartupError::text));
+    if (rejection.isPresent()) {
+      crash(now, StartupError.IN_A_CONTAINER, "Error", rejection.get());
       return;
     }
     ServerLaunchSettings profile =
@@ -191,7 +191,7 @@ final class PodLifecycle {
             pod,
             container,
             address,
-            verdict.accepted().orElseThrow(),
+            parsed.accepted().orElseThrow(),
             new PodStorage(world.client()).of(pod, container),
             machine);
     try {

@@ -63,6 +63,6 @@ class InMemoryNodesCommanderTest extends AerospikeCommanderContract {
 
   @Override
   protected AerospikeEndpoint closedPort() {
-    return new AerospikeEndpoint("nobody", "127.0.0.9", 3000);
+    return new AerospikeEndpoint("missing", "127.0.0.9", 3000);
   }
 }

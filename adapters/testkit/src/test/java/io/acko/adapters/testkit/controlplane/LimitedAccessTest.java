@@ -114,6 +114,6 @@ class LimitedAccessTest {
     assertThatThrownBy(request)
         .isInstanceOfSatisfying(
             KubernetesClientException.class,
-            refusal -> assertThat(refusal.getCode()).isEqualTo(403));
+            rejection -> assertThat(rejection.getCode()).isEqualTo(403));
   }
 }

@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.testkit.aerospike.ClusterTiming;
 import io.acko.adapters.testkit.aerospike.SharedClusterModel;
-import io.acko.adapters.testkit.body.StartupFailureContract;
+import io.acko.adapters.testkit.driver.StartupFailureContract;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ContainerStatus;

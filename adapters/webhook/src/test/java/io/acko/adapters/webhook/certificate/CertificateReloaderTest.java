@@ -22,11 +22,11 @@ class CertificateReloaderTest {
 
   private Instant now = BEGIN;
   private CertificateLoadResult offer = CertificateLoadResult.failed("no answer yet");
-  private SortedMap<String, Validity> told = new TreeMap<>();
+  private SortedMap<String, Validity> reported = new TreeMap<>();
   private final ReloadableKeyStore serving = new ReloadableKeyStore();
   private final CertificateReloader keeper =
       new CertificateReloader(
-          (_, _) -> offer, serving, terms -> told = terms, () -> now, Duration.ofHours(1));
+          (_, _) -> offer, serving, terms -> reported = terms, () -> now, Duration.ofHours(1));
 
   private CertifiedKey offered() {
     CertifiedKey authority = ISSUER.issueCa(now);
@@ -72,7 +72,7 @@ class CertificateReloaderTest {
   void reportsValidityOfEveryCertificate() {
     CertifiedKey identity = offered();
     keeper.reload();
-    assertThat(told)
+    assertThat(reported)
         .isEqualTo(
             Map.of(
                 "serving",

@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Test;
 
 class AdmissionWarningsTest {
   private static ValidationFinding warning(String path, String message) {
-    return new ValidationFinding("some-rule", Severity.WARNING, path, "", message, "mend it");
+    return new ValidationFinding("some-rule", Severity.WARNING, path, "", message, "fix it");
   }
 
   @Test
   void shortWarningIsOneLine() {
     assertThat(AdmissionWarnings.of(List.of(warning("spec.image", "has no tag"))))
-        .containsExactly("spec.image: has no tag; mend it [some-rule]");
+        .containsExactly("spec.image: has no tag; fix it [some-rule]");
   }
 
   @Test
@@ -31,7 +31,7 @@ class AdmissionWarningsTest {
     assertThat(lines).hasSizeGreaterThan(3);
     String together =
         lines.stream().map(line -> line.replaceFirst("^… ", "")).collect(Collectors.joining(" "));
-    assertThat(together).isEqualTo("spec: " + words + "; mend it [some-rule]");
+    assertThat(together).isEqualTo("spec: " + words + "; fix it [some-rule]");
   }
 
   @Test

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 /** The state of the circuit breaker, stored so that it survives an operator restart. */
 record CircuitBreakerStatus(
     @JsonPropertyDescription(
-            "Closed: failed reconciles are retried. Open: retries have stopped. HalfOpen:"
+            "Closed: failed reconciles are retried. Open: retries are suspended. HalfOpen:"
                 + " a trial reconcile is running.")
         @SchemaFrom(type = SchemaEnums.BreakerState.class)
         String state,

@@ -29,7 +29,7 @@ public final class AcknowledgedWrites {
           all.add(value);
           yield new Account(acknowledged, List.copyOf(all));
         }
-        case Write.Refused _ -> this;
+        case Write.Rejected _ -> this;
       };
     }
 

@@ -25,7 +25,7 @@ public final class SimulatedClient {
         connection
             .get()
             .map(path -> path.write(key, value, now))
-            .orElseGet(() -> new Write.Refused(Write.UNAVAILABLE));
+            .orElseGet(() -> new Write.Rejected(Write.UNAVAILABLE));
     writeLog.wrote(key, value, outcome);
     return outcome;
   }

@@ -83,7 +83,7 @@ final class ConfReader {
   private Optional<String> context(String name, List<String> rest) throws ConfRejectedException {
     String here = contexts.element();
     if (ENTERPRISE_BLOCKS.contains(here + "/" + name)) {
-      throw refused("'" + name + "' is enterprise-only");
+      throw rejected("'" + name + "' is enterprise-only");
     }
     return switch (here + "/" + name) {
       case "/service", "/network", "/namespace", "/mod-lua", "/logging" -> Optional.of(name);
@@ -107,8 +107,8 @@ final class ConfReader {
     }
     return switch (type) {
       case "memory", "device" -> "namespace." + type;
-      case "pmem" -> throw refused("'pmem' is enterprise-only");
-      default -> throw refused("storage-engine has unknown value '" + type + "'");
+      case "pmem" -> throw rejected("'pmem' is enterprise-only");
+      default -> throw rejected("storage-engine has unknown value '" + type + "'");
     };
   }
 
@@ -139,15 +139,15 @@ final class ConfReader {
     String context = contexts.element();
     Optional<String> hint = ParameterTable.MEASURED.hint(context, name);
     if (hint.isPresent()) {
-      throw refused("'" + name + "' is obsolete - " + hint.get());
+      throw rejected("'" + name + "' is obsolete - " + hint.get());
     }
     Parameter parameter =
         ParameterTable.MEASURED
             .find(context, name)
             .filter(known -> known.change() != Parameter.Change.ONLY_DYNAMIC)
-            .orElseThrow(() -> refused("unknown config parameter name '" + name + "'"));
+            .orElseThrow(() -> rejected("unknown config parameter name '" + name + "'"));
     if (parameter.enterprise()) {
-      throw refused("'" + name + "' is enterprise-only");
+      throw rejected("'" + name + "' is enterprise-only");
     }
     check(parameter, rest);
     open.element().add(name, String.join(" ", rest));
@@ -155,23 +155,23 @@ final class ConfReader {
 
   private void check(Parameter parameter, List<String> rest) throws ConfRejectedException {
     if (parameter.type() == Parameter.Type.CONTEXT && !LogContexts.accepts(rest)) {
-      throw refused("can't add logging context " + String.join(" ", rest));
+      throw rejected("can't add logging context " + String.join(" ", rest));
     }
     boolean several = parameter.type() == Parameter.Type.SEED;
     String value = several ? String.join(" ", rest) : rest.isEmpty() ? "" : rest.getFirst();
     Optional<String> complaint = ConfValues.validate(parameter, value);
     if (complaint.isPresent()) {
-      throw refused(complaint.get());
+      throw rejected(complaint.get());
     }
     if (parameter.name().equals("user") && !host.hasUser(value)) {
-      throw refused("user not found: " + value);
+      throw rejected("user not found: " + value);
     }
     if (parameter.name().equals("group") && !host.hasGroup(value)) {
-      throw refused("group not found: " + value);
+      throw rejected("group not found: " + value);
     }
   }
 
-  private ConfRejectedException refused(String text) {
+  private ConfRejectedException rejected(String text) {
     return new ConfRejectedException(StartupError.atLine(line, text));
   }
 }

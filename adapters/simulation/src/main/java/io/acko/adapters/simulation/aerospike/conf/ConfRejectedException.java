@@ -4,14 +4,14 @@ package io.acko.adapters.simulation.aerospike.conf;
 final class ConfRejectedException extends Exception {
   private static final long serialVersionUID = 1;
 
-  private final transient StartupError refusal;
+  private final transient StartupError rejection;
 
-  ConfRejectedException(StartupError refusal) {
-    super(refusal.text());
-    this.refusal = refusal;
+  ConfRejectedException(StartupError rejection) {
+    super(rejection.text());
+    this.rejection = rejection;
   }
 
-  StartupError refusal() {
-    return refusal;
+  StartupError rejection() {
+    return rejection;
   }
 }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * @param advertisedAddresses the pod's advertised-addresses annotation
  */
 public record PodConf(String pod, String address, String node, String advertisedAddresses) {
-  private static final Pattern UNTOLD =
+  private static final Pattern ADDRESS_PLACEHOLDER =
       Pattern.compile("\\bMY_(ALTERNATE_)?ACCESS_(ADDRESS|PORT)\\b");
 
   private static final Pattern RACK_AND_ORDINAL = Pattern.compile("-(\\d{1,9})-(\\d{1,9})$");
@@ -39,7 +39,7 @@ public record PodConf(String pod, String address, String node, String advertised
 
   /** Returns whether the init container is still waiting for an address. */
   public boolean isWaiting(String text) {
-    return UNTOLD.matcher(filledIn(text)).find();
+    return ADDRESS_PLACEHOLDER.matcher(filledIn(text)).find();
   }
 
   /** If the pod name has an unexpected suffix, the placeholder stays and the server rejects it. */

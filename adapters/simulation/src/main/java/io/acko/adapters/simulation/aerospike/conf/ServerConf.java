@@ -12,14 +12,14 @@ public record ServerConf(ConfBlock root) {
     default Optional<ServerConf> accepted() {
       return switch (this) {
         case Accepted(ServerConf conf) -> Optional.of(conf);
-        case Refused _ -> Optional.empty();
+        case Rejected _ -> Optional.empty();
       };
     }
 
-    default Optional<StartupError> refused() {
+    default Optional<StartupError> rejected() {
       return switch (this) {
         case Accepted _ -> Optional.empty();
-        case Refused(StartupError refusal) -> Optional.of(refusal);
+        case Rejected(StartupError rejection) -> Optional.of(rejection);
       };
     }
 
@@ -27,7 +27,7 @@ public record ServerConf(ConfBlock root) {
     record Accepted(ServerConf conf) implements ParseResult {}
 
     /** The server exits with its first error. */
-    record Refused(StartupError refusal) implements ParseResult {}
+    record Rejected(StartupError rejection) implements ParseResult {}
   }
 
   private static final String PATH = "/etc/aerospike/aerospike.conf";
@@ -35,7 +35,7 @@ public record ServerConf(ConfBlock root) {
   /** Parses and validates a configuration file that may be missing. */
   public static ParseResult open(Optional<String> text, HostEnvironment host) {
     return text.map(found -> read(found, host))
-        .orElseGet(() -> new ParseResult.Refused(StartupError.noFile(PATH)));
+        .orElseGet(() -> new ParseResult.Rejected(StartupError.noFile(PATH)));
   }
 
   /** Parses and validates a configuration like the server. */
@@ -44,8 +44,8 @@ public record ServerConf(ConfBlock root) {
       ConfBlock root = ConfReader.read(text, host);
       new StartupChecks(root, host).all();
       return new ParseResult.Accepted(new ServerConf(root));
-    } catch (ConfRejectedException refused) {
-      return new ParseResult.Refused(refused.refusal());
+    } catch (ConfRejectedException rejected) {
+      return new ParseResult.Rejected(rejected.rejection());
     }
   }
 

@@ -51,7 +51,7 @@ final class StartupChecks {
 
   private void clusterName(ConfBlock service) throws ConfRejectedException {
     String name =
-        service.value("cluster-name").orElseThrow(() -> refused("must configure 'cluster-name'"));
+        service.value("cluster-name").orElseThrow(() -> rejected("must configure 'cluster-name'"));
     require(
         !name.isEmpty() && name.length() <= LONGEST_CLUSTER_NAME,
         "bad cluster name '" + name + "'");
@@ -132,11 +132,11 @@ final class StartupChecks {
 
   private static void require(boolean holds, String otherwise) throws ConfRejectedException {
     if (!holds) {
-      throw refused(otherwise);
+      throw rejected(otherwise);
     }
   }
 
-  private static ConfRejectedException refused(String text) {
+  private static ConfRejectedException rejected(String text) {
     return new ConfRejectedException(StartupError.of(text));
   }
 }

@@ -40,7 +40,7 @@ public final class DataPath {
   public Write write(String set, String key, String value, long now) {
     PartitionTable territory = asked.partitionTable();
     if (territory == null) {
-      return new Write.Refused(Write.UNAVAILABLE);
+      return new Write.Rejected(Write.UNAVAILABLE);
     }
     Partition partition = partition(territory, set, key);
     NodeNamespace master = partition.working();
@@ -48,7 +48,7 @@ public final class DataPath {
       return new Write.InDoubt("the master does not answer");
     }
     if (master.node().stopsWrites()) {
-      return new Write.Refused(Write.STOPPED);
+      return new Write.Rejected(Write.STOPPED);
     }
     master.workload().served(RequestRates.Kind.WRITE, master.node().tick(now));
     String name = name(set, key);
@@ -127,7 +127,7 @@ public final class DataPath {
     record InDoubt(String why) implements Write {}
 
     /** The write was not applied. */
-    record Refused(int code) implements Write {}
+    record Rejected(int code) implements Write {}
   }
 
   /** The outcome of a read. */

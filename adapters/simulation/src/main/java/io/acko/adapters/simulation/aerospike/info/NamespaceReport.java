@@ -109,20 +109,20 @@ final class NamespaceReport {
   }
 
   private void migrations(Live live) {
-    boolean told = server.clusterView().migrateAllowed();
+    boolean migrating = server.clusterView().migrateAllowed();
     MigrationCounters counters = nodeNamespace.counters();
-    live.set("migrate_tx_partitions_active", told ? counters.sendActive() : 0)
-        .set("migrate_rx_partitions_active", told ? counters.receiveActive() : 0)
-        .set("migrate_tx_instances", told ? counters.sendActive() : 0)
-        .set("migrate_rx_instances", told ? counters.receiveActive() : 0)
+    live.set("migrate_tx_partitions_active", migrating ? counters.sendActive() : 0)
+        .set("migrate_rx_partitions_active", migrating ? counters.receiveActive() : 0)
+        .set("migrate_tx_instances", migrating ? counters.sendActive() : 0)
+        .set("migrate_rx_instances", migrating ? counters.receiveActive() : 0)
         .set("migrate_tx_partitions_initial", counters.sendInitial())
-        .set("migrate_tx_partitions_remaining", told ? counters.sendRemaining() : 0)
-        .set("migrate_tx_partitions_lead_remaining", told ? counters.sendLead() : 0)
+        .set("migrate_tx_partitions_remaining", migrating ? counters.sendRemaining() : 0)
+        .set("migrate_tx_partitions_lead_remaining", migrating ? counters.sendLead() : 0)
         .set("migrate_rx_partitions_initial", counters.receiveInitial())
-        .set("migrate_rx_partitions_remaining", told ? counters.receiveRemaining() : 0)
+        .set("migrate_rx_partitions_remaining", migrating ? counters.receiveRemaining() : 0)
         .set("migrate_records_transmitted", counters.recordsSent())
         .set("migrate_record_receives", counters.recordsReceived())
-        .set("migrate_signals_remaining", told ? counters.signals() : 0)
+        .set("migrate_signals_remaining", migrating ? counters.signals() : 0)
         .set("migrate_fresh_partitions", counters.fresh());
   }
 }

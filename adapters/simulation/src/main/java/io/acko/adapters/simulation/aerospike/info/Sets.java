@@ -49,7 +49,7 @@ final class Sets {
                     + ":set="
                     + set
                     + ":"
-                    + told(nodeNamespace, set, records)
+                    + describe(nodeNamespace, set, records)
                     + ";")
         .collect(Collectors.joining());
   }
@@ -58,7 +58,7 @@ final class Sets {
   private String one(NodeNamespace nodeNamespace, String set) {
     SortedMap<String, Integer> records = nodeNamespace.sets();
     return names(nodeNamespace, records).contains(set)
-        ? told(nodeNamespace, set, records) + ";"
+        ? describe(nodeNamespace, set, records) + ";"
         : "";
   }
 
@@ -68,7 +68,8 @@ final class Sets {
     return names;
   }
 
-  private String told(NodeNamespace nodeNamespace, String set, SortedMap<String, Integer> records) {
+  private String describe(
+      NodeNamespace nodeNamespace, String set, SortedMap<String, Integer> records) {
     String namespace = nodeNamespace.namespace();
     int objects = records.getOrDefault(set, 0);
     return String.join(

@@ -43,7 +43,7 @@ public final class DemoScenario {
   private final SimulatedKubernetes kubernetes;
   private final SimulatedOperator operator;
   private final TimelineRecorder recorder;
-  private boolean statefulSetsRefused;
+  private boolean statefulSetsRejected;
 
   public DemoScenario(long seed) {
     this(seed, OperatorWiring.DIRECT);
@@ -57,7 +57,7 @@ public final class DemoScenario {
     operator = env.operator();
     operator.setWiring(wiring);
     recorder = new TimelineRecorder(env, CLUSTER);
-    kubernetes.api().add(this::refusal);
+    kubernetes.api().add(this::rejection);
   }
 
   /**
@@ -100,14 +100,14 @@ public final class DemoScenario {
 
   private void breakTransiently() {
     world.run(Duration.ofMinutes(1));
-    statefulSetsRefused = true;
+    statefulSetsRejected = true;
     recorder.add(
         EventLog.Actor.USER, "scales to 4 pods while StatefulSet writes fail with HTTP 500");
     edit(spec -> spec.with("size", JsonValue.of(4)));
     world.runUntil(() -> isOpen(status()), Duration.ofMinutes(20));
     expect("ten failures open the breaker", isOpen(status()));
     expect("exactly ten failures are counted", status().failedReconcileCount() == 10);
-    statefulSetsRefused = false;
+    statefulSetsRejected = false;
     recorder.add(EventLog.Actor.USER, "repairs the API server without changing the spec");
     world.runUntil(() -> status().breaker().isClean(), Duration.ofMinutes(35));
     expect("the trial closes the breaker", status().breaker().isClean());
@@ -117,8 +117,8 @@ public final class DemoScenario {
     expect("four pods are ready", status().size() == 4);
   }
 
-  private Optional<ApiFault> refusal(FaultInjectingApi.Verb verb, ObjectKey key) {
-    return statefulSetsRefused
+  private Optional<ApiFault> rejection(FaultInjectingApi.Verb verb, ObjectKey key) {
+    return statefulSetsRejected
             && verb == FaultInjectingApi.Verb.APPLY
             && key.kind().equals(Kinds.STATEFUL_SET)
         ? Optional.of(ApiFault.serverError())

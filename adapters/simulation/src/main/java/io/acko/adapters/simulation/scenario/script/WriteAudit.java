@@ -12,7 +12,7 @@ final class WriteAudit {
   /** Describes the missing records of a namespace, if any. */
   static Optional<String> of(String namespace, SimulatedClient client) {
     List<AuditResult> wrong =
-        client.audit().stream().filter(verdict -> !(verdict instanceof AuditResult.Kept)).toList();
+        client.audit().stream().filter(result -> !(result instanceof AuditResult.Kept)).toList();
     if (client.acknowledged() == 0) {
       return Optional.of("no write was acknowledged in namespace " + namespace);
     }
@@ -31,8 +31,8 @@ final class WriteAudit {
                 + text(wrong.getFirst()));
   }
 
-  private static String text(AuditResult verdict) {
-    return switch (verdict) {
+  private static String text(AuditResult result) {
+    return switch (result) {
       case AuditResult.Kept(String key) -> key;
       case AuditResult.Lost(String key, String acknowledged, Optional<String> found) ->
           key

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class AcknowledgedWritesTest {
   private static final Write ACKED = new Write.Acked(1);
   private static final Write IN_DOUBT = new Write.InDoubt("a replica does not answer");
-  private static final Write REFUSED = new Write.Refused(Write.STOPPED);
+  private static final Write REJECTED = new Write.Rejected(Write.STOPPED);
 
   private final AcknowledgedWrites writeLog = new AcknowledgedWrites();
 
@@ -58,7 +58,7 @@ class AcknowledgedWritesTest {
   @Test
   void ignoresUnacknowledgedKeys() {
     writeLog.wrote("doubtful", "one", IN_DOUBT);
-    writeLog.wrote("refused", "one", REFUSED);
+    writeLog.wrote("refused", "one", REJECTED);
 
     assertThat(writeLog.acknowledged()).isZero();
     assertThat(reading(new Read.NotFound())).isEmpty();
@@ -67,7 +67,7 @@ class AcknowledgedWritesTest {
   @Test
   void ignoresRejectedWrite() {
     writeLog.wrote("key", "one", ACKED);
-    writeLog.wrote("key", "two", REFUSED);
+    writeLog.wrote("key", "two", REJECTED);
 
     assertThat(reading(found("two")))
         .containsExactly(new AuditResult.Lost("key", "one", Optional.of("two")));

@@ -47,11 +47,11 @@ class ParameterTablesAgreeTest {
     TreeMap<String, String> operator = new TreeMap<>();
     OPERATOR.parameters().stream()
         .filter(one -> !one.context().equals("network/tls")) // The whole section is rejected.
-        .forEach(one -> operator.put(place(one.context(), one.name()), told(one)));
+        .forEach(one -> operator.put(place(one.context(), one.name()), describe(one)));
     TreeMap<String, String> server = new TreeMap<>();
     ParameterTable.MEASURED.all().stream()
         .filter(one -> one.change() != Parameter.Change.ONLY_DYNAMIC) // Not allowed in the file.
-        .forEach(one -> server.put(one.context() + "/" + one.name(), told(one)));
+        .forEach(one -> server.put(one.context() + "/" + one.name(), describe(one)));
 
     TreeSet<String> all = new TreeSet<>(operator.keySet());
     all.addAll(server.keySet());
@@ -60,13 +60,13 @@ class ParameterTablesAgreeTest {
         .isEmpty();
   }
 
-  private static String told(io.acko.domain.aerospike.parameter.ConfigParameter one) {
+  private static String describe(io.acko.domain.aerospike.parameter.ConfigParameter one) {
     return one.isEnterpriseOnly()
         ? "enterprise"
         : one.mutability().text().replace("ee-live", "static");
   }
 
-  private static String told(Parameter one) {
+  private static String describe(Parameter one) {
     if (one.enterprise()) {
       return "enterprise";
     }

@@ -35,15 +35,15 @@ class StartupErrorTest {
       }
       """;
 
-  private static String refusal(String text) {
-    return refusal(text, HostEnvironment.GOOD);
+  private static String rejection(String text) {
+    return rejection(text, HostEnvironment.GOOD);
   }
 
-  private static String refusal(String text, HostEnvironment host) {
+  private static String rejection(String text, HostEnvironment host) {
     return switch (ServerConf.read(text, host)) {
       case ServerConf.ParseResult.Accepted _ -> "starts";
-      case ServerConf.ParseResult.Refused(StartupError refusal) ->
-          refusal.text() + " (" + refusal.exitCode() + ")";
+      case ServerConf.ParseResult.Rejected(StartupError rejection) ->
+          rejection.text() + " (" + rejection.exitCode() + ")";
     };
   }
 
@@ -53,10 +53,10 @@ class StartupErrorTest {
 
   @Test
   void minimalConfigurationStarts() {
-    assertThat(refusal(GOOD)).isEqualTo("starts");
-    assertThat(refusal(GOOD.replace("\n", "\r\n"))).isEqualTo("starts");
-    assertThat(refusal(GOOD.replace("3000", "3000 # a comment { }"))).isEqualTo("starts");
-    assertThat(refusal(GOOD.replace("service {\n  cluster", "service\n  cluster")))
+    assertThat(rejection(GOOD)).isEqualTo("starts");
+    assertThat(rejection(GOOD.replace("\n", "\r\n"))).isEqualTo("starts");
+    assertThat(rejection(GOOD.replace("3000", "3000 # a comment { }"))).isEqualTo("starts");
+    assertThat(rejection(GOOD.replace("service {\n  cluster", "service\n  cluster")))
         .isEqualTo("starts");
   }
 
@@ -86,7 +86,7 @@ class StartupErrorTest {
           namespace test { | namespace aaaaaaaaaabbbbbbbbbbccccccccccdd { | {aaaaaaaaaabbbbbbbbbbccccccccccdd} namespace name too long (max length is 31)
           """)
   void reportsMissingOrInvalidValue(String what, String instead, String text) {
-    assertThat(refusal(GOOD.replace(what, instead == null ? "" : instead)))
+    assertThat(rejection(GOOD.replace(what, instead == null ? "" : instead)))
         .isEqualTo(text + " (1)");
   }
 
@@ -116,24 +116,25 @@ class StartupErrorTest {
           mode | connect-timeout-ms 600 | 'connect-timeout-ms' must be <= 'interval' * 'timeout' / 3
           """)
   void reportsUnexpectedLine(String before, String line, String text) {
-    assertThat(refusal(with(before, line))).isEqualTo(text + " (1)");
+    assertThat(rejection(with(before, line))).isEqualTo(text + " (1)");
   }
 
   @Test
   void rejectsInvalidSectionsAndBraces() {
     String namespace = GOOD.substring(GOOD.indexOf("namespace"));
-    assertThat(refusal("xdr {\n}\n" + GOOD)).isEqualTo("line 1 :: 'xdr' is enterprise-only (1)");
-    assertThat(refusal("security {\n}\n" + GOOD))
+    assertThat(rejection("xdr {\n}\n" + GOOD)).isEqualTo("line 1 :: 'xdr' is enterprise-only (1)");
+    assertThat(rejection("security {\n}\n" + GOOD))
         .isEqualTo("line 1 :: 'security' is enterprise-only (1)");
-    assertThat(refusal(GOOD + "}\n")).isEqualTo("line 21 :: unknown config parameter name '}' (1)");
-    assertThat(refusal(GOOD.substring(0, GOOD.length() - 2)))
+    assertThat(rejection(GOOD + "}\n"))
+        .isEqualTo("line 21 :: unknown config parameter name '}' (1)");
+    assertThat(rejection(GOOD.substring(0, GOOD.length() - 2)))
         .isEqualTo("parsing - final context missing '}'? (1)");
-    assertThat(refusal(GOOD + namespace)).isEqualTo("{test} duplicate namespace (1)");
-    assertThat(refusal(GOOD + namespace.replace("test", "b") + namespace.replace("test", "c")))
+    assertThat(rejection(GOOD + namespace)).isEqualTo("{test} duplicate namespace (1)");
+    assertThat(rejection(GOOD + namespace.replace("test", "b") + namespace.replace("test", "c")))
         .isEqualTo("too many namespaces (max is 2) (1)");
-    assertThat(refusal(GOOD.substring(0, GOOD.indexOf("namespace"))))
+    assertThat(rejection(GOOD.substring(0, GOOD.indexOf("namespace"))))
         .isEqualTo("must configure at least one namespace (1)");
-    assertThat(refusal(GOOD.replace("demo", "x".repeat(64))))
+    assertThat(rejection(GOOD.replace("demo", "x".repeat(64))))
         .isEqualTo("bad cluster name '" + "x".repeat(64) + "' (1)");
   }
 
@@ -143,24 +144,24 @@ class StartupErrorTest {
         IntStream.range(0, 9)
             .mapToObj(i -> "mesh-seed-address-port 10.0.0." + i + " 3002")
             .collect(Collectors.joining("\n"));
-    assertThat(refusal(with("mode", seeds)))
+    assertThat(rejection(with("mode", seeds)))
         .isEqualTo("can't configure more than 8 mesh-seed-address-port entries (1)");
-    assertThat(refusal("logging {\n console {\n any info\n }\n}\n" + GOOD))
+    assertThat(rejection("logging {\n console {\n any info\n }\n}\n" + GOOD))
         .isEqualTo("line 3 :: unknown config parameter name 'any' (1)");
-    assertThat(refusal("logging {\n console {\n context any loud\n }\n}\n" + GOOD))
+    assertThat(rejection("logging {\n console {\n context any loud\n }\n}\n" + GOOD))
         .isEqualTo("line 3 :: can't add logging context any loud (1)");
-    assertThat(refusal(with("cluster-name", "node-id a1\n node-id-interface eth0")))
+    assertThat(rejection(with("cluster-name", "node-id a1\n node-id-interface eth0")))
         .isEqualTo("may not configure both 'node-id' and ''node-id-interface (1)");
-    assertThat(refusal(with("data-size", "file /x\n filesize 1G")))
+    assertThat(rejection(with("data-size", "file /x\n filesize 1G")))
         .isEqualTo("{test} can't configure 'data-size' if using storage backing (1)");
   }
 
   @Test
   void communityLimitDependsOnSizeAndReplicationFactor() {
-    assertThat(refusal(GOOD.replace("512M", "2560G"))).isEqualTo("starts");
-    assertThat(refusal(GOOD.replace("512M", "2562G")))
+    assertThat(rejection(GOOD.replace("512M", "2560G"))).isEqualTo("starts");
+    assertThat(rejection(GOOD.replace("512M", "2562G")))
         .isEqualTo("Community Edition limit exceeded (1)");
-    assertThat(refusal(with("storage-engine", "replication-factor 1").replace("512M", "1282G")))
+    assertThat(rejection(with("storage-engine", "replication-factor 1").replace("512M", "1282G")))
         .isEqualTo("Community Edition limit exceeded (1)");
   }
 
@@ -188,10 +189,10 @@ class StartupErrorTest {
           nothing | storage-engine memory {%n    data-size 512M%n  } | replication-factor 2 | {test} must configure 'storage-engine' (1)
           nothing | storage-engine memory { | storage-engine memory {%n data-size 1G%n}%n storage-engine memory { | {test} can only configure one 'storage-engine' (1)
           """)
-  void reportsMissingHostResources(String lacking, String what, String instead, String refused) {
+  void reportsMissingHostResources(String lacking, String what, String instead, String rejected) {
     String text = GOOD.replace(what.replace("%n", "\n"), instead.replace("%n", "\n"));
 
-    assertThat(refusal(text, new HostWithMissingResource(lacking))).isEqualTo(refused);
+    assertThat(rejection(text, new HostWithMissingResource(lacking))).isEqualTo(rejected);
     assertThat(StartupError.IN_A_CONTAINER).isEqualTo(1);
   }
 
@@ -214,7 +215,7 @@ class StartupErrorTest {
     String text =
         line.startsWith("info") ? with(before, "info {\n anything at all\n }") : with(before, line);
 
-    assertThat(refusal(text, unresolved)).isEqualTo("starts");
+    assertThat(rejection(text, unresolved)).isEqualTo("starts");
   }
 
   @Test

@@ -86,19 +86,19 @@ class DynamicChangesAcceptedTest {
           .isEqualTo("ok");
     }
     Server fresh = TestMesh.measured(7).startWith("A1", after.conf().text());
-    assertThat(told(server.settings())).as(what).isEqualTo(told(fresh.settings()));
+    assertThat(reported(server.settings())).as(what).isEqualTo(reported(fresh.settings()));
   }
 
-  private static Set<String> told(RuntimeSettings settings) {
-    TreeSet<String> told = new TreeSet<>();
+  private static Set<String> reported(RuntimeSettings settings) {
+    TreeSet<String> reported = new TreeSet<>();
     for (KeyValues one :
         List.of(
             settings.service(),
             settings.network(),
             settings.namespace("test").orElseThrow(),
             settings.set("test", "demo"))) {
-      told.addAll(List.of(one.toString().split(";")));
+      reported.addAll(List.of(one.toString().split(";")));
     }
-    return told;
+    return reported;
   }
 }

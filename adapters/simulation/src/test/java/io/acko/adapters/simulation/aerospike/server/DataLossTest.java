@@ -99,7 +99,7 @@ class DataLossTest {
     lab.mesh().settingChanged(lab.server("A1"), "stop-writes-avail-pct");
     lab.reconcileRun(12_000);
     assertThat(lab.through("A1").write("key-1", "w", lab.now()))
-        .isEqualTo(new DataPath.Write.Refused(DataPath.Write.STOPPED));
+        .isEqualTo(new DataPath.Write.Rejected(DataPath.Write.STOPPED));
     assertThat(lab.readable("A1", 10)).isEqualTo(10);
   }
 

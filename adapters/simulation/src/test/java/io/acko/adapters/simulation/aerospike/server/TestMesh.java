@@ -109,8 +109,8 @@ public final class TestMesh {
   public static ServerConf conf(String text) {
     return switch (ServerConf.read(text, HostEnvironment.GOOD)) {
       case ServerConf.ParseResult.Accepted(ServerConf conf) -> conf;
-      case ServerConf.ParseResult.Refused(var refusal) ->
-          throw new IllegalArgumentException(refusal.text());
+      case ServerConf.ParseResult.Rejected(var rejection) ->
+          throw new IllegalArgumentException(rejection.text());
     };
   }
 

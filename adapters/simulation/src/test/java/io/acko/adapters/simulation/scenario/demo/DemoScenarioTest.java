@@ -28,14 +28,16 @@ class DemoScenarioTest {
   @Tag("B088")
   @Tag("F004")
   void emitsOnePermanentErrorWithForceReconcileHint() {
-    List<String> told =
+    List<String> reported =
         new DemoScenario(7)
             .run().timeline().entries().stream()
                 .map(EventLog.Entry::text)
                 .filter(text -> text.startsWith("event PermanentError"))
                 .toList();
-    assertThat(told).hasSize(1);
-    assertThat(told.getFirst()).contains("aerospikeConfig.xdr").contains("acko.io/force-reconcile");
+    assertThat(reported).hasSize(1);
+    assertThat(reported.getFirst())
+        .contains("aerospikeConfig.xdr")
+        .contains("acko.io/force-reconcile");
   }
 
   @Test

@@ -140,7 +140,7 @@ class ScriptRunnerTest {
     RunRecording seen =
         runScenario(
             script(new SpecBuilder().size(3).pvcs(true), 4),
-            event(at(60), new ScriptAction.Apply(isHibernating, "sleeps")));
+            event(at(60), new ScriptAction.Apply(isHibernating, "hibernate")));
 
     assertThat(problems(seen))
         .anyMatch(text -> text.contains("cannot be read back"))

@@ -54,11 +54,11 @@ class SeedRunnerTest {
 
   @Test
   void runsEverySeedOnceAndReportsProgress() {
-    List<Long> told = new ArrayList<>();
+    List<Long> reported = new ArrayList<>();
     SeedRunSummary summary =
-        new SeedRunner(Scenario::basic, (done, _, _, _) -> told.add(done)).run(7, 5);
+        new SeedRunner(Scenario::basic, (done, _, _, _) -> reported.add(done)).run(7, 5);
 
-    assertThat(told).containsExactly(1L, 2L, 3L, 4L, 5L);
+    assertThat(reported).containsExactly(1L, 2L, 3L, 4L, 5L);
     assertThat(summary.seeds()).isEqualTo(5);
     assertThat(summary.failures()).isZero();
     assertThat(summary.text())

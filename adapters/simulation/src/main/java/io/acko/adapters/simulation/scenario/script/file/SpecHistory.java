@@ -33,13 +33,13 @@ final class SpecHistory {
     key = new ClusterKey(namespace, first.name());
     evaluate(first, Optional.empty());
     current = clusters.withDefaults(first, Optional.empty());
-    refuse(
+    reject(
         first,
         "templateRef",
         "templates are not supported in scenarios",
         "copy the template's values into the spec");
     if (current.map("spec").text("paused").equals(Optional.of("true"))) {
-      refuse(first, "paused", "a paused cluster never becomes ready", "use `do: pause` later");
+      reject(first, "paused", "a paused cluster never becomes ready", "use `do: pause` later");
     }
   }
 
@@ -48,7 +48,7 @@ final class SpecHistory {
     return new SpecHistory(clusters, webhook, errors, first);
   }
 
-  private void refuse(ParsedResource given, String field, String why, String fix) {
+  private void reject(ParsedResource given, String field, String why, String fix) {
     String path = "spec." + field;
     if (current.map("spec").get(field).isPresent()) {
       errors.add(given.location(path) + ": " + path + ": " + why + "; " + fix);

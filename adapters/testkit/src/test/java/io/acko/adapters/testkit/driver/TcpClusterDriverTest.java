@@ -1,4 +1,4 @@
-package io.acko.adapters.testkit.body;
+package io.acko.adapters.testkit.driver;
 
 class TcpClusterDriverTest extends ClusterDriverContract {
   @Override

@@ -1,6 +1,6 @@
-package io.acko.adapters.testkit.body;
+package io.acko.adapters.testkit.driver;
 
-class VirtualStaleViewTest extends StaleViewContract {
+class VirtualReportTest extends ReportContract {
   @Override
   ClusterDriver body(long seed) {
     return new VirtualClusterDriver(seed);

@@ -1,6 +1,6 @@
-package io.acko.adapters.testkit.body;
+package io.acko.adapters.testkit.driver;
 
-class TcpReportTest extends ReportContract {
+class TcpStaleViewTest extends StaleViewContract {
   @Override
   ClusterDriver body(long seed) {
     return new TcpClusterDriver(seed);

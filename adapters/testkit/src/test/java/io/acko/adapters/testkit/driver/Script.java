@@ -1,4 +1,4 @@
-package io.acko.adapters.testkit.body;
+package io.acko.adapters.testkit.driver;
 
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.Seed;

@@ -1,4 +1,4 @@
-package io.acko.adapters.testkit.body;
+package io.acko.adapters.testkit.driver;
 
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
@@ -136,7 +136,7 @@ final class TcpClusterDriver implements ClusterDriver {
     long at = now.toEpochMilli();
     return process(through)
         .flatMap(one -> one.through("test", path -> path.write(set, key, value, at)))
-        .orElseGet(() -> new Write.Refused(Write.UNAVAILABLE));
+        .orElseGet(() -> new Write.Rejected(Write.UNAVAILABLE));
   }
 
   @Override

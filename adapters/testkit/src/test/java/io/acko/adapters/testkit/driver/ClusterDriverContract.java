@@ -1,4 +1,4 @@
-package io.acko.adapters.testkit.body;
+package io.acko.adapters.testkit.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -68,7 +68,7 @@ abstract class ClusterDriverContract {
     body.advance(300);
     assertThat(body.ask("A1", "partition-generation")).isEqualTo("-1");
     assertThat(body.ask("A1", "cluster-stable:")).isEqualTo("ERROR:7:unstable cluster");
-    assertThat(body.write("A1", "key", "v")).isEqualTo(new Write.Refused(Write.UNAVAILABLE));
+    assertThat(body.write("A1", "key", "v")).isEqualTo(new Write.Rejected(Write.UNAVAILABLE));
   }
 
   @Test

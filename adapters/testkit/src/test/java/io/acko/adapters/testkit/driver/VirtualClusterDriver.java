@@ -1,4 +1,4 @@
-package io.acko.adapters.testkit.body;
+package io.acko.adapters.testkit.driver;
 
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
@@ -151,7 +151,7 @@ final class VirtualClusterDriver implements ClusterDriver {
   public Write write(String through, String set, String key, String value) {
     return path(through)
         .map(path -> path.write(set, key, value, now()))
-        .orElseGet(() -> new Write.Refused(Write.UNAVAILABLE));
+        .orElseGet(() -> new Write.Rejected(Write.UNAVAILABLE));
   }
 
   @Override

@@ -1,6 +1,6 @@
-package io.acko.adapters.testkit.body;
+package io.acko.adapters.testkit.driver;
 
-class VirtualReportTest extends ReportContract {
+class VirtualStaleViewTest extends StaleViewContract {
   @Override
   ClusterDriver body(long seed) {
     return new VirtualClusterDriver(seed);

@@ -1,4 +1,4 @@
-package io.acko.adapters.testkit.body;
+package io.acko.adapters.testkit.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,15 +18,15 @@ abstract class StaleViewContract {
   /** One node's view of the cluster. */
   private record View(String size, String key, String stable) {
     static View of(ClusterDriver body, String id) {
-      String told = body.ask(id, "statistics");
+      String response = body.ask(id, "statistics");
       return new View(
-          value(told, "cluster_size"),
-          value(told, "cluster_key"),
+          value(response, "cluster_size"),
+          value(response, "cluster_key"),
           body.ask(id, "cluster-stable:size=3"));
     }
 
-    private static String value(String told, String key) {
-      return told.replaceAll("(?s).*(?:^|;)" + key + "=([^;]*).*", "$1");
+    private static String value(String response, String key) {
+      return response.replaceAll("(?s).*(?:^|;)" + key + "=([^;]*).*", "$1");
     }
   }
 

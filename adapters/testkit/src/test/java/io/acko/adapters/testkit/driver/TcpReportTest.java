@@ -1,6 +1,6 @@
-package io.acko.adapters.testkit.body;
+package io.acko.adapters.testkit.driver;
 
-class TcpStaleViewTest extends StaleViewContract {
+class TcpReportTest extends ReportContract {
   @Override
   ClusterDriver body(long seed) {
     return new TcpClusterDriver(seed);

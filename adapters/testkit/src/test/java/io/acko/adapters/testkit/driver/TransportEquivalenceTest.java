@@ -1,4 +1,4 @@
-package io.acko.adapters.testkit.body;
+package io.acko.adapters.testkit.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,7 +27,7 @@ class TransportEquivalenceTest {
     }
   }
 
-  static Stream<Script> told() {
+  static Stream<Script> scripted() {
     return Stream.of(
             """
             memory A1 A2 A3
@@ -90,7 +90,7 @@ class TransportEquivalenceTest {
   }
 
   @ParameterizedTest
-  @MethodSource({"told", "drawn"})
+  @MethodSource({"scripted", "drawn"})
   void sameScriptGivesSameResponses(Script script) {
     List<String> virtual = virtual(script);
     List<String> overTcp = overTcp(script);
