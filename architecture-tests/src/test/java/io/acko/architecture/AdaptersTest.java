@@ -19,8 +19,8 @@ import io.acko.application.usecase.PauseEdit;
 import io.acko.application.usecase.PlanCluster;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.application.usecase.RestartEdit;
-import io.acko.application.usecase.ResumeEdit;
 import io.acko.application.usecase.SpecEdit;
+import io.acko.application.usecase.UnpauseEdit;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -50,7 +50,7 @@ class AdaptersTest {
               PauseEdit.class,
               PlanCluster.class,
               RestartEdit.class,
-              ResumeEdit.class,
+              UnpauseEdit.class,
               SpecEdit.class),
           "ui",
           Set.of(AdmitResource.class),

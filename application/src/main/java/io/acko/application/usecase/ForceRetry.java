@@ -1,6 +1,6 @@
 package io.acko.application.usecase;
 
-import io.acko.application.port.kubernetes.ClusterAnnotator;
+import io.acko.application.port.kubernetes.ForceRetryRequester;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
@@ -10,9 +10,9 @@ import io.acko.domain.spec.ClusterKey;
  * so the request reaches whichever replica is the leader.
  */
 public final class ForceRetry {
-  private final ClusterAnnotator annotator;
+  private final ForceRetryRequester annotator;
 
-  public ForceRetry(ClusterAnnotator annotator) {
+  public ForceRetry(ForceRetryRequester annotator) {
     this.annotator = annotator;
   }
 

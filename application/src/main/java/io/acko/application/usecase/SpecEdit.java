@@ -3,7 +3,7 @@ package io.acko.application.usecase;
 import io.acko.domain.json.JsonObject;
 
 /** A change to a cluster's spec that a user requests, as a pure function of the stored resource. */
-public sealed interface SpecEdit permits PauseEdit, ResumeEdit, RestartEdit {
+public sealed interface SpecEdit permits PauseEdit, UnpauseEdit, RestartEdit {
 
   /** Computes the edit for the complete stored resource. */
   Intent on(JsonObject stored);

@@ -43,8 +43,8 @@ class EditClusterTest {
     api.stored = Optional.of(cluster("7", JsonObject.EMPTY.with("paused", JsonValue.of(true))));
 
     assertThat(tested.apply(KEY, new PauseEdit())).isInstanceOf(EditResult.Unchanged.class);
-    assertThat(tested.apply(KEY, new ResumeEdit())).isInstanceOf(EditResult.Done.class);
-    assertThat(tested.apply(KEY, new ResumeEdit())).isInstanceOf(EditResult.Unchanged.class);
+    assertThat(tested.apply(KEY, new UnpauseEdit())).isInstanceOf(EditResult.Done.class);
+    assertThat(tested.apply(KEY, new UnpauseEdit())).isInstanceOf(EditResult.Unchanged.class);
 
     assertThat(api.seen).hasSize(1);
     assertThat(api.stored.orElseThrow().at("spec", "paused")).isEmpty();

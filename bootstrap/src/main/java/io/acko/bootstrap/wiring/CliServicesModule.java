@@ -10,10 +10,10 @@ import io.acko.adapters.kubernetes.KubernetesModule;
 import io.acko.adapters.kubernetes.client.KubernetesSession;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
 import io.acko.adapters.kubernetes.client.KubernetesSettings.LeaseSettings;
-import io.acko.application.port.kubernetes.ClusterAnnotator;
 import io.acko.application.port.kubernetes.ClusterEditor;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.ClusterReader;
+import io.acko.application.port.kubernetes.ForceRetryRequester;
 import io.acko.application.port.kubernetes.TemplateRepository;
 import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.application.port.runtime.AerospikeInfoReader;
@@ -77,7 +77,7 @@ public final class CliServicesModule extends AbstractModule {
   @Provides
   @Singleton
   static CliServices tool(
-      ClusterAnnotator annotator,
+      ForceRetryRequester annotator,
       ClusterReader records,
       ClusterEditor editor,
       PlanCluster plan,

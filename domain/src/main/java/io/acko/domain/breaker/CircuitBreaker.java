@@ -15,7 +15,7 @@ public record CircuitBreaker(CircuitBreakerState state, ReconcileInputHash input
 
   /** The breaker of a cluster that has never been reconciled. */
   public static final CircuitBreaker NEW =
-      new CircuitBreaker(ClosedState.CLEAN, ReconcileInputHash.NONE, 0);
+      new CircuitBreaker(BreakerClosedState.CLEAN, ReconcileInputHash.NONE, 0);
 
   /**
    * Decides whether a reconcile may run. A force annotation or a changed input resets the breaker.
@@ -46,7 +46,7 @@ public record CircuitBreaker(CircuitBreakerState state, ReconcileInputHash input
 
   /** Returns whether the breaker is closed and has no recorded failures. */
   public boolean isClean() {
-    return state.equals(ClosedState.CLEAN);
+    return state.equals(BreakerClosedState.CLEAN);
   }
 
   /** Increments without overflow, because a user can write any count into the status. */
@@ -59,10 +59,11 @@ public record CircuitBreaker(CircuitBreakerState state, ReconcileInputHash input
   }
 
   private CircuitBreakerDecision reset(ReconcileInputHash current, BreakerCloseCause cause) {
-    CircuitBreaker fresh = new CircuitBreaker(ClosedState.CLEAN, current, openCount);
+    CircuitBreaker fresh = new CircuitBreaker(BreakerClosedState.CLEAN, current, openCount);
     return switch (state) {
-      case ClosedState _ -> new CircuitBreakerDecision.Proceed(CircuitBreakerTransition.to(fresh));
-      case OpenState _, HalfOpenState _ ->
+      case BreakerClosedState _ ->
+          new CircuitBreakerDecision.Proceed(CircuitBreakerTransition.to(fresh));
+      case BreakerOpenState _, BreakerHalfOpenState _ ->
           new CircuitBreakerDecision.Proceed(
               CircuitBreakerTransition.to(fresh, new CircuitBreakerEvent.Reset(cause, openCount)));
     };

@@ -4,7 +4,8 @@ import io.acko.domain.failure.Failure;
 import java.time.Instant;
 
 /** The state of a circuit breaker. Each implementation defines its own transitions. */
-public sealed interface CircuitBreakerState permits ClosedState, OpenState, HalfOpenState {
+public sealed interface CircuitBreakerState
+    permits BreakerClosedState, BreakerOpenState, BreakerHalfOpenState {
 
   /** Returns the consecutive failures, as shown in {@code status.failedReconcileCount}. */
   int failures();

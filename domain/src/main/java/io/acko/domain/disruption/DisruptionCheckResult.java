@@ -2,8 +2,8 @@ package io.acko.domain.disruption;
 
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.DisruptionType;
-import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,9 +47,9 @@ public sealed interface DisruptionCheckResult {
   }
 
   private static DisruptionCheckResult confirm(
-      PendingDisruption requested, Duration delay, SafetyContext context) {
+      CurrentDisruption requested, Duration delay, SafetyContext context) {
     PersistedOperatorState storedState = context.operatorState();
-    Optional<PendingDisruption> recorded =
+    Optional<CurrentDisruption> recorded =
         storedState
             .disruption()
             .current()
@@ -66,7 +66,7 @@ public sealed interface DisruptionCheckResult {
         : new Granted();
   }
 
-  private static PendingDisruption pending(
+  private static CurrentDisruption pending(
       SafetyContext context, DisruptionRequest request, String key) {
     TreeMap<String, Uid> pods = new TreeMap<>();
     request.pods().forEach(name -> context.pod(name).ifPresent(pod -> pods.put(name, pod.uid())));
@@ -75,7 +75,7 @@ public sealed interface DisruptionCheckResult {
             ? new DisruptionType.ScaleDown(
                 set, replicas, NamespaceHealthChecks.recordCounts(context))
             : request.type();
-    return new PendingDisruption(
+    return new CurrentDisruption(
         type, pods, !context.targetIsDown(), key, context.now().truncatedTo(ChronoUnit.MILLIS));
   }
 

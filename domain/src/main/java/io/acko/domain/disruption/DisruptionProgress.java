@@ -5,8 +5,8 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.DisruptionType;
-import io.acko.domain.status.PendingDisruption;
 import java.util.List;
 
 /**
@@ -16,7 +16,7 @@ public final class DisruptionProgress {
   private DisruptionProgress() {}
 
   /** Returns whether one of its pods is gone or terminating, regardless of who deleted it. */
-  public static boolean hasStarted(PendingDisruption disruption, ObservedCluster observed) {
+  public static boolean hasStarted(CurrentDisruption disruption, ObservedCluster observed) {
     return switch (disruption.type()) {
       case DisruptionType.ScaleDown(String set, int replicas, var _) ->
           RackTopology.of(observed)
@@ -33,7 +33,7 @@ public final class DisruptionProgress {
 
   /** Returns the objects that the disruption has yet to write to. */
   public static List<ObjectRef> remainingTargets(
-      PendingDisruption disruption, ObservedCluster observed) {
+      CurrentDisruption disruption, ObservedCluster observed) {
     return switch (disruption.type()) {
       case DisruptionType.ScaleDown(String set, var _, var _) ->
           hasStarted(disruption, observed)

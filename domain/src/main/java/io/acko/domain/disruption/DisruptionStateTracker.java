@@ -2,9 +2,9 @@ package io.acko.domain.disruption;
 
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.DisruptionType;
-import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.ScaleDownProgress;
 import io.acko.domain.status.StableClusterSnapshot;
@@ -78,13 +78,13 @@ public final class DisruptionStateTracker {
    * delayed write carried it out. Stops tracking it if the StatefulSet has grown back.
    */
   private static DisruptionState trackScaleDown(DisruptionState state, SafetyContext context) {
-    Optional<PendingDisruption> begun =
+    Optional<CurrentDisruption> begun =
         Stream.concat(state.current().stream(), state.cancelled().stream())
             .filter(one -> one.type() instanceof DisruptionType.ScaleDown)
             .filter(one -> DisruptionProgress.hasStarted(one, context.observed()))
             .findFirst();
     if (begun.isPresent() && begun.get().type() instanceof DisruptionType.ScaleDown removal) {
-      PendingDisruption started = begun.get();
+      CurrentDisruption started = begun.get();
       return state.withScaleDown(
           new ScaleDownProgress(
               removal,
@@ -154,7 +154,7 @@ public final class DisruptionStateTracker {
         .orElse(next);
   }
 
-  private static boolean mayYetHappen(PendingDisruption disruption, ObservedCluster observed) {
+  private static boolean mayYetHappen(CurrentDisruption disruption, ObservedCluster observed) {
     return !DisruptionProgress.remainingTargets(disruption, observed).isEmpty();
   }
 }

@@ -3,8 +3,8 @@ package io.acko.domain.disruption;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedMembership;
+import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.LostNode;
-import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.ScaleDownProgress;
 import java.time.Duration;
@@ -47,7 +47,7 @@ public final class ForeignNodes {
 
   private static boolean hasJustLeft(PersistedOperatorState state, Instant now) {
     return Stream.of(
-            state.disruption().current().map(PendingDisruption::startTime).stream(),
+            state.disruption().current().map(CurrentDisruption::startTime).stream(),
             state.disruption().scaleDown().map(ScaleDownProgress::startTime).stream(),
             state.disruption().lostNodes().values().stream().map(LostNode::since))
         .flatMap(times -> times)

@@ -3,8 +3,8 @@ package io.acko.domain.disruption;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.LostNode;
-import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -86,7 +86,7 @@ final class NodeLossChecks {
    * Removing an unready pod does not change the cluster key. If its replacement is ready under the
    * recorded key, it had joined before the key was read, and the pod cache was stale.
    */
-  private static List<String> unnoticed(SafetyContext context, PendingDisruption disruption) {
+  private static List<String> unnoticed(SafetyContext context, CurrentDisruption disruption) {
     return disruption.pods().entrySet().stream()
         .filter(pod -> context.members().contains(pod.getKey()))
         .filter(pod -> !hasStayed(context, pod.getKey(), pod.getValue()))

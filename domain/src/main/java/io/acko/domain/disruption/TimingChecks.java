@@ -1,7 +1,7 @@
 package io.acko.domain.disruption;
 
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.ScaleDownRollback;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +70,7 @@ final class TimingChecks {
   }
 
   /** Returns whether a disruption of different pods has started. */
-  private static boolean isUnderWay(PendingDisruption other, SafetyContext context) {
+  private static boolean isUnderWay(CurrentDisruption other, SafetyContext context) {
     return DisruptionProgress.hasStarted(other, context.observed())
         && !other.pods().keySet().equals(Set.copyOf(context.targets()));
   }

@@ -1,11 +1,11 @@
 package io.acko.domain.reconcile;
 
+import io.acko.domain.breaker.BreakerHalfOpenState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.breaker.CircuitBreakerEvent;
 import io.acko.domain.breaker.CircuitBreakerTransition;
-import io.acko.domain.breaker.HalfOpenState;
-import io.acko.domain.breaker.OpenState;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.ClusterResource;
@@ -116,7 +116,7 @@ final class OutcomeEvaluator {
    */
   private static ObservedCluster reportedObservation(
       ReconcileDecision decision, CircuitBreakerTransition transition) {
-    return transition.next().state() instanceof OpenState
+    return transition.next().state() instanceof BreakerOpenState
         ? decision.observed().withNodes(Collections.emptySortedMap())
         : decision.observed();
   }
@@ -173,7 +173,7 @@ final class OutcomeEvaluator {
         // open for as long as the wait lasts.
         boolean succeeded =
             (waits.isEmpty() && decision.plan().succeeded(outcomes))
-                || breaker.state() instanceof HalfOpenState;
+                || breaker.state() instanceof BreakerHalfOpenState;
         yield succeeded && !StepOutcomes.hasConflict(outcomes)
             ? breaker.succeeded()
             : unchanged(breaker);

@@ -13,7 +13,7 @@ import io.acko.domain.policy.lifecycle.DeletionPolicy;
 import io.acko.domain.policy.lifecycle.DeletionProtectionPolicy;
 import io.acko.domain.policy.lifecycle.HibernationPolicy;
 import io.acko.domain.policy.lifecycle.HibernationRecoveryPolicy;
-import io.acko.domain.policy.lifecycle.TemplateResyncPolicy;
+import io.acko.domain.policy.lifecycle.TemplateSnapshotPolicy;
 import io.acko.domain.policy.resources.ConfigMapPolicy;
 import io.acko.domain.policy.resources.MonitoringPolicy;
 import io.acko.domain.policy.resources.NetworkIsolationPolicy;
@@ -25,7 +25,7 @@ import io.acko.domain.policy.rollout.OnDemandRestartPolicy;
 import io.acko.domain.policy.rollout.RollingRestartPolicy;
 import io.acko.domain.policy.rollout.ScaleDownPolicy;
 import io.acko.domain.policy.rollout.ScaleDownVerificationPolicy;
-import io.acko.domain.policy.rollout.ScaleUpBlockedPolicy;
+import io.acko.domain.policy.rollout.StalePvcPolicy;
 import io.acko.domain.policy.runtime.DynamicConfigPolicy;
 import io.acko.domain.policy.runtime.ReplicationFactorPolicy;
 import io.acko.domain.policy.safety.DataLossGuardPolicy;
@@ -91,7 +91,7 @@ final class ReconcilePipeline {
               "SpecGuards",
               Set.of(ACTIVE, HIBERNATED),
               Set.of(INVALID_SPEC, WAIT, FAILED_STEP),
-              new TemplateResyncPolicy(),
+              new TemplateSnapshotPolicy(),
               new DataLossGuardPolicy()),
           // Running nodes must have a new replication factor before any node starts with it.
           new PipelineStage(
@@ -141,7 +141,7 @@ final class ReconcilePipeline {
               new OnDemandRestartPolicy(),
               // Every restart also moves a pod off a blocked node, and this wait can be long.
               new NodeBlockListPolicy(),
-              new ScaleUpBlockedPolicy()));
+              new StalePvcPolicy()));
 
   private ReconcilePipeline() {}
 }

@@ -1,9 +1,9 @@
 package io.acko.domain.reconcile;
 
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.breaker.CircuitBreakerDecision;
 import io.acko.domain.breaker.CircuitBreakerTransition;
-import io.acko.domain.breaker.OpenState;
 import io.acko.domain.breaker.ReconcileInputHash;
 import io.acko.domain.disruption.DisruptionStateTracker;
 import io.acko.domain.disruption.ReconcileDelays;
@@ -67,7 +67,7 @@ public final class ReconcilePlanner {
   public List<AerospikeEndpoint> nodesToQuery(ObservedCluster observed, Instant now) {
     ClusterResource resource = observed.resource();
     boolean blocked =
-        resource.status().breaker().state() instanceof OpenState
+        resource.status().breaker().state() instanceof BreakerOpenState
             && (resource.spec().paused()
                 || permit(resource, now) instanceof CircuitBreakerDecision.Deny);
     boolean skipQueries = blocked && observed.pods().stream().noneMatch(ObservedPod::waitsForGate);

@@ -1,10 +1,10 @@
 package io.acko.domain.reconcile;
 
+import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.BreakerHalfOpenState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
-import io.acko.domain.breaker.ClosedState;
-import io.acko.domain.breaker.HalfOpenState;
-import io.acko.domain.breaker.OpenState;
-import io.acko.domain.disruption.PdbMode;
+import io.acko.domain.disruption.PdbEvictionState;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.ReconcileDecision;
@@ -46,9 +46,9 @@ final class RequeueCalculator {
       ReconcileDelays delays) {
     Requeue byBreaker =
         switch (breaker.state()) {
-          case ClosedState closed -> new Requeue(closed.nextAttempt());
-          case OpenState open -> Requeue.at(open.nextTrial());
-          case HalfOpenState _ -> Requeue.at(now.plus(delays.pollInterval()));
+          case BreakerClosedState closed -> new Requeue(closed.nextAttempt());
+          case BreakerOpenState open -> Requeue.at(open.nextTrial());
+          case BreakerHalfOpenState _ -> Requeue.at(now.plus(delays.pollInterval()));
         };
     return switch (decision.mode()) {
       case ReconcileMode.Deleting _, ReconcileMode.Invalid _ -> byBreaker;
@@ -58,7 +58,7 @@ final class RequeueCalculator {
       case ReconcileMode.BreakerBlocked(Instant until) ->
           Requeue.at(until).or(readinessGatePoll(decision, now, delays));
       case ReconcileMode.Paused _ ->
-          (breaker.state() instanceof OpenState open && now.isBefore(open.nextTrial())
+          (breaker.state() instanceof BreakerOpenState open && now.isBefore(open.nextTrial())
                   ? byBreaker
                   : Requeue.at(now.plus(STABLE_POLL_INTERVAL)))
               .or(readinessGatePoll(decision, now, delays));
@@ -66,7 +66,8 @@ final class RequeueCalculator {
         if (StepOutcomes.hasConflict(outcomes)) {
           yield Requeue.at(now.plus(conflictDelay(status, now)));
         }
-        if (breaker.state() instanceof OpenState || StepOutcomes.failure(outcomes).isPresent()) {
+        if (breaker.state() instanceof BreakerOpenState
+            || StepOutcomes.failure(outcomes).isPresent()) {
           yield byBreaker;
         }
         yield recheck(waits, now)
@@ -108,7 +109,7 @@ final class RequeueCalculator {
   private static Requeue stabilityConfirmation(
       ClusterStatus status, Instant now, ReconcileDelays delays) {
     return new Requeue(
-        PdbMode.untilConfirmation(status.operatorState(), now, delays).map(now::plus));
+        PdbEvictionState.untilConfirmation(status.operatorState(), now, delays).map(now::plus));
   }
 
   private static Requeue recheck(List<WaitReason> waits, Instant now) {

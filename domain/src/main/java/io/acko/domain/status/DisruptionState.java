@@ -23,10 +23,10 @@ import java.util.TreeMap;
 public record DisruptionState(
     Optional<StableClusterSnapshot> lastStable,
     SortedMap<String, LostNode> lostNodes,
-    Optional<PendingDisruption> current,
+    Optional<CurrentDisruption> current,
     Optional<ScaleDownProgress> scaleDown,
     Optional<ScaleDownRollback> scaleDownRollback,
-    List<PendingDisruption> cancelled) {
+    List<CurrentDisruption> cancelled) {
 
   /** No history and no disruption. */
   public static final DisruptionState EMPTY =
@@ -61,7 +61,7 @@ public record DisruptionState(
     return new DisruptionState(lastStable, all, current, scaleDown, scaleDownRollback, cancelled);
   }
 
-  public DisruptionState withCurrent(PendingDisruption next) {
+  public DisruptionState withCurrent(CurrentDisruption next) {
     return new DisruptionState(
         lastStable, lostNodes, Optional.of(next), scaleDown, scaleDownRollback, cancelled);
   }
@@ -91,7 +91,7 @@ public record DisruptionState(
     return new DisruptionState(lastStable, lostNodes, current, scaleDown, next, cancelled);
   }
 
-  public DisruptionState withCancelled(List<PendingDisruption> all) {
+  public DisruptionState withCancelled(List<CurrentDisruption> all) {
     return new DisruptionState(lastStable, lostNodes, current, scaleDown, scaleDownRollback, all);
   }
 }

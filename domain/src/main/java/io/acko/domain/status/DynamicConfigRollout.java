@@ -34,7 +34,7 @@ public record DynamicConfigRollout(
   public enum Stage {
     /** The previous values are recorded, and the new values are being set. */
     APPLYING,
-    /** The change failed or was withdrawn, and the previous values are being restored. */
+    /** The change failed or was superseded, and the previous values are being restored. */
     RESTORING,
     /** All nodes have their previous values. The same configuration is not retried. */
     RESTORED

@@ -65,9 +65,9 @@ class BreakerPropertiesTest {
     CircuitBreaker after = trying.failed(failure, now, config).next();
     assertThat(after.state().failures()).isGreaterThan(0);
     if (failure.kind() == FailureKind.PERMANENT || permit instanceof CircuitBreakerDecision.Trial) {
-      assertThat(after.state()).isInstanceOf(OpenState.class);
+      assertThat(after.state()).isInstanceOf(BreakerOpenState.class);
     }
-    if (after.state() instanceof OpenState open) {
+    if (after.state() instanceof BreakerOpenState open) {
       assertThat(open.nextTrial())
           .isAfter(now)
           .isBeforeOrEqualTo(now.plus(config.maxOpenDuration()));
@@ -114,7 +114,7 @@ class BreakerPropertiesTest {
           CircuitBreaker.NEW
               .failed(new Failure.Rejected(FailureReason.REJECTED_BY_API_SERVER, "422"), T0, config)
               .next();
-      assertThat(after.state()).isInstanceOf(OpenState.class);
+      assertThat(after.state()).isInstanceOf(BreakerOpenState.class);
       assertThat(after.state().failures()).isGreaterThanOrEqualTo(threshold);
     }
   }
@@ -123,14 +123,14 @@ class BreakerPropertiesTest {
   void countersDoNotOverflow() {
     CircuitBreaker full =
         new CircuitBreaker(
-            ClosedState.after(Integer.MAX_VALUE, Optional.empty(), Set.of(), ""),
+            BreakerClosedState.after(Integer.MAX_VALUE, Optional.empty(), Set.of(), ""),
             ReconcileInputHash.NONE,
             Integer.MAX_VALUE);
     Failure failure = new Failure.Unexpected("e");
     CircuitBreaker open = full.failed(failure, T0, CircuitBreakerConfig.DEFAULT).next();
     CircuitBreaker again = open.failed(failure, T0, CircuitBreakerConfig.DEFAULT).next();
     for (CircuitBreaker breaker : List.of(open, again)) {
-      assertThat(breaker.state()).isInstanceOf(OpenState.class);
+      assertThat(breaker.state()).isInstanceOf(BreakerOpenState.class);
       assertThat(breaker.state().failures()).isPositive();
       assertThat(breaker.openCount()).isPositive();
     }
@@ -141,7 +141,7 @@ class BreakerPropertiesTest {
     Failure throttled = new Failure.Throttled("429", Optional.of(Duration.ofSeconds(90)));
     CircuitBreaker after =
         CircuitBreaker.NEW.failed(throttled, T0, CircuitBreakerConfig.DEFAULT).next();
-    assertThat(((ClosedState) after.state()).nextAttempt()).contains(T0.plusSeconds(90));
+    assertThat(((BreakerClosedState) after.state()).nextAttempt()).contains(T0.plusSeconds(90));
   }
 
   @Test
@@ -184,7 +184,7 @@ class BreakerPropertiesTest {
     Instant at = T0;
     long[] minutes = {30, 60, 120, 240, 240};
     for (long wait : minutes) {
-      OpenState open = (OpenState) current.state();
+      BreakerOpenState open = (BreakerOpenState) current.state();
       assertThat(Duration.between(at, open.nextTrial()).toMinutes()).isEqualTo(wait);
       at = open.nextTrial();
       current =
@@ -193,7 +193,7 @@ class BreakerPropertiesTest {
               .breaker();
       current = current.failed(failure, at, CircuitBreakerConfig.DEFAULT).next();
     }
-    assertThat(((OpenState) current.state()).since()).isEqualTo(T0);
+    assertThat(((BreakerOpenState) current.state()).since()).isEqualTo(T0);
   }
 
   private CircuitBreakerConfig config() {

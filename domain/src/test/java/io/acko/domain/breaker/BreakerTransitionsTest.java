@@ -149,9 +149,9 @@ class BreakerTransitionsTest {
       return "Denied " + since(request.deniedUntil().get());
     }
     return switch (breaker.state()) {
-      case ClosedState closed -> "Closed " + closed.failures();
-      case OpenState open -> "Open " + open.cause().text() + " " + since(open.nextTrial());
-      case HalfOpenState _ -> "HalfOpen";
+      case BreakerClosedState closed -> "Closed " + closed.failures();
+      case BreakerOpenState open -> "Open " + open.cause().text() + " " + since(open.nextTrial());
+      case BreakerHalfOpenState _ -> "HalfOpen";
     };
   }
 
@@ -167,9 +167,9 @@ class BreakerTransitionsTest {
 
   private static CircuitBreaker closed(int failures) {
     return failures == 0
-        ? new CircuitBreaker(ClosedState.CLEAN, SAME, 0)
+        ? new CircuitBreaker(BreakerClosedState.CLEAN, SAME, 0)
         : new CircuitBreaker(
-            ClosedState.after(
+            BreakerClosedState.after(
                 failures,
                 Optional.of(T0.plusSeconds(4)),
                 Set.of(FailureReason.API_SERVER_ERROR),

@@ -6,9 +6,9 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.LostNode;
-import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.RestartReason;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -191,8 +191,8 @@ record Degradation(String name, Consumer<TestCluster> change) {
   }
 
   private static void busy(TestCluster cluster) {
-    PendingDisruption other =
-        new PendingDisruption(
+    CurrentDisruption other =
+        new CurrentDisruption(
             new DisruptionType.Restart(RestartReason.MANUAL_RESTART),
             new TreeMap<>(Map.of("demo-0-9", new Uid("gone"))),
             true,

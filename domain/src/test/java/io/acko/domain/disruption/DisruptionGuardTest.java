@@ -11,9 +11,9 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.LostNode;
-import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
@@ -100,8 +100,8 @@ class DisruptionGuardTest {
   @Test
   void replacementOfUnreadyPodNeedsNoNewKey() {
     TestCluster cluster = TestCluster.stable(3);
-    PendingDisruption repair =
-        new PendingDisruption(
+    CurrentDisruption repair =
+        new CurrentDisruption(
             new DisruptionType.Repair(RestartReason.POD_SPEC_CHANGED),
             new TreeMap<>(Map.of("demo-0-1", new Uid("one that is gone"))),
             false,

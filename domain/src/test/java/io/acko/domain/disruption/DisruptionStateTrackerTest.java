@@ -135,7 +135,7 @@ class DisruptionStateTrackerTest {
   }
 
   @Test
-  void dropsUnrenewedPendingDisruption() {
+  void dropsUnrenewedCurrentDisruption() {
     TestCluster cluster = TestCluster.stable(3);
     cluster.withSpec(TestCluster.changed(cluster.spec())).reconcile();
     assertThat(cluster.operatorState().disruption().current()).isPresent();

@@ -31,13 +31,13 @@ class ReconcilePipelineTest {
             PodStartup           | ACTIVE BREAKER_OPEN PAUSED            | INVALID_SPEC WAIT FAILED_STEP | VolumeInitPolicy ReadinessGatePolicy
             PodDisruptionBudget  | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | PdbPolicy
             Fencing              | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | LateWriteFencingPolicy
-            SpecGuards           | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | TemplateResyncPolicy DataLossGuardPolicy
+            SpecGuards           | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | TemplateSnapshotPolicy DataLossGuardPolicy
             ReplicationFactor    | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ReplicationFactorPolicy
             Resources            | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | ConfigMapPolicy ServicePolicy NetworkIsolationPolicy PvcPolicy StatefulSetPolicy MonitoringPolicy
             PodAddresses         | ACTIVE                                | INVALID_SPEC FAILED_STEP      | AccessAddressPolicy
             Rollout              | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ScaleDownVerificationPolicy DynamicConfigPolicy RollingRestartPolicy
             Hibernation          | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | HibernationPolicy
-            ScalingAndOperations | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ScaleDownPolicy OnDemandRestartPolicy NodeBlockListPolicy ScaleUpBlockedPolicy
+            ScalingAndOperations | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ScaleDownPolicy OnDemandRestartPolicy NodeBlockListPolicy StalePvcPolicy
             """
                 .lines()
                 .map(line -> line.replaceAll(" +", " "))

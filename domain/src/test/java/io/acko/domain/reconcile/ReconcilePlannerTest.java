@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.Backoff;
+import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.breaker.ClosedState;
 import io.acko.domain.breaker.ForceRetryAnnotation;
-import io.acko.domain.breaker.OpenState;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;
@@ -127,7 +127,7 @@ class ReconcilePlannerTest {
     assertThat(decision.plan().steps()).isEmpty();
     ReconcileResult result = reconciler.complete(decision, List.of(), NOON);
     ClusterStatus status = result.status().orElseThrow();
-    assertThat(status.breaker().state()).isInstanceOf(OpenState.class);
+    assertThat(status.breaker().state()).isInstanceOf(BreakerOpenState.class);
     assertThat(status.phase()).contains(ClusterPhase.BACKOFF_ACTIVE);
     assertThat(status.failedReconcileCount()).isEqualTo(10);
     var condition = status.condition(ConditionType.CIRCUIT_BREAKER_OPEN).orElseThrow();
@@ -230,7 +230,7 @@ class ReconcilePlannerTest {
       assertThat(status.failedReconcileCount()).isEqualTo(n);
       assertThat(status.trueCondition(ConditionType.RECONCILE_HEALTHY)).isPresent();
       if (n < 10) {
-        ClosedState closed = (ClosedState) status.breaker().state();
+        BreakerClosedState closed = (BreakerClosedState) status.breaker().state();
         Instant next = closed.nextAttempt().orElseThrow();
         Duration nominal = CircuitBreakerConfig.DEFAULT.backoff().nominal(n);
         assertThat(Duration.between(now, next).toMillis())
@@ -245,7 +245,7 @@ class ReconcilePlannerTest {
       }
     }
     assertThat(moved).describedAs("delays changed by jitter").isGreaterThan(5);
-    assertThat(status.breaker().state()).isInstanceOf(OpenState.class);
+    assertThat(status.breaker().state()).isInstanceOf(BreakerOpenState.class);
     assertThat(status.condition(ConditionType.CIRCUIT_BREAKER_OPEN).orElseThrow().reason())
         .isEqualTo("ConsecutiveFailures");
     assertThat(status.phase()).contains(ClusterPhase.BACKOFF_ACTIVE);
@@ -325,7 +325,7 @@ class ReconcilePlannerTest {
         new StepOutcome.Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "slow"));
     ClusterStatus open =
         strict.complete(strict.plan(scaledDown, NOON), List.of(down), NOON).status().orElseThrow();
-    assertThat(open.breaker().state()).isInstanceOf(OpenState.class);
+    assertThat(open.breaker().state()).isInstanceOf(BreakerOpenState.class);
 
     Instant trial = NOON.plus(once.openDuration());
     ClusterStatus after =

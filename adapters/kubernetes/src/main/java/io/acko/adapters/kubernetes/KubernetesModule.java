@@ -32,16 +32,16 @@ import io.acko.adapters.kubernetes.read.NodeAddressReader;
 import io.acko.adapters.kubernetes.webhook.ApiWebhookInstaller;
 import io.acko.adapters.kubernetes.webhook.KubernetesWebhookCertificateStore;
 import io.acko.adapters.kubernetes.webhook.WebhookInstaller;
-import io.acko.adapters.kubernetes.write.KubernetesClusterAnnotator;
 import io.acko.adapters.kubernetes.write.KubernetesClusterEditor;
 import io.acko.adapters.kubernetes.write.KubernetesEventRecorder;
+import io.acko.adapters.kubernetes.write.KubernetesForceRetryRequester;
 import io.acko.adapters.kubernetes.write.KubernetesResourceWriter;
 import io.acko.adapters.kubernetes.write.KubernetesStatusWriter;
-import io.acko.application.port.kubernetes.ClusterAnnotator;
 import io.acko.application.port.kubernetes.ClusterEditor;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.ClusterReader;
 import io.acko.application.port.kubernetes.EventRecorder;
+import io.acko.application.port.kubernetes.ForceRetryRequester;
 import io.acko.application.port.kubernetes.LiveVersionReader;
 import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.application.port.kubernetes.StatusWriter;
@@ -176,8 +176,8 @@ public final class KubernetesModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static ClusterAnnotator annotator(RestClient api, KubernetesFailureMapper mapper) {
-    return new KubernetesClusterAnnotator(api, mapper);
+  static ForceRetryRequester annotator(RestClient api, KubernetesFailureMapper mapper) {
+    return new KubernetesForceRetryRequester(api, mapper);
   }
 
   @Provides

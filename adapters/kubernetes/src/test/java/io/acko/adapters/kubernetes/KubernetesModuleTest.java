@@ -15,9 +15,9 @@ import io.acko.adapters.kubernetes.informer.ClusterWatch;
 import io.acko.adapters.kubernetes.leader.LeaderElection;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.kubernetes.ClusterAnnotator;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.EventRecorder;
+import io.acko.application.port.kubernetes.ForceRetryRequester;
 import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.application.port.kubernetes.StatusWriter;
 import io.acko.application.port.runtime.LeaderStatus;
@@ -57,7 +57,7 @@ class KubernetesModuleTest {
       ClusterResource cluster = world.createCluster();
       StepOutcome outcome =
           injector
-              .getInstance(ClusterAnnotator.class)
+              .getInstance(ForceRetryRequester.class)
               .annotate(
                   cluster.key(), new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true"));
 

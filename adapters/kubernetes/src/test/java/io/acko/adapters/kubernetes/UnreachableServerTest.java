@@ -15,8 +15,8 @@ import io.acko.adapters.kubernetes.informer.InformerClusterObserver;
 import io.acko.adapters.kubernetes.informer.InformerClusterWatch;
 import io.acko.adapters.kubernetes.read.NodeAddressReader;
 import io.acko.adapters.kubernetes.webhook.ApiWebhookInstaller;
-import io.acko.adapters.kubernetes.write.KubernetesClusterAnnotator;
 import io.acko.adapters.kubernetes.write.KubernetesEventRecorder;
+import io.acko.adapters.kubernetes.write.KubernetesForceRetryRequester;
 import io.acko.adapters.kubernetes.write.KubernetesResourceWriter;
 import io.acko.adapters.kubernetes.write.KubernetesStatusWriter;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
@@ -121,7 +121,7 @@ class UnreachableServerTest {
         .isInstanceOf(Failure.NoResponse.class);
     assertThat(
             failure(
-                new KubernetesClusterAnnotator(api, mapper)
+                new KubernetesForceRetryRequester(api, mapper)
                     .annotate(
                         owner.key(),
                         new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true"))))

@@ -4,9 +4,9 @@ import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.adapters.kubernetes.read.KubernetesClusterReader;
 import io.acko.adapters.kubernetes.read.KubernetesUnwatchedResourceReader;
-import io.acko.adapters.kubernetes.write.KubernetesClusterAnnotator;
 import io.acko.adapters.kubernetes.write.KubernetesClusterEditor;
 import io.acko.adapters.kubernetes.write.KubernetesEventRecorder;
+import io.acko.adapters.kubernetes.write.KubernetesForceRetryRequester;
 import io.acko.adapters.kubernetes.write.KubernetesResourceWriter;
 import io.acko.adapters.kubernetes.write.KubernetesStatusWriter;
 import io.acko.adapters.simulation.engine.Seed;
@@ -20,14 +20,14 @@ import io.acko.adapters.testkit.apiclient.SimulatedHttp;
 import io.acko.adapters.testkit.apiserver.ApiRequestHandler;
 import io.acko.adapters.testkit.apiserver.WatchStreams;
 import io.acko.application.port.ContractEnvironment;
-import io.acko.application.port.kubernetes.ClusterAnnotator;
-import io.acko.application.port.kubernetes.ClusterAnnotatorContract;
 import io.acko.application.port.kubernetes.ClusterEditor;
 import io.acko.application.port.kubernetes.ClusterEditorContract;
 import io.acko.application.port.kubernetes.ClusterReader;
 import io.acko.application.port.kubernetes.ClusterReaderContract;
 import io.acko.application.port.kubernetes.EventRecorder;
 import io.acko.application.port.kubernetes.EventRecorderContract;
+import io.acko.application.port.kubernetes.ForceRetryRequester;
+import io.acko.application.port.kubernetes.ForceRetryRequesterContract;
 import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.application.port.kubernetes.ResourceWriterContract;
 import io.acko.application.port.kubernetes.StatusWriter;
@@ -144,7 +144,7 @@ class WireContractsTest {
   }
 
   @Nested
-  class Annotator extends ClusterAnnotatorContract {
+  class Annotator extends ForceRetryRequesterContract {
     @AutoClose private final ApiContractEnvironment world = simulated();
 
     @Override
@@ -153,8 +153,8 @@ class WireContractsTest {
     }
 
     @Override
-    protected ClusterAnnotator annotator() {
-      return new KubernetesClusterAnnotator(world.api(), MAPPER);
+    protected ForceRetryRequester annotator() {
+      return new KubernetesForceRetryRequester(world.api(), MAPPER);
     }
   }
 

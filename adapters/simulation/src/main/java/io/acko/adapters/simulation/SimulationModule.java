@@ -4,11 +4,11 @@ import com.google.inject.AbstractModule;
 import io.acko.adapters.simulation.operator.KubernetesPorts;
 import io.acko.adapters.simulation.operator.OperatorPorts;
 import io.acko.adapters.simulation.operator.OperatorProcess;
-import io.acko.application.port.kubernetes.ClusterAnnotator;
 import io.acko.application.port.kubernetes.ClusterEditor;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.ClusterReader;
 import io.acko.application.port.kubernetes.EventRecorder;
+import io.acko.application.port.kubernetes.ForceRetryRequester;
 import io.acko.application.port.kubernetes.LiveVersionReader;
 import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.application.port.kubernetes.StatusWriter;
@@ -53,7 +53,7 @@ public final class SimulationModule extends AbstractModule {
     bind(TimeSource.class).toInstance(ports.time());
     // Only the in-memory API server has the ports that the CLI uses.
     if (kubernetes instanceof OperatorProcess process) {
-      bind(ClusterAnnotator.class).toInstance(process.annotator());
+      bind(ForceRetryRequester.class).toInstance(process.annotator());
       bind(ClusterReader.class).toInstance(process.clusterReader());
       bind(ClusterEditor.class).toInstance(process.editor());
     }

@@ -31,7 +31,11 @@ final class ConfigSyntaxRules {
           "remove it, or use version {} or later");
 
   static final RuleDescriptor DEPRECATED =
-      warning("config-deprecated", "**", "'{}' is deprecated but still works", "plan to remove it");
+      warning(
+          "config-deprecated",
+          "**",
+          "'{}' is deprecated but still works",
+          "see the Aerospike configuration reference for its replacement");
 
   static final RuleDescriptor REPEATED_VALUE =
       error(

@@ -6,8 +6,8 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.LocalPvcs;
 import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.DisruptionType;
-import io.acko.domain.status.PendingDisruption;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -41,7 +41,7 @@ final class PendingPvcDeletions {
         .disruption()
         .current()
         .filter(one -> one.type() instanceof DisruptionType.Restart)
-        .map(PendingDisruption::pods)
+        .map(CurrentDisruption::pods)
         .orElse(Collections.emptySortedMap());
   }
 

@@ -86,7 +86,7 @@ record DynamicConfigRollback(ReconcileContext context, DynamicConfigRollout roll
     return new PolicyResult.Wait(
         new WaitReason(
             SetConfigSteps.REASON,
-            "The previous configuration is restored on all Aerospike nodes",
+            "The previous configuration has been restored on all Aerospike nodes",
             Optional.of(SetConfigSteps.SOON)),
         Optional.of(after));
   }

@@ -11,8 +11,8 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.DisruptionType;
-import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.PersistedOperatorState;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +46,7 @@ public final class LateWriteFencingPolicy implements ReconcilePolicy {
   }
 
   /** A repair may start by deleting the PVCs of its pod. */
-  private static Stream<ObjectRef> named(PendingDisruption cancelled, ObservedCluster observed) {
+  private static Stream<ObjectRef> named(CurrentDisruption cancelled, ObservedCluster observed) {
     Stream<ObjectRef> pvcs =
         ClusterPvcs.of(observed).all().stream()
             .filter(

@@ -1,6 +1,6 @@
 package io.acko.domain.policy.safety;
 
-import io.acko.domain.disruption.PdbMode;
+import io.acko.domain.disruption.PdbEvictionState;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.observation.ObservedCluster;
@@ -85,7 +85,7 @@ public final class PdbPolicy implements ReconcilePolicy {
   }
 
   private static boolean isOpen(ReconcileContext context, Optional<ObservedObject> budget) {
-    return switch (PdbMode.of(
+    return switch (PdbEvictionState.of(
         context.observed(), context.operatorState(), context.now(), context.delays())) {
       case ALLOWED -> true;
       case BLOCKED -> false;

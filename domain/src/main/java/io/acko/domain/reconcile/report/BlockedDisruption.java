@@ -9,7 +9,7 @@ import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.ScaleDownProgress;
 import java.time.Duration;
@@ -34,7 +34,7 @@ record BlockedDisruption(String reason, String message) {
       Set.of("ConfirmingStability", "ApplyingDynamicConfig", "OperationInProgress");
 
   static Optional<BlockedDisruption> of(StatusInput input) {
-    Optional<PendingDisruption> started =
+    Optional<CurrentDisruption> started =
         input
             .operatorState()
             .disruption()
@@ -55,7 +55,7 @@ record BlockedDisruption(String reason, String message) {
 
   /** Reports recreated pods that fail to start, because the next pod would fail too. */
   private static Optional<BlockedDisruption> restartFailure(
-      StatusInput input, PendingDisruption disruption) {
+      StatusInput input, CurrentDisruption disruption) {
     String problems =
         input.observed().pods().stream()
             .filter(pod -> disruption.pods().containsKey(pod.name()))
@@ -107,7 +107,7 @@ record BlockedDisruption(String reason, String message) {
   /** Returns the start times of the current disruption and scale-down. */
   static Stream<Instant> since(PersistedOperatorState state) {
     return Stream.concat(
-        state.disruption().current().map(PendingDisruption::startTime).stream(),
+        state.disruption().current().map(CurrentDisruption::startTime).stream(),
         state.disruption().scaleDown().map(ScaleDownProgress::startTime).stream());
   }
 }

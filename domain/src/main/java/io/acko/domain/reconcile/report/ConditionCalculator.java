@@ -1,9 +1,9 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenCause;
-import io.acko.domain.breaker.ClosedState;
-import io.acko.domain.breaker.HalfOpenState;
-import io.acko.domain.breaker.OpenState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.DisruptionProgress;
 import io.acko.domain.disruption.NodeFailureTolerance;
@@ -331,11 +331,11 @@ final class ConditionCalculator {
   }
 
   private void breaker() {
-    Optional<OpenState> open =
+    Optional<BreakerOpenState> open =
         switch (input.breaker().state()) {
-          case OpenState state -> Optional.of(state);
-          case HalfOpenState(OpenState opened) -> Optional.of(opened);
-          case ClosedState _ -> Optional.empty();
+          case BreakerOpenState state -> Optional.of(state);
+          case BreakerHalfOpenState(BreakerOpenState opened) -> Optional.of(opened);
+          case BreakerClosedState _ -> Optional.empty();
         };
     ClusterKey key = input.observed().resource().key();
     String reason = open.map(state -> state.cause().text()).orElse("Closed");

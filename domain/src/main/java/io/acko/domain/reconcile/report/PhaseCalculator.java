@@ -1,17 +1,17 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.breaker.ClosedState;
-import io.acko.domain.breaker.HalfOpenState;
-import io.acko.domain.breaker.OpenState;
+import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.BreakerHalfOpenState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.disruption.ForeignNodes;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.OperationState;
-import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
 import java.util.List;
@@ -32,18 +32,19 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
       return new PhaseCalculator(ClusterPhase.PAUSED, "Paused by spec.paused");
     }
     return switch (input.breaker().state()) {
-      case OpenState open -> new PhaseCalculator(ClusterPhase.BACKOFF_ACTIVE, open.message());
-      case HalfOpenState(OpenState opened) ->
+      case BreakerOpenState open ->
+          new PhaseCalculator(ClusterPhase.BACKOFF_ACTIVE, open.message());
+      case BreakerHalfOpenState(BreakerOpenState opened) ->
           new PhaseCalculator(
               ClusterPhase.BACKOFF_ACTIVE, "Running a trial reconcile after: " + opened.message());
       // Once the backoff has passed without a new failure, the progress is more useful.
-      case ClosedState closed when isBackingOff(closed, input.now()) ->
+      case BreakerClosedState closed when isBackingOff(closed, input.now()) ->
           new PhaseCalculator(ClusterPhase.IN_PROGRESS, "Retrying after: " + closed.message());
-      case ClosedState _ -> progress(input, health);
+      case BreakerClosedState _ -> progress(input, health);
     };
   }
 
-  private static boolean isBackingOff(ClosedState closed, Instant now) {
+  private static boolean isBackingOff(BreakerClosedState closed, Instant now) {
     return closed.nextAttempt().filter(next -> next.isAfter(now)).isPresent();
   }
 
@@ -130,7 +131,7 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
           : ClusterPhase.SCALING_UP;
     }
     Optional<DisruptionType> type =
-        input.operatorState().disruption().current().map(PendingDisruption::type);
+        input.operatorState().disruption().current().map(CurrentDisruption::type);
     if (type.isPresent()) {
       return switch (type.get()) {
         case DisruptionType.ScaleDown _, DisruptionType.Hibernation _ -> ClusterPhase.SCALING_DOWN;

@@ -7,11 +7,11 @@ import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.topology.AccessAddressResolver;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.DynamicConfigChange;
 import io.acko.domain.status.DynamicConfigRollout;
 import io.acko.domain.status.DynamicConfigStatus;
 import io.acko.domain.status.LastRestart;
-import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PodStatus;
 import java.util.List;
@@ -173,7 +173,7 @@ final class PodStatusCalculator {
                     .flatMap(PodStatus::lastRestart));
   }
 
-  private static boolean wasReplaced(ObservedPod pod, PendingDisruption disruption) {
+  private static boolean wasReplaced(ObservedPod pod, CurrentDisruption disruption) {
     return Optional.ofNullable(disruption.pods().get(pod.name()))
         .filter(uid -> !uid.equals(pod.uid()))
         .isPresent();

@@ -1,7 +1,7 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.ForceRetryAnnotation;
-import io.acko.domain.breaker.OpenState;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Instant;
@@ -23,7 +23,7 @@ final class RemediationHints {
         + forceCommand(key);
   }
 
-  static String breakerOpen(OpenState open, ClusterKey key) {
+  static String breakerOpen(BreakerOpenState open, ClusterKey key) {
     return breakerOpen(open.message(), open.reason(), open.nextTrial(), key);
   }
 
@@ -31,10 +31,9 @@ final class RemediationHints {
     return switch (reason) {
       case INVALID_SPEC -> "Correct the spec; the operator then retries immediately.";
       case REJECTED_BY_API_SERVER ->
-          "The API server rejected the change; revert the field or recreate the cluster.";
+          "Revert the rejected field. Recreating the cluster would also apply it, but can lose data.";
       case CONFLICTING_OWNER ->
-          "An object that the cluster needs has another owner or field manager; delete "
-              + "or rename it.";
+          "Delete that object if it is unused, or create the cluster under another name.";
       case FORBIDDEN, UNAUTHORIZED -> "Grant the operator the missing RBAC permission.";
       case QUOTA_EXCEEDED -> "Raise the namespace's ResourceQuota or request fewer resources.";
       case THROTTLED -> "The API server is throttling requests; check its load.";

@@ -62,7 +62,7 @@ final class RolloutEvents {
           EventFactory.transition(
               Severity.WARNING,
               "DynamicConfigRollback",
-              "Restoring the previous configuration values, because a dynamic change failed or was withdrawn",
+              "Restoring the previous configuration values, because set-config failed or the spec changed before all nodes had the new values",
               before));
     }
     return events;

@@ -1,8 +1,8 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.breaker.ClosedState;
-import io.acko.domain.breaker.HalfOpenState;
-import io.acko.domain.breaker.OpenState;
+import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.BreakerHalfOpenState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.ClusterResource;
@@ -151,9 +151,9 @@ public final class StatusCalculator {
 
   private static String lastError(StatusInput input) {
     return switch (input.breaker().state()) {
-      case ClosedState closed -> closed.message();
-      case OpenState open -> open.message();
-      case HalfOpenState(OpenState opened) -> opened.message();
+      case BreakerClosedState closed -> closed.message();
+      case BreakerOpenState open -> open.message();
+      case BreakerHalfOpenState(BreakerOpenState opened) -> opened.message();
     };
   }
 

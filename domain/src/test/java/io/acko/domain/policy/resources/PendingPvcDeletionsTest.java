@@ -15,8 +15,8 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.DisruptionType;
-import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
@@ -123,8 +123,8 @@ class PendingPvcDeletionsTest {
   }
 
   private static TestCluster restarting(DisruptionType purpose, String pod, String storageClass) {
-    PendingDisruption recorded =
-        new PendingDisruption(
+    CurrentDisruption recorded =
+        new CurrentDisruption(
             purpose,
             new TreeMap<>(Map.of(pod, new Uid("uid-" + pod))),
             true,

@@ -21,7 +21,7 @@ import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.CurrentDisruption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +81,7 @@ class RollingRestartPolicyTest {
     TestCluster cluster = changed(3);
     ReconcileDecision first = cluster.reconcile();
     assertThat(first.plan().steps()).isEmpty();
-    PendingDisruption announced = cluster.operatorState().disruption().current().orElseThrow();
+    CurrentDisruption announced = cluster.operatorState().disruption().current().orElseThrow();
     assertThat(announced.pods()).containsOnlyKeys("demo-0-2");
     assertThat(announced.clusterKey()).isEqualTo(TestCluster.KEY);
 

@@ -3,7 +3,7 @@ package io.acko.domain.policy.safety;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.TestCluster;
-import io.acko.domain.disruption.PdbMode;
+import io.acko.domain.disruption.PdbEvictionState;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.plan.StepOutcome;
@@ -101,12 +101,12 @@ class LateWriteFencingPolicyTest {
     cluster.reconcile();
 
     assertThat(
-            PdbMode.of(
+            PdbEvictionState.of(
                 cluster.observed(),
                 cluster.operatorState(),
                 cluster.now(),
                 ReconcileDelays.DEFAULT))
-        .isEqualTo(PdbMode.BLOCKED);
+        .isEqualTo(PdbEvictionState.BLOCKED);
     assertThat(cluster.status().phase().orElseThrow()).isNotEqualTo(ClusterPhase.COMPLETED);
   }
 

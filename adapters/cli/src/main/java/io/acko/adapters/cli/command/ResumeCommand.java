@@ -1,6 +1,6 @@
 package io.acko.adapters.cli.command;
 
-import io.acko.application.usecase.ResumeEdit;
+import io.acko.application.usecase.UnpauseEdit;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,6 +29,6 @@ public final class ResumeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return new EditRunner(env, connection, spec.commandLine()).run(name, new ResumeEdit());
+    return new EditRunner(env, connection, spec.commandLine()).run(name, new UnpauseEdit());
   }
 }

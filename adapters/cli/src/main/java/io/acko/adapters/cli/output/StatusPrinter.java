@@ -4,10 +4,10 @@ import io.acko.adapters.crd.mapping.StatusMapping;
 import io.acko.adapters.ui.text.RelativeTime;
 import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.port.kubernetes.ClusterReader.Event;
+import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.BreakerHalfOpenState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
-import io.acko.domain.breaker.ClosedState;
-import io.acko.domain.breaker.HalfOpenState;
-import io.acko.domain.breaker.OpenState;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.ClusterEvent;
@@ -106,19 +106,19 @@ public final class StatusPrinter {
       return; // The status has no breaker, for example because ACKO wrote it.
     }
     switch (status.breaker().state()) {
-      case ClosedState closed when closed.failures() == 0 -> entry(out, "breaker", "Closed");
-      case ClosedState closed -> {
+      case BreakerClosedState closed when closed.failures() == 0 -> entry(out, "breaker", "Closed");
+      case BreakerClosedState closed -> {
         String next = closed.nextAttempt().map(at -> ", next attempt " + age(at)).orElse("");
         entry(out, "breaker", "Closed, " + closed.failures() + " consecutive failures" + next);
         entry(out, "", closed.message());
       }
-      case OpenState open -> openBreaker(out, open, "OPEN", "fix the cause, or wait");
-      case HalfOpenState(OpenState open) ->
+      case BreakerOpenState open -> openBreaker(out, open, "OPEN", "fix the cause, or wait");
+      case BreakerHalfOpenState(BreakerOpenState open) ->
           openBreaker(out, open, "HALFOPEN", "a trial reconcile is in progress");
     }
   }
 
-  private void openBreaker(TextWriter out, OpenState open, String state, String advice) {
+  private void openBreaker(TextWriter out, BreakerOpenState open, String state, String advice) {
     entry(
         out,
         "breaker",

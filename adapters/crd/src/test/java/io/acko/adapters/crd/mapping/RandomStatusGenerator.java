@@ -1,11 +1,11 @@
 package io.acko.adapters.crd.mapping;
 
+import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenCause;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerState;
-import io.acko.domain.breaker.ClosedState;
-import io.acko.domain.breaker.HalfOpenState;
-import io.acko.domain.breaker.OpenState;
 import io.acko.domain.breaker.ReconcileInputHash;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonArray;
@@ -20,6 +20,7 @@ import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.DynamicConfigChange;
@@ -30,7 +31,6 @@ import io.acko.domain.status.LastRestart;
 import io.acko.domain.status.LostNode;
 import io.acko.domain.status.MigrationStatus;
 import io.acko.domain.status.OperationState;
-import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PodRestart;
 import io.acko.domain.status.PodStatus;
@@ -121,8 +121,8 @@ final class RandomStatusGenerator {
                     new TreeMap<>(Map.of("demo-" + count(), count())), uids(), time())));
   }
 
-  private PendingDisruption pendingDisruption() {
-    return new PendingDisruption(disruptionType(), uids(), random.nextBoolean(), text(), time());
+  private CurrentDisruption pendingDisruption() {
+    return new CurrentDisruption(disruptionType(), uids(), random.nextBoolean(), text(), time());
   }
 
   private OperationState operation() {
@@ -230,8 +230,8 @@ final class RandomStatusGenerator {
   }
 
   private CircuitBreakerState state() {
-    OpenState open =
-        new OpenState(
+    BreakerOpenState open =
+        new BreakerOpenState(
             one(BreakerOpenCause.values()),
             one(FailureReason.values()),
             text(),
@@ -240,10 +240,10 @@ final class RandomStatusGenerator {
             count(),
             count());
     return switch (random.nextInt(4)) {
-      case 0 -> ClosedState.CLEAN;
-      case 1 -> ClosedState.after(count(), maybe(this::time), reasons(), text());
+      case 0 -> BreakerClosedState.CLEAN;
+      case 1 -> BreakerClosedState.after(count(), maybe(this::time), reasons(), text());
       case 2 -> open;
-      default -> new HalfOpenState(open);
+      default -> new BreakerHalfOpenState(open);
     };
   }
 

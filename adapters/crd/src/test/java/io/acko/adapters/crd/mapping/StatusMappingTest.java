@@ -3,8 +3,8 @@ package io.acko.adapters.crd.mapping;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.crd.SchemaFields;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
-import io.acko.domain.breaker.OpenState;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -96,7 +96,7 @@ class StatusMappingTest {
         StatusMapping.read(JsonObject.EMPTY.with("circuitBreaker", stored)).breaker();
     assertThat(breaker.state())
         .isInstanceOfSatisfying(
-            OpenState.class,
+            BreakerOpenState.class,
             open -> {
               assertThat(open.nextTrial()).isEqualTo(Instant.EPOCH);
               assertThat(open.failures()).isZero();

@@ -4,7 +4,7 @@ import io.acko.adapters.observability.summary.BreakerTransitions;
 import io.acko.adapters.observability.summary.ReconcileSummary;
 import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
-import io.acko.domain.breaker.OpenState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.ReconcileResult;
@@ -77,7 +77,7 @@ public final class MetricsListener implements ReconcileListener {
     ClusterKey key = report.key();
     var state = BreakerTransitions.breakerAfter(report).state();
     series.set(Metric.BREAKER_STATE, key, BreakerTransitions.number(state));
-    series.set(Metric.BREAKER_ACTIVE, key, state instanceof OpenState ? 1 : 0);
+    series.set(Metric.BREAKER_ACTIVE, key, state instanceof BreakerOpenState ? 1 : 0);
     series.set(Metric.LAST_RECONCILE_ATTEMPT, key, (double) decision.at().getEpochSecond());
     series.set(Metric.DESIRED_PODS, key, decision.observed().resource().spec().size());
     if (decision.mode() instanceof ReconcileMode.Deleting) {

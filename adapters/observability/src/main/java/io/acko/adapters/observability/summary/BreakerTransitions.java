@@ -2,12 +2,12 @@ package io.acko.adapters.observability.summary;
 
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.domain.breaker.BreakerCloseCause;
+import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.BreakerHalfOpenState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerEvent;
 import io.acko.domain.breaker.CircuitBreakerState;
-import io.acko.domain.breaker.ClosedState;
-import io.acko.domain.breaker.HalfOpenState;
-import io.acko.domain.breaker.OpenState;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.StepOutcome;
@@ -68,26 +68,26 @@ public final class BreakerTransitions {
 
   private static String endCause(CircuitBreakerState end) {
     return switch (end) {
-      case ClosedState _ -> BreakerCloseCause.TRIAL_SUCCEEDED.text();
-      case OpenState open -> open.cause().text();
-      case HalfOpenState _ -> "TrialDue";
+      case BreakerClosedState _ -> BreakerCloseCause.TRIAL_SUCCEEDED.text();
+      case BreakerOpenState open -> open.cause().text();
+      case BreakerHalfOpenState _ -> "TrialDue";
     };
   }
 
   public static String name(CircuitBreakerState state) {
     return switch (state) {
-      case ClosedState _ -> "closed";
-      case HalfOpenState _ -> "half-open";
-      case OpenState _ -> "open";
+      case BreakerClosedState _ -> "closed";
+      case BreakerHalfOpenState _ -> "half-open";
+      case BreakerOpenState _ -> "open";
     };
   }
 
   /** Returns the value of {@code acko_circuit_breaker_state}. */
   public static int number(CircuitBreakerState state) {
     return switch (state) {
-      case ClosedState _ -> 0;
-      case HalfOpenState _ -> 1;
-      case OpenState _ -> 2;
+      case BreakerClosedState _ -> 0;
+      case BreakerHalfOpenState _ -> 1;
+      case BreakerOpenState _ -> 2;
     };
   }
 }

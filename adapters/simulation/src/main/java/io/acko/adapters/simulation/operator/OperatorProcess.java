@@ -7,11 +7,11 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.application.port.kubernetes.ClusterAnnotator;
 import io.acko.application.port.kubernetes.ClusterEditor;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.ClusterReader;
 import io.acko.application.port.kubernetes.EventRecorder;
+import io.acko.application.port.kubernetes.ForceRetryRequester;
 import io.acko.application.port.kubernetes.LiveVersionReader;
 import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.application.port.kubernetes.StatusWriter;
@@ -38,7 +38,7 @@ public final class OperatorProcess implements KubernetesPorts {
   private final StoreResourceWriter writer;
   private final StoreStatusWriter statusWriter;
   private final StoreEventRecorder events;
-  private final StoreClusterAnnotator annotator;
+  private final StoreForceRetryRequester annotator;
   private final StoreClusterReader clusterReader;
   private final StoreClusterEditor editor;
   private final StoreTemplateRepository templates;
@@ -59,7 +59,7 @@ public final class OperatorProcess implements KubernetesPorts {
     latest = new StoreLiveVersionReader(kubernetes.api());
     surveyor = new StoreUnwatchedResourceReader(kubernetes);
     statusWriter = new StoreStatusWriter(kubernetes.api());
-    annotator = new StoreClusterAnnotator(kubernetes.store());
+    annotator = new StoreForceRetryRequester(kubernetes.store());
     clusterReader = new StoreClusterReader(kubernetes.store());
     editor = new StoreClusterEditor(kubernetes.store());
     templates = new StoreTemplateRepository(kubernetes.store());
@@ -133,7 +133,7 @@ public final class OperatorProcess implements KubernetesPorts {
     return events;
   }
 
-  public ClusterAnnotator annotator() {
+  public ForceRetryRequester annotator() {
     return annotator;
   }
 

@@ -14,8 +14,8 @@ import io.acko.adapters.simulation.operator.OperatorClock;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.application.reconcile.ReconcileRunResult;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreakerState;
-import io.acko.domain.breaker.OpenState;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
@@ -181,7 +181,7 @@ public final class ApiBudgetOracle implements Oracle {
   }
 
   private boolean isBlocking(CircuitBreakerState state) {
-    return state instanceof OpenState open && clock.now().isBefore(open.nextTrial());
+    return state instanceof BreakerOpenState open && clock.now().isBefore(open.nextTrial());
   }
 
   /** Records the current time and returns the count within the last hour. */

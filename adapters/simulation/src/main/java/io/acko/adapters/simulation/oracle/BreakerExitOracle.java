@@ -5,9 +5,9 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.reconcile.ReconcileRunResult;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.ForceRetryAnnotation;
-import io.acko.domain.breaker.OpenState;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
@@ -60,7 +60,9 @@ public final class BreakerExitOracle implements Oracle {
         .flatMap(settlement -> settlement.status())
         .map(ClusterStatus::breaker)
         .filter(
-            after -> after.state() instanceof OpenState && after.openCount() <= before.openCount())
+            after ->
+                after.state() instanceof BreakerOpenState
+                    && after.openCount() <= before.openCount())
         .ifPresent(
             _ -> violations.report(this, "the breaker stayed open despite an exit condition"));
   }
@@ -80,7 +82,7 @@ public final class BreakerExitOracle implements Oracle {
   @Override
   public void ended() {
     store.list(Kinds.CLUSTER).stream()
-        .filter(cluster -> cluster.clusterStatus().breaker().state() instanceof OpenState)
+        .filter(cluster -> cluster.clusterStatus().breaker().state() instanceof BreakerOpenState)
         .forEach(
             cluster ->
                 violations.report(

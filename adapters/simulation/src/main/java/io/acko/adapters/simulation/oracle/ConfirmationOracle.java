@@ -12,8 +12,8 @@ import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.HibernationState;
-import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,7 +91,7 @@ public final class ConfirmationOracle implements Oracle {
     // A hibernating pod is listed first in the pending disruption, then in the hibernation state.
     List<String> now =
         Stream.concat(
-                operatorState.disruption().current().map(PendingDisruption::pods).stream(),
+                operatorState.disruption().current().map(CurrentDisruption::pods).stream(),
                 operatorState.hibernation().map(HibernationState::memberPods).stream())
             .map(Map::values)
             .flatMap(Collection::stream)

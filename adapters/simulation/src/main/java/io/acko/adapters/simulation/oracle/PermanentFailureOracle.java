@@ -4,7 +4,7 @@ import io.acko.adapters.simulation.operator.OperatorClock;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.application.reconcile.ReconcileRunResult;
-import io.acko.domain.breaker.OpenState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.TemplateResolver;
@@ -80,7 +80,7 @@ public final class PermanentFailureOracle implements Oracle {
   }
 
   private void published(IoRequest.UpdateStatus publish) {
-    if (publish.status().breaker().state() instanceof OpenState) {
+    if (publish.status().breaker().state() instanceof BreakerOpenState) {
       return;
     }
     String input = publish.resource().uid().text() + '/' + publish.resource().generation();

@@ -3,7 +3,7 @@ package io.acko.adapters.simulation.oracle;
 import io.acko.adapters.simulation.operator.OperatorListener;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
-import io.acko.domain.breaker.OpenState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.ReconcileInputHash;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
@@ -58,7 +58,7 @@ public final class ReconcileObservations implements OperatorListener {
   }
 
   static boolean isOpen(ClusterResource resource) {
-    return resource.status().breaker().state() instanceof OpenState
+    return resource.status().breaker().state() instanceof BreakerOpenState
         && !resource.deleting()
         && !resource.spec().paused();
   }
@@ -68,7 +68,7 @@ public final class ReconcileObservations implements OperatorListener {
     return resource.generation() != resource.status().observedGeneration()
         || isOfAFormerBuild(resource)
         || resource.retryToken().isPresent()
-        || (resource.status().breaker().state() instanceof OpenState open
+        || (resource.status().breaker().state() instanceof BreakerOpenState open
             && (!now.isBefore(open.nextTrial())
                 || now.plus(LONGEST_OPEN).isBefore(open.nextTrial())));
   }

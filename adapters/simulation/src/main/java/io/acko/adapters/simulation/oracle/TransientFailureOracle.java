@@ -9,11 +9,11 @@ import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.application.reconcile.ReconcileRunResult;
+import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenCause;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
-import io.acko.domain.breaker.ClosedState;
-import io.acko.domain.breaker.HalfOpenState;
-import io.acko.domain.breaker.OpenState;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
@@ -99,7 +99,7 @@ public final class TransientFailureOracle implements Oracle {
         && change.kind() == StoreChange.Kind.MODIFIED) {
       CircuitBreaker before = change.before().clusterStatus().breaker();
       CircuitBreaker after = change.after().clusterStatus().breaker();
-      if (before.state() instanceof ClosedState from && !before.equals(after)) {
+      if (before.state() instanceof BreakerClosedState from && !before.equals(after)) {
         boolean same = before.input().equals(after.input());
         moved(change, same ? from.failures() : 0, after);
       }
@@ -115,8 +115,9 @@ public final class TransientFailureOracle implements Oracle {
             .flatMap(JsonValue::asInteger)
             .orElse(LIMIT);
     switch (after.state()) {
-      case ClosedState to when to.failures() > failures -> counted(change, failures, to, limit);
-      case OpenState open when open.cause() == BreakerOpenCause.CONSECUTIVE_FAILURES ->
+      case BreakerClosedState to when to.failures() > failures ->
+          counted(change, failures, to, limit);
+      case BreakerOpenState open when open.cause() == BreakerOpenCause.CONSECUTIVE_FAILURES ->
           check(
               open.failures() == limit && failures == limit - 1,
               "opened after "
@@ -124,11 +125,11 @@ public final class TransientFailureOracle implements Oracle {
                   + " failures, "
                   + failures
                   + " in the previous status");
-      case ClosedState _, OpenState _, HalfOpenState _ -> {}
+      case BreakerClosedState _, BreakerOpenState _, BreakerHalfOpenState _ -> {}
     }
   }
 
-  private void counted(StoreChange change, int failures, ClosedState to, int limit) {
+  private void counted(StoreChange change, int failures, BreakerClosedState to, int limit) {
     check(to.failures() == failures + 1, "counted " + failures + ", then " + to.failures());
     check(to.failures() < limit, "closed although " + to.failures() + " failures were counted");
     ClusterKey key = new ClusterKey(change.key().namespace(), change.key().name());
@@ -172,7 +173,7 @@ public final class TransientFailureOracle implements Oracle {
                 check(
                     false, "nothing failed, but the failure count " + before + " became " + after));
     if (decision.mode() instanceof ReconcileMode.Active
-        && resource.status().breaker().state() instanceof ClosedState closed
+        && resource.status().breaker().state() instanceof BreakerClosedState closed
         && !views.hasExit(resource, decision.at())) {
       closed
           .nextAttempt()

@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.scenario;
 
+import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.BreakerHalfOpenState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreakerState;
-import io.acko.domain.breaker.ClosedState;
-import io.acko.domain.breaker.HalfOpenState;
-import io.acko.domain.breaker.OpenState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -42,9 +42,9 @@ final class ConvergenceDeadline {
 
   private static Optional<Instant> due(CircuitBreakerState state) {
     return switch (state) {
-      case OpenState open -> Optional.of(open.nextTrial());
-      case ClosedState closed -> closed.nextAttempt();
-      case HalfOpenState _ -> Optional.empty();
+      case BreakerOpenState open -> Optional.of(open.nextTrial());
+      case BreakerClosedState closed -> closed.nextAttempt();
+      case BreakerHalfOpenState _ -> Optional.empty();
     };
   }
 }

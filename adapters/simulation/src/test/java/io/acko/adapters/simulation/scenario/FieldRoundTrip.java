@@ -6,7 +6,7 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.scenario.driver.FieldVariation;
 import io.acko.adapters.simulation.scenario.driver.InitialSpec;
 import io.acko.domain.breaker.BreakerOpenCause;
-import io.acko.domain.breaker.OpenState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.status.ClusterPhase;
@@ -118,7 +118,7 @@ final class FieldRoundTrip {
     back();
     env.engine().run(STABLE);
     boolean rejected =
-        status().breaker().state() instanceof OpenState open
+        status().breaker().state() instanceof BreakerOpenState open
             && open.cause() == BreakerOpenCause.PERMANENT_ERROR
             && open.message().contains(NO_WAY_BACK);
     if (!rejected || onTheWayBack.effect() != ObservedEffect.STATUS) {
@@ -180,7 +180,7 @@ final class FieldRoundTrip {
 
   private ObservedEffect seen(
       ChangeEffectRecorder there, boolean complete, AdmissionResults admission) {
-    if (status().breaker().state() instanceof OpenState open) {
+    if (status().breaker().state() instanceof BreakerOpenState open) {
       return denied(open, admission);
     }
     if (!admission.denials().isEmpty()) {
@@ -205,7 +205,7 @@ final class FieldRoundTrip {
             .anyMatch(one -> one == ObservedEffect.LATER || one == ObservedEffect.NOTHING);
   }
 
-  private ObservedEffect denied(OpenState open, AdmissionResults admission) {
+  private ObservedEffect denied(BreakerOpenState open, AdmissionResults admission) {
     boolean reported = isOfTemplate() && open.message().contains("template");
     if (open.cause() != BreakerOpenCause.PERMANENT_ERROR) {
       problems.add("unexpected breaker cause: " + open.cause());

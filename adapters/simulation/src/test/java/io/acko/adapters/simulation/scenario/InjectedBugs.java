@@ -8,9 +8,9 @@ import io.acko.adapters.simulation.operator.InjectedBug;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.Statuses;
+import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
-import io.acko.domain.breaker.ClosedState;
-import io.acko.domain.breaker.OpenState;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
@@ -62,22 +62,22 @@ final class InjectedBugs {
 
   static ClusterStatus neverOpen(ClusterStatus status) {
     CircuitBreaker breaker = status.breaker();
-    return breaker.state() instanceof OpenState
+    return breaker.state() instanceof BreakerOpenState
         ? with(
             status,
             status.phase(),
-            new CircuitBreaker(ClosedState.CLEAN, breaker.input(), breaker.openCount()))
+            new CircuitBreaker(BreakerClosedState.CLEAN, breaker.input(), breaker.openCount()))
         : status;
   }
 
   static ClusterStatus countingDouble(ClusterStatus status) {
     CircuitBreaker breaker = status.breaker();
-    return breaker.state() instanceof ClosedState closed && closed.failures() > 0
+    return breaker.state() instanceof BreakerClosedState closed && closed.failures() > 0
         ? with(
             status,
             status.phase(),
             new CircuitBreaker(
-                new ClosedState(
+                new BreakerClosedState(
                     2 * closed.failures(),
                     closed.nextAttempt(),
                     closed.reportedReasons(),

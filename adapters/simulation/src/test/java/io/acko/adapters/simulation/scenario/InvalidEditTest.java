@@ -9,7 +9,7 @@ import io.acko.adapters.simulation.scenario.driver.FieldValues;
 import io.acko.adapters.simulation.scenario.driver.InitialSpec;
 import io.acko.adapters.simulation.scenario.driver.InvalidEdit;
 import io.acko.domain.breaker.BreakerOpenCause;
-import io.acko.domain.breaker.OpenState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
@@ -90,7 +90,7 @@ class InvalidEditTest {
 
     assertThat(status().breaker().state())
         .isInstanceOfSatisfying(
-            OpenState.class,
+            BreakerOpenState.class,
             open -> assertThat(open.cause()).isEqualTo(BreakerOpenCause.PERMANENT_ERROR));
     assertThat(since.effect()).isEqualTo(ObservedEffect.STATUS);
   }

@@ -9,8 +9,8 @@ import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.Statuses;
+import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.CircuitBreaker;
-import io.acko.domain.breaker.ClosedState;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -21,7 +21,7 @@ import io.acko.domain.observation.ObservedMigrations;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
 import java.util.SortedMap;
@@ -148,8 +148,8 @@ final class SafetyBugs {
                 .orElse(operatorState));
   }
 
-  private static PendingDisruption older(PendingDisruption one) {
-    return new PendingDisruption(
+  private static CurrentDisruption older(CurrentDisruption one) {
+    return new CurrentDisruption(
         one.type(),
         one.pods(),
         one.wasReady(),
@@ -251,16 +251,17 @@ final class SafetyBugs {
         env ->
             InjectedBugs.alteringStatus(
                 status ->
-                    status.breaker().state() instanceof ClosedState closed && closed.failures() > 0
+                    status.breaker().state() instanceof BreakerClosedState closed
+                            && closed.failures() > 0
                         ? with(
                             status, sooner(env, status.breaker(), closed), status.operatorState())
                         : status));
   }
 
   private static CircuitBreaker sooner(
-      SimulationEnvironment env, CircuitBreaker breaker, ClosedState closed) {
+      SimulationEnvironment env, CircuitBreaker breaker, BreakerClosedState closed) {
     return new CircuitBreaker(
-        new ClosedState(
+        new BreakerClosedState(
             closed.failures(),
             closed
                 .nextAttempt()

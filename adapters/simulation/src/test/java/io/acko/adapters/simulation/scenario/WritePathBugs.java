@@ -13,8 +13,8 @@ import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.Statuses;
+import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.CircuitBreaker;
-import io.acko.domain.breaker.ClosedState;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
@@ -88,18 +88,20 @@ final class WritePathBugs {
         env ->
             InjectedBugs.alteringStatus(
                 status ->
-                    status.breaker().state() instanceof ClosedState closed && closed.failures() > 0
+                    status.breaker().state() instanceof BreakerClosedState closed
+                            && closed.failures() > 0
                         ? waitingLonger(status, closed, env.engine().now())
                         : status));
   }
 
   private static ClusterStatus waitingLonger(
-      ClusterStatus status, ClosedState closed, Instant now) {
+      ClusterStatus status, BreakerClosedState closed, Instant now) {
     CircuitBreaker breaker = status.breaker();
     Optional<Instant> later =
         closed.nextAttempt().map(next -> next.plus(Duration.between(now, next).dividedBy(2)));
-    ClosedState waiting =
-        new ClosedState(closed.failures(), later, closed.reportedReasons(), closed.message());
+    BreakerClosedState waiting =
+        new BreakerClosedState(
+            closed.failures(), later, closed.reportedReasons(), closed.message());
     return Statuses.showing(
         status, status.phase(), new CircuitBreaker(waiting, breaker.input(), breaker.openCount()));
   }

@@ -6,7 +6,7 @@ import static io.acko.domain.status.ConditionType.DISRUPTION_OVERDUE;
 import static io.acko.domain.status.ConditionType.DYNAMIC_CONFIG_DEGRADED;
 import static io.acko.domain.status.ConditionType.STALLED;
 
-import io.acko.domain.breaker.ClosedState;
+import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.status.ClusterPhase;
@@ -65,7 +65,7 @@ enum Attention {
   }
 
   private static boolean needsUser(ClusterStatus status) {
-    return !(status.breaker().state() instanceof ClosedState)
+    return !(status.breaker().state() instanceof BreakerClosedState)
         || status.phase().equals(Optional.of(ClusterPhase.ERROR))
         || NEEDS_USER.stream().anyMatch(type -> isTrue(status, type))
         || Stream.of(DISRUPTION_BLOCKED, DATA_AT_RISK)

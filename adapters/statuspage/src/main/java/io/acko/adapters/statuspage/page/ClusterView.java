@@ -2,9 +2,9 @@ package io.acko.adapters.statuspage.page;
 
 import io.acko.adapters.ui.text.Redaction;
 import io.acko.adapters.ui.text.RelativeTime;
-import io.acko.domain.breaker.ClosedState;
-import io.acko.domain.breaker.HalfOpenState;
-import io.acko.domain.breaker.OpenState;
+import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.BreakerHalfOpenState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -110,9 +110,9 @@ final class ClusterView {
 
   BreakerView breaker() {
     return switch (status.breaker().state()) {
-      case ClosedState closed when closed.failures() == 0 ->
+      case BreakerClosedState closed when closed.failures() == 0 ->
           new BreakerView("closed", true, "closed", "");
-      case ClosedState closed ->
+      case BreakerClosedState closed ->
           new BreakerView(
               "failing",
               true,
@@ -123,9 +123,9 @@ final class ClusterView {
                       .nextAttempt()
                       .map(at -> ", next retry " + RelativeTime.of(at, now))
                       .orElse(""));
-      case HalfOpenState _ ->
+      case BreakerHalfOpenState _ ->
           new BreakerView("half-open", false, "half open", "trial reconcile in progress");
-      case OpenState open ->
+      case BreakerOpenState open ->
           new BreakerView(
               "open",
               false,

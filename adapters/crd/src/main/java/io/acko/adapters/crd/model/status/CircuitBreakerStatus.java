@@ -2,12 +2,12 @@ package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.adapters.crd.model.spec.SchemaEnums;
+import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenCause;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerState;
-import io.acko.domain.breaker.ClosedState;
-import io.acko.domain.breaker.HalfOpenState;
-import io.acko.domain.breaker.OpenState;
 import io.acko.domain.breaker.ReconcileInputHash;
 import io.acko.domain.failure.FailureReason;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
@@ -58,13 +58,13 @@ record CircuitBreakerStatus(
 
   static CircuitBreakerStatus of(CircuitBreaker breaker) {
     return switch (breaker.state()) {
-      case ClosedState closed -> closed(closed, breaker);
-      case OpenState open -> opened(OPEN, open, breaker);
-      case HalfOpenState(OpenState open) -> opened(HALF_OPEN, open, breaker);
+      case BreakerClosedState closed -> closed(closed, breaker);
+      case BreakerOpenState open -> opened(OPEN, open, breaker);
+      case BreakerHalfOpenState(BreakerOpenState open) -> opened(HALF_OPEN, open, breaker);
     };
   }
 
-  private static CircuitBreakerStatus closed(ClosedState closed, CircuitBreaker breaker) {
+  private static CircuitBreakerStatus closed(BreakerClosedState closed, CircuitBreaker breaker) {
     return new CircuitBreakerStatus(
         "Closed",
         /* cause= */ "",
@@ -80,7 +80,8 @@ record CircuitBreakerStatus(
         breaker.input().text());
   }
 
-  private static CircuitBreakerStatus opened(String state, OpenState open, CircuitBreaker breaker) {
+  private static CircuitBreakerStatus opened(
+      String state, BreakerOpenState open, CircuitBreaker breaker) {
     return new CircuitBreakerStatus(
         state,
         open.cause().text(),
@@ -100,9 +101,9 @@ record CircuitBreakerStatus(
     CircuitBreakerState current =
         switch (state) {
           case OPEN -> toOpen();
-          case HALF_OPEN -> new HalfOpenState(toOpen());
+          case HALF_OPEN -> new BreakerHalfOpenState(toOpen());
           default ->
-              ClosedState.after(
+              BreakerClosedState.after(
                   consecutiveFailures,
                   nextRetryTime,
                   reportedReasons.stream().map(FailureReason::of).collect(Collectors.toSet()),
@@ -114,8 +115,8 @@ record CircuitBreakerStatus(
   /**
    * Without a readable time the trial is due at once, so that the breaker cannot stay open forever.
    */
-  private OpenState toOpen() {
-    return new OpenState(
+  private BreakerOpenState toOpen() {
+    return new BreakerOpenState(
         cause.equals(BreakerOpenCause.PERMANENT_ERROR.text())
             ? BreakerOpenCause.PERMANENT_ERROR
             : BreakerOpenCause.CONSECUTIVE_FAILURES,

@@ -20,9 +20,9 @@ record DisruptionStatus(
             "Aerospike nodes that have left the cluster since lastStable, by pod name.")
         Map<String, LostNodeStatus> lostNodes,
     @JsonPropertyDescription("The disruption that is awaiting confirmation or in progress.")
-        Optional<PendingDisruptionStatus> current,
+        Optional<CurrentDisruptionStatus> current,
     @JsonPropertyDescription("The scale-down step in progress.")
-        Optional<PendingDisruptionStatus> scaleDown,
+        Optional<CurrentDisruptionStatus> scaleDown,
     @JsonPropertyDescription("A scale-down that was rolled back because records were missing.")
         Optional<ScaleDownRollbackStatus> scaleDownRollback,
     @JsonPropertyDescription(
@@ -33,7 +33,7 @@ record DisruptionStatus(
     @JsonPropertyDescription(
             "Cancelled disruptions, kept until delayed writes to their targets can no "
                 + "longer succeed.")
-        List<PendingDisruptionStatus> cancelled) {
+        List<CurrentDisruptionStatus> cancelled) {
 
   /** Returns nothing if there is nothing to store. */
   static Optional<DisruptionStatus> of(PersistedOperatorState stored) {
@@ -45,12 +45,12 @@ record DisruptionStatus(
         new DisruptionStatus(
             state.lastStable().map(StableSnapshotStatus::of),
             StatusMaps.mapValues(state.lostNodes(), LostNodeStatus::of),
-            state.current().map(PendingDisruptionStatus::of),
-            state.scaleDown().map(PendingDisruptionStatus::ofScaleDown),
+            state.current().map(CurrentDisruptionStatus::of),
+            state.scaleDown().map(CurrentDisruptionStatus::ofScaleDown),
             state.scaleDownRollback().map(ScaleDownRollbackStatus::of),
             stored.dynamicConfig().map(DynamicConfigRolloutStatus::of),
             stored.hibernation().map(HibernationStatus::of),
-            state.cancelled().stream().map(PendingDisruptionStatus::of).toList()));
+            state.cancelled().stream().map(CurrentDisruptionStatus::of).toList()));
   }
 
   PersistedOperatorState toDomain() {
@@ -58,8 +58,8 @@ record DisruptionStatus(
         new DisruptionState(
             lastStable.map(StableSnapshotStatus::toDomain),
             StatusMaps.mapValues(lostNodes, LostNodeStatus::toDomain),
-            current.flatMap(PendingDisruptionStatus::toDomain),
-            scaleDown.flatMap(PendingDisruptionStatus::toScaleDown),
+            current.flatMap(CurrentDisruptionStatus::toDomain),
+            scaleDown.flatMap(CurrentDisruptionStatus::toScaleDown),
             scaleDownRollback.map(ScaleDownRollbackStatus::toDomain),
             cancelled.stream().flatMap(entry -> entry.toDomain().stream()).toList());
     return PersistedOperatorState.EMPTY

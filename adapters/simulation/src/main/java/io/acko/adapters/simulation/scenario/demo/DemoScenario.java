@@ -17,7 +17,7 @@ import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
 import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 import io.acko.adapters.simulation.scenario.timeline.TimelineRecorder;
-import io.acko.domain.breaker.OpenState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -149,7 +149,7 @@ public final class DemoScenario {
   }
 
   private static boolean isOpen(ClusterStatus status) {
-    return status.breaker().state() instanceof OpenState;
+    return status.breaker().state() instanceof BreakerOpenState;
   }
 
   private void await(String what, Predicate<ClusterStatus> condition) {

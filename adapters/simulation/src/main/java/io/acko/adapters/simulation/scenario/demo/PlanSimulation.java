@@ -16,7 +16,7 @@ import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
 import io.acko.adapters.simulation.scenario.timeline.EventLogRecorder;
-import io.acko.domain.breaker.OpenState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterPhase;
@@ -122,7 +122,7 @@ public final class PlanSimulation {
     Duration last = entries.isEmpty() ? begin : entries.getLast().at();
     Duration latest = last.compareTo(begin) > 0 ? last : begin;
     boolean quiet = world.clock().elapsed().minus(latest).compareTo(QUIET) >= 0;
-    return quiet || isComplete() || status().breaker().state() instanceof OpenState;
+    return quiet || isComplete() || status().breaker().state() instanceof BreakerOpenState;
   }
 
   private Optional<StoredObject> stored() {

@@ -11,9 +11,9 @@ import io.acko.adapters.simulation.scenario.timeline.EventLog.Actor;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
-import io.acko.domain.breaker.ClosedState;
-import io.acko.domain.breaker.HalfOpenState;
-import io.acko.domain.breaker.OpenState;
+import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.BreakerHalfOpenState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
@@ -112,9 +112,9 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
             actor,
             text,
             switch (status.breaker().state()) {
-              case ClosedState _ -> "Closed";
-              case OpenState _ -> "Open";
-              case HalfOpenState _ -> "HalfOpen";
+              case BreakerClosedState _ -> "Closed";
+              case BreakerOpenState _ -> "Open";
+              case BreakerHalfOpenState _ -> "HalfOpen";
             },
             status.failedReconcileCount(),
             status.phase().map(phase -> phase.text()).orElse("-"),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
 import io.acko.domain.Clusters;
-import io.acko.domain.breaker.OpenState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.status.ClusterPhase;
@@ -51,7 +51,7 @@ class PlanSimulationTest {
 
     simulation.change(SPEC.with("aerospikeConfig", config));
 
-    assertThat(simulation.status().breaker().state()).isInstanceOf(OpenState.class);
+    assertThat(simulation.status().breaker().state()).isInstanceOf(BreakerOpenState.class);
   }
 
   @Test

@@ -5,7 +5,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 
 /** Sets the force-reconcile annotation on behalf of a user. */
-public interface ClusterAnnotator {
+public interface ForceRetryRequester {
 
   /** Annotates the resource as {@code kubectl annotate} would. */
   StepOutcome annotate(ClusterKey key, ForceRetryAnnotation token);

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * two observations some seconds apart. Kubernetes only counts ready pods, and a pod is ready while
  * it is still receiving migrations.
  */
-public enum PdbMode {
+public enum PdbEvictionState {
   /** Evictions are allowed up to the limit in the spec. */
   ALLOWED,
   /** Stability was observed once. The PDB keeps its previous value until it is confirmed. */
@@ -28,7 +28,7 @@ public enum PdbMode {
   BLOCKED;
 
   /** Returns the mode for the observed cluster and its stored state. */
-  public static PdbMode of(
+  public static PdbEvictionState of(
       ObservedCluster observed, PersistedOperatorState state, Instant now, ReconcileDelays delays) {
     SafetyContext context = SafetyContext.withoutTarget(observed, state, now);
     if (context.neverFormed()) {

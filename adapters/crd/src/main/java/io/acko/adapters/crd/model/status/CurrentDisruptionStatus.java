@@ -2,8 +2,8 @@ package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.adapters.crd.model.spec.SchemaEnums;
+import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.DisruptionType;
-import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.RestartReason;
 import io.acko.domain.status.ScaleDownProgress;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** A disruption, stored before it starts and until it is complete. */
-record PendingDisruptionStatus(
+record CurrentDisruptionStatus(
     @JsonPropertyDescription("Type of the disruption.")
         @SchemaFrom(type = SchemaEnums.DisruptionType.class)
         String type,
@@ -40,7 +40,7 @@ record PendingDisruptionStatus(
   private static final String SCALE_DOWN = "ScaleDown";
   private static final String HIBERNATION = "Hibernation";
 
-  static PendingDisruptionStatus of(PendingDisruption pending) {
+  static CurrentDisruptionStatus of(CurrentDisruption pending) {
     return switch (pending.type()) {
       case DisruptionType.Restart(var reason) -> withType(RESTART, reason.text(), pending);
       case DisruptionType.Repair(var reason) -> withType(REPAIR, reason.text(), pending);
@@ -49,9 +49,9 @@ record PendingDisruptionStatus(
     };
   }
 
-  static PendingDisruptionStatus ofScaleDown(ScaleDownProgress started) {
+  static CurrentDisruptionStatus ofScaleDown(ScaleDownProgress started) {
     return of(
-        new PendingDisruption(
+        new CurrentDisruption(
             started.scaleDown(),
             started.pods(),
             started.wasReady(),
@@ -59,13 +59,13 @@ record PendingDisruptionStatus(
             started.startTime()));
   }
 
-  private static PendingDisruptionStatus withType(
-      String type, String reason, PendingDisruption pending) {
+  private static CurrentDisruptionStatus withType(
+      String type, String reason, CurrentDisruption pending) {
     Optional<DisruptionType.ScaleDown> scaleDown =
         pending.type() instanceof DisruptionType.ScaleDown details
             ? Optional.of(details)
             : Optional.empty();
-    return new PendingDisruptionStatus(
+    return new CurrentDisruptionStatus(
         type,
         reason,
         StatusMaps.fromUids(pending.pods()),
@@ -78,7 +78,7 @@ record PendingDisruptionStatus(
   }
 
   /** Returns nothing for an unknown type or reason. The disruption must then be approved again. */
-  Optional<PendingDisruption> toDomain() {
+  Optional<CurrentDisruption> toDomain() {
     Optional<DisruptionType> parsed =
         switch (type) {
           case RESTART -> RestartReason.of(reason).map(DisruptionType.Restart::new);
@@ -89,7 +89,7 @@ record PendingDisruptionStatus(
         };
     return parsed.map(
         known ->
-            new PendingDisruption(known, StatusMaps.toUids(pods), wasReady, clusterKey, startTime));
+            new CurrentDisruption(known, StatusMaps.toUids(pods), wasReady, clusterKey, startTime));
   }
 
   Optional<ScaleDownProgress> toScaleDown() {

@@ -3,7 +3,7 @@ package io.acko.adapters.kubernetes.write;
 import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.RestClient;
-import io.acko.application.port.kubernetes.ClusterAnnotator;
+import io.acko.application.port.kubernetes.ForceRetryRequester;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -11,11 +11,11 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 
 /** Annotates the resource with a merge patch. This is a user action and needs no leadership. */
-public final class KubernetesClusterAnnotator implements ClusterAnnotator {
+public final class KubernetesForceRetryRequester implements ForceRetryRequester {
   private final RestClient api;
   private final KubernetesFailureMapper mapper;
 
-  public KubernetesClusterAnnotator(RestClient api, KubernetesFailureMapper mapper) {
+  public KubernetesForceRetryRequester(RestClient api, KubernetesFailureMapper mapper) {
     this.api = api;
     this.mapper = mapper;
   }

@@ -4,7 +4,7 @@ import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
-import io.acko.application.port.kubernetes.ClusterAnnotator;
+import io.acko.application.port.kubernetes.ForceRetryRequester;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -12,10 +12,10 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 
 /** Annotates clusters in the store on behalf of the CLI user. */
-final class StoreClusterAnnotator implements ClusterAnnotator {
+final class StoreForceRetryRequester implements ForceRetryRequester {
   private final ObjectStore store;
 
-  StoreClusterAnnotator(ObjectStore store) {
+  StoreForceRetryRequester(ObjectStore store) {
     this.store = store;
   }
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TemplateResyncPolicyTest {
+class TemplateSnapshotPolicyTest {
   private static final ReconcilePlanner RECONCILIATION =
       new ReconcilePlanner("1.0.0", CircuitBreakerConfig.DEFAULT);
   private static final JsonObject SMALL = Doc.of("{size: 3, image: \"aerospike:ce-8.1.1.1\"}");
@@ -122,12 +122,12 @@ class TemplateResyncPolicyTest {
   void removesResyncAnnotationAfterSnapshotIsStored() {
     ReconcileDecision first = decided(resource(keeping(SMALL, true), true, live(LARGE)));
     assertThat(first.observed().resource().spec().size()).isEqualTo(4);
-    assertThat(first.plan().steps()).noneMatch(TemplateResyncPolicyTest::removesTheAnnotation);
+    assertThat(first.plan().steps()).noneMatch(TemplateSnapshotPolicyTest::removesTheAnnotation);
 
     ClusterStatus status = settled(first).status().orElseThrow();
     ReconcileDecision second = decided(resource(status, true, live(LARGE)));
     assertThat(second.observed().resource().spec().size()).isEqualTo(4);
-    assertThat(second.plan().steps()).anyMatch(TemplateResyncPolicyTest::removesTheAnnotation);
+    assertThat(second.plan().steps()).anyMatch(TemplateSnapshotPolicyTest::removesTheAnnotation);
   }
 
   @Test

@@ -5,15 +5,15 @@ import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.application.port.ContractEnvironment;
-import io.acko.application.port.kubernetes.ClusterAnnotator;
-import io.acko.application.port.kubernetes.ClusterAnnotatorContract;
+import io.acko.application.port.kubernetes.ForceRetryRequester;
+import io.acko.application.port.kubernetes.ForceRetryRequesterContract;
 import org.junit.jupiter.api.AutoClose;
 
 @WithControlPlane
-class KubernetesClusterAnnotatorTest extends ClusterAnnotatorContract {
+class KubernetesForceRetryRequesterTest extends ForceRetryRequesterContract {
   @AutoClose private final ApiContractEnvironment world;
 
-  KubernetesClusterAnnotatorTest(ControlPlane controlPlane) {
+  KubernetesForceRetryRequesterTest(ControlPlane controlPlane) {
     world = new ApiContractEnvironment(controlPlane);
   }
 
@@ -23,7 +23,7 @@ class KubernetesClusterAnnotatorTest extends ClusterAnnotatorContract {
   }
 
   @Override
-  protected ClusterAnnotator annotator() {
-    return new KubernetesClusterAnnotator(world.api(), new KubernetesFailureMapper());
+  protected ForceRetryRequester annotator() {
+    return new KubernetesForceRetryRequester(world.api(), new KubernetesFailureMapper());
   }
 }

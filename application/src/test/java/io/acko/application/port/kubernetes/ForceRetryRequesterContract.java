@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The contract of every {@link ClusterAnnotator} implementation. */
-public abstract class ClusterAnnotatorContract {
+/** The contract of every {@link ForceRetryRequester} implementation. */
+public abstract class ForceRetryRequesterContract {
   private static final ForceRetryAnnotation FORCE =
       new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true");
 
   protected abstract ContractEnvironment world();
 
-  protected abstract ClusterAnnotator annotator();
+  protected abstract ForceRetryRequester annotator();
 
   @Test
   void addsAnnotationAndKeepsOthers() {

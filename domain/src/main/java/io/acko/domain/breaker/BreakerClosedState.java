@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * @param reportedReasons the failure reasons already reported since the last success
  * @param message the message of the last failure; empty without failures
  */
-public record ClosedState(
+public record BreakerClosedState(
     int failures,
     Optional<Instant> nextAttempt,
     SortedSet<FailureReason> reportedReasons,
@@ -30,17 +30,17 @@ public record ClosedState(
   static final Duration MAX_RETRY_AFTER = Duration.ofHours(1);
 
   /** The state without failures. */
-  public static final ClosedState CLEAN =
-      new ClosedState(0, Optional.empty(), Collections.emptySortedSet(), "");
+  public static final BreakerClosedState CLEAN =
+      new BreakerClosedState(0, Optional.empty(), Collections.emptySortedSet(), "");
 
-  public ClosedState {
+  public BreakerClosedState {
     reportedReasons = Collections.unmodifiableSortedSet(new TreeSet<>(reportedReasons));
   }
 
   /** Restores the state from a status. */
-  public static ClosedState after(
+  public static BreakerClosedState after(
       int failures, Optional<Instant> nextAttempt, Set<FailureReason> reasons, String message) {
-    return new ClosedState(failures, nextAttempt, new TreeSet<>(reasons), message);
+    return new BreakerClosedState(failures, nextAttempt, new TreeSet<>(reasons), message);
   }
 
   @Override
@@ -60,8 +60,8 @@ public record ClosedState(
   }
 
   /** Clears the backoff, so that it is neither requeued for nor reported. */
-  private ClosedState withoutBackoff() {
-    return new ClosedState(failures, Optional.empty(), reportedReasons, message);
+  private BreakerClosedState withoutBackoff() {
+    return new BreakerClosedState(failures, Optional.empty(), reportedReasons, message);
   }
 
   @Override
@@ -77,7 +77,7 @@ public record ClosedState(
       CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig config) {
     int count = CircuitBreaker.next(failures);
     if (failure.kind() == FailureKind.PERMANENT) {
-      return OpenState.opened(
+      return BreakerOpenState.opened(
           breaker,
           BreakerOpenCause.PERMANENT_ERROR,
           failure,
@@ -86,7 +86,7 @@ public record ClosedState(
           Math.max(count, config.threshold()));
     }
     if (count >= config.threshold()) {
-      return OpenState.opened(
+      return BreakerOpenState.opened(
           breaker, BreakerOpenCause.CONSECUTIVE_FAILURES, failure, at, config, count);
     }
     return backOff(breaker, failure, at, config, count);
@@ -101,7 +101,8 @@ public record ClosedState(
     TreeSet<FailureReason> reported = new TreeSet<>(reportedReasons);
     boolean isNewReason = reported.add(failure.reason());
     CircuitBreaker after =
-        breaker.withState(new ClosedState(count, Optional.of(next), reported, failure.message()));
+        breaker.withState(
+            new BreakerClosedState(count, Optional.of(next), reported, failure.message()));
     return isNewReason
         ? CircuitBreakerTransition.to(after, new CircuitBreakerEvent.Failed(failure, count, next))
         : CircuitBreakerTransition.to(after);

@@ -16,7 +16,7 @@ import java.time.Instant;
  * @param failures the number of consecutive failures
  * @param failedTrials the number of failed trials since opening; each doubles the delay
  */
-public record OpenState(
+public record BreakerOpenState(
     BreakerOpenCause cause,
     FailureReason reason,
     String message,
@@ -35,7 +35,7 @@ public record OpenState(
       int failures) {
     return enter(
         breaker,
-        new OpenState(cause, failure.reason(), failure.message(), at, at, failures, 0),
+        new BreakerOpenState(cause, failure.reason(), failure.message(), at, at, failures, 0),
         at,
         config);
   }
@@ -45,7 +45,7 @@ public record OpenState(
       CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig config) {
     return enter(
         breaker,
-        new OpenState(
+        new BreakerOpenState(
             BreakerOpenCause.of(failure),
             failure.reason(),
             failure.message(),
@@ -58,9 +58,9 @@ public record OpenState(
   }
 
   private static CircuitBreakerTransition enter(
-      CircuitBreaker breaker, OpenState open, Instant at, CircuitBreakerConfig config) {
+      CircuitBreaker breaker, BreakerOpenState open, Instant at, CircuitBreakerConfig config) {
     Duration wait = config.trialDelay(open.failedTrials);
-    OpenState waiting = open.withTrial(at.plus(wait));
+    BreakerOpenState waiting = open.withTrial(at.plus(wait));
     int openings = CircuitBreaker.next(breaker.openCount());
     return CircuitBreakerTransition.to(
         new CircuitBreaker(waiting, breaker.input(), openings),
@@ -68,8 +68,8 @@ public record OpenState(
             waiting.cause, waiting.reason, waiting.message, waiting.nextTrial, openings));
   }
 
-  private OpenState withTrial(Instant trial) {
-    return new OpenState(cause, reason, message, since, trial, failures, failedTrials);
+  private BreakerOpenState withTrial(Instant trial) {
+    return new BreakerOpenState(cause, reason, message, since, trial, failures, failedTrials);
   }
 
   @Override
@@ -81,7 +81,7 @@ public record OpenState(
     return due
         ? new CircuitBreakerDecision.Trial(
             CircuitBreakerTransition.to(
-                breaker.withState(new HalfOpenState(this)),
+                breaker.withState(new BreakerHalfOpenState(this)),
                 new CircuitBreakerEvent.HalfOpened(cause, breaker.openCount())))
         : new CircuitBreakerDecision.Deny(CircuitBreakerTransition.to(breaker), nextTrial);
   }
@@ -89,7 +89,7 @@ public record OpenState(
   /** A reconcile that ran while the breaker was open counts as a trial. */
   @Override
   public CircuitBreakerTransition succeeded(CircuitBreaker breaker) {
-    return new HalfOpenState(this).succeeded(breaker);
+    return new BreakerHalfOpenState(this).succeeded(breaker);
   }
 
   @Override

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * Reports a stale PVC that blocks a scale-up. The missing pod cannot report that itself, and the
  * cluster would otherwise look complete.
  */
-public final class ScaleUpBlockedPolicy implements ReconcilePolicy {
+public final class StalePvcPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {

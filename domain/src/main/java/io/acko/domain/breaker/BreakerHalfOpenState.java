@@ -8,7 +8,7 @@ import java.time.Instant;
  *
  * @param opened the open state that the trial ends or extends
  */
-public record HalfOpenState(OpenState opened) implements CircuitBreakerState {
+public record BreakerHalfOpenState(BreakerOpenState opened) implements CircuitBreakerState {
 
   @Override
   public int failures() {
@@ -25,7 +25,7 @@ public record HalfOpenState(OpenState opened) implements CircuitBreakerState {
   @Override
   public CircuitBreakerTransition succeeded(CircuitBreaker breaker) {
     return CircuitBreakerTransition.to(
-        new CircuitBreaker(ClosedState.CLEAN, ReconcileInputHash.NONE, breaker.openCount()),
+        new CircuitBreaker(BreakerClosedState.CLEAN, ReconcileInputHash.NONE, breaker.openCount()),
         new CircuitBreakerEvent.Reset(BreakerCloseCause.TRIAL_SUCCEEDED, breaker.openCount()));
   }
 

@@ -18,26 +18,26 @@ import java.util.SortedMap;
  * @param clusterKey the cluster key of the first reading; empty if no reading was required
  * @param startTime the time of the first reading
  */
-public record PendingDisruption(
+public record CurrentDisruption(
     DisruptionType type,
     SortedMap<String, Uid> pods,
     boolean wasReady,
     String clusterKey,
     Instant startTime) {
 
-  public PendingDisruption {
+  public CurrentDisruption {
     pods = ImmutableSortedMap.copyOf(pods);
   }
 
   /** Returns whether both are equal except for their time. */
-  public boolean isSameAs(PendingDisruption other) {
+  public boolean isSameAs(CurrentDisruption other) {
     return hasSameTargetAs(other)
         && wasReady == other.wasReady
         && clusterKey.equals(other.clusterKey);
   }
 
   /** Returns whether both have the same type and pods, and therefore need the same writes. */
-  public boolean hasSameTargetAs(PendingDisruption other) {
+  public boolean hasSameTargetAs(CurrentDisruption other) {
     return type.isSameAs(other.type) && pods.equals(other.pods);
   }
 }

@@ -19,7 +19,7 @@ import java.util.Optional;
  * Waits while the referenced template is unavailable, and removes the resync annotation once the
  * status holds the new snapshot. Removing it earlier would lose the request in a crash.
  */
-public final class TemplateResyncPolicy implements ReconcilePolicy {
+public final class TemplateSnapshotPolicy implements ReconcilePolicy {
   private static final Duration RECHECK = Duration.ofMinutes(1);
 
   @Override

@@ -3,7 +3,7 @@ package io.acko.application.usecase;
 import io.acko.domain.json.JsonObject;
 
 /** Resumes reconciliation by removing {@code spec.paused}. */
-public record ResumeEdit() implements SpecEdit {
+public record UnpauseEdit() implements SpecEdit {
 
   @Override
   public Intent on(JsonObject stored) {

@@ -15,7 +15,7 @@ import io.acko.domain.state.scaleup.StalePvcCheck;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-class ScaleUpBlockedPolicyTest {
+class StalePvcPolicyTest {
   private static final ObjectRef LAST = ObjectNames.pvc("data", "demo-0-2");
 
   @Test
@@ -24,14 +24,14 @@ class ScaleUpBlockedPolicyTest {
   void stalePvcBlocksScaleUpUnlessApproved() {
     TestCluster cluster = left(false).withUnappliedSpec(spec(3, "1Gi", false));
     assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(2);
-    PolicyResult result = new ScaleUpBlockedPolicy().evaluate(cluster.context());
+    PolicyResult result = new StalePvcPolicy().evaluate(cluster.context());
     assertThat(result).isInstanceOf(PolicyResult.Wait.class);
     assertThat(((PolicyResult.Wait) result).reason().message())
         .contains("data-demo-0-2", "demo-0-2", StalePvcCheck.ANNOTATION);
 
     cluster.annotate(StalePvcCheck.ANNOTATION, "demo-0-9, demo-0-2");
     assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(3);
-    assertThat(new ScaleUpBlockedPolicy().evaluate(cluster.context()))
+    assertThat(new StalePvcPolicy().evaluate(cluster.context()))
         .isInstanceOf(PolicyResult.InSync.class);
   }
 
