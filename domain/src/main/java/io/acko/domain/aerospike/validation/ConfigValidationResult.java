@@ -51,16 +51,18 @@ public record ConfigValidationResult(ParsedConfigSection stanza, List<Validation
     return new ConfigValidationResult(
         root,
         Stream.concat(config.findings().stream(), draft.stream())
-            .filter(finding -> syntaxErrors.stream().noneMatch(error -> causes(error, finding)))
+            .filter(finding -> !isCausedBy(syntaxErrors, finding))
             .distinct()
             .toList());
   }
 
   /** A setting that has a syntax error or a misspelled name is not also reported as missing. */
+  private static boolean isCausedBy(List<ValidationFinding> errors, ValidationFinding finding) {
+    return MISSING_SETTING.stream().anyMatch(rule -> rule.id().equals(finding.rule()))
+        && errors.stream().anyMatch(error -> causes(error, finding));
+  }
+
   private static boolean causes(ValidationFinding error, ValidationFinding finding) {
-    if (MISSING_SETTING.stream().noneMatch(rule -> rule.id().equals(finding.rule()))) {
-      return false;
-    }
     String path = finding.path();
     String section = finding.rule().equals(CrossFieldRules.NO_BACKING.id()) ? path : parent(path);
     return error.path().equals(path)
