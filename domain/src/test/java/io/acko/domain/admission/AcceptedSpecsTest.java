@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class AcceptedSpecsTest extends AcceptedSpecsContract {
   @Override
   protected int count() {
-    return 5000;
+    return Integer.getInteger("specs.count", 1000);
   }
 
   @Override

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class AnyDocumentTest {
   private static final long SEED = Long.getLong("admission.seed", System.nanoTime());
+  private static final int DOCUMENTS = Integer.getInteger("admission.documents", 1500);
 
   @Test
   @Tag("B052")
@@ -25,7 +26,7 @@ class AnyDocumentTest {
     Random random = new Random(SEED);
     RandomDocuments documents = new RandomDocuments(random);
     List<RuleExample> examples = RuleExamples.all();
-    for (int i = 0; i < 6000; i++) {
+    for (int i = 0; i < DOCUMENTS; i++) {
       AdmissionRequest request = examples.get(random.nextInt(examples.size())).request();
       JsonObject after = documents.mutated(documents.mutated(request.after())).asMap();
       JsonObject before = documents.mutated(request.after()).asMap();

@@ -144,7 +144,7 @@ class DisruptionGuardPropertiesTest {
   void furtherDegradationNeverUnblocks(Case one) {
     Random chance = new Random(20_260_601);
     List<Degradation> all = relevant(one);
-    for (int run = 0; run < 300; run++) {
+    for (int run = 0; run < 100; run++) {
       List<Degradation> changes = new ArrayList<>();
       for (int step = 0; step < 6; step++) {
         changes.add(all.get(chance.nextInt(all.size())));

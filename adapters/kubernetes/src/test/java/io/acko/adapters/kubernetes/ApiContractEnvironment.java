@@ -36,6 +36,7 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,13 +54,16 @@ public final class ApiContractEnvironment implements ContractEnvironment, AutoCl
 
   private static final String NODE = "contract-node";
 
+  /** Applying the large CRD takes about a second, so it is done once per control plane. */
+  private static final Set<ControlPlane> WITH_CRD = new HashSet<>();
+
   private final KubernetesClient client;
   private final RestClient api;
   private final ScratchNamespace namespace;
   private final AtomicInteger names = new AtomicInteger();
 
   public ApiContractEnvironment(ControlPlane controlPlane) {
-    this(installed(controlPlane.newClient()));
+    this(installed(controlPlane));
   }
 
   /** The CRDs must already be installed. */
@@ -69,12 +73,17 @@ public final class ApiContractEnvironment implements ContractEnvironment, AutoCl
     namespace = ScratchNamespace.create(client, "contract");
   }
 
-  private static KubernetesClient installed(KubernetesClient client) {
+  private static synchronized KubernetesClient installed(ControlPlane controlPlane) {
+    KubernetesClient client = controlPlane.newClient();
+    if (WITH_CRD.contains(controlPlane)) {
+      return client;
+    }
     var definition = CustomResourceDefinitions.CLUSTERS.parsed();
     client.resource(definition).serverSideApply();
     client
         .resource(definition)
         .waitUntilCondition(CrdStatus::isServed, TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    WITH_CRD.add(controlPlane);
     return client;
   }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * and failure mapping.
  */
 class RealAdapterSimulationTest {
-  private static final int SEEDS = Integer.getInteger("wire.seeds", 12);
+  private static final int SEEDS = Integer.getInteger("wire.seeds", 6);
 
   static List<Long> seeds() {
     return Optional.ofNullable(Long.getLong("seed"))

@@ -14,8 +14,8 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,24 +25,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SchemaRulesTest {
   private static final String SIZED = "size: 1, image: aerospike";
 
-  private final ControlPlane controlPlane;
-  private KubernetesClient client;
-  private ApiContractEnvironment world;
+  /** Shared, because every request is a dry run. */
+  private static ApiContractEnvironment world;
 
-  SchemaRulesTest(ControlPlane controlPlane) {
-    this.controlPlane = controlPlane;
-  }
-
-  @BeforeEach
-  void begin() {
-    client = controlPlane.newClient();
+  @BeforeAll
+  static void begin(ControlPlane controlPlane) {
     world = new ApiContractEnvironment(controlPlane);
   }
 
-  @AfterEach
-  void end() {
-    world.close();
-    client.close();
+  @AfterAll
+  static void end() {
+    if (world != null) {
+      world.close();
+    }
   }
 
   /** A spec that violates one rule, and the expected message. */
@@ -144,6 +139,7 @@ class SchemaRulesTest {
   }
 
   private GenericKubernetesResource tryOut(String spec) {
+    KubernetesClient client = world.client();
     String yaml =
         """
         apiVersion: %s

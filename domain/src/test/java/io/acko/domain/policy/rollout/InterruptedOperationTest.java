@@ -29,6 +29,7 @@ class InterruptedOperationTest {
       List<String> order = new ArrayList<>();
       for (int reconcileRun = 0; reconcileRun < RECONCILES + 4 * size; reconcileRun++) {
         ClusterStatus before = cluster.status();
+        boolean wasCompleted = reconcileRun > RECONCILES && run(cluster).stage() == Stage.COMPLETED;
         List<String> now = taken(cluster.later(Duration.ofSeconds(6)).reconcile());
         if ((lost >> reconcileRun & 1) == 1) {
           cluster.status(before);
@@ -36,6 +37,9 @@ class InterruptedOperationTest {
         order.addAll(now);
         int turn = order.size();
         now.forEach(pod -> comesBack(cluster, pod, "A" + turn));
+        if (wasCompleted) {
+          break; // One reconcile has seen the stored result, and no more writes are lost.
+        }
       }
       assertThat(order)
           .as("statuses lost: %s", Integer.toBinaryString(lost))

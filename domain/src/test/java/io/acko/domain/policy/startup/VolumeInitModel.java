@@ -246,11 +246,11 @@ record VolumeInitModel(
     return new VolumeInitModel(claim, other, views, emptied, records, harmed);
   }
 
-  /** Returns the state that is reached without further faults. */
+  /** Returns the state that is reached without further faults. A running pod keeps running. */
   VolumeInitModel settled(VolumeInitMethod method) {
     VolumeInitModel cluster =
         pod.recorded().exists() ? this : with(Pod.made(pod.recorded().number() + 1, mark()));
-    for (int i = 0; i < 12; i++) {
+    for (int i = 0; i < 12 && cluster.pod().phase() != Phase.RUNNING; i++) {
       cluster = cluster.settling(method);
     }
     return cluster;

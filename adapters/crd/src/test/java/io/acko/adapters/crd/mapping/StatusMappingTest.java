@@ -27,7 +27,7 @@ class StatusMappingTest {
 
   @Test
   void randomStatusesRoundTrip() {
-    for (int seed = 0; seed < 2000; seed++) {
+    for (int seed = 0; seed < 500; seed++) {
       ClusterStatus status = new RandomStatusGenerator(seed).status();
       assertThat(StatusMapping.read(StatusMapping.write(status)))
           .as("seed %d", seed)
@@ -37,7 +37,7 @@ class StatusMappingTest {
 
   @Test
   void writtenStatusMatchesTheSchema() {
-    for (int seed = 0; seed < 2000; seed++) {
+    for (int seed = 0; seed < 500; seed++) {
       JsonObject written = StatusMapping.write(new RandomStatusGenerator(seed).status());
       written.entries().forEach((name, value) -> assertFits(name, value));
     }

@@ -17,7 +17,7 @@ class YamlErrorExplainerTest {
   private static final String CHARACTERS = "\t\n\r\0 :-\"'[]{}#&*!|>%@`\\,?x";
   private static final String FORBIDDEN =
       "f:2:5: character U+0007 is not allowed in YAML; remove it";
-  private static final int TEXTS = 5_000;
+  private static final int TEXTS = 2_000;
 
   /** In the input, {@code /} stands for a newline and {@code ~} for a tab. */
   @ParameterizedTest

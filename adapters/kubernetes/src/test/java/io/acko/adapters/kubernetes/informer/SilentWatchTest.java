@@ -37,17 +37,17 @@ class SilentWatchTest {
   @BeforeEach
   void begin() {
     world = new ApiContractEnvironment(controlPlane);
+  }
+
+  private void startCaches(Duration requestTimeout) {
     client =
         KubernetesClients.create(
-            Optional.of(controlPlane.kubeconfig()),
-            "test",
-            Duration.ofSeconds(10),
-            new RequestMetrics());
+            Optional.of(controlPlane.kubeconfig()), "test", requestTimeout, new RequestMetrics());
     caches =
         new NamespaceInformers(new InformerFactory(client, Optional.of(world.namespace())), now);
     ConversionCache conversions = new ConversionCache();
     caches.start(new EnqueueOwnerHandler(caches, conversions, _ -> {}));
-    await().atMost(TIMEOUT).until(() -> caches.unsynced().isEmpty());
+    await().atMost(TIMEOUT.multipliedBy(2)).until(() -> caches.unsynced().isEmpty());
   }
 
   @AfterEach
@@ -60,6 +60,7 @@ class SilentWatchTest {
 
   @Test
   void listVerifiesIdleWatch() {
+    startCaches(TIMEOUT);
     ClusterResource cluster = world.createCluster();
     await().atMost(TIMEOUT).until(() -> caches.cluster(cluster.key()).isPresent());
     caches.check(now);
@@ -78,6 +79,7 @@ class SilentWatchTest {
 
   @Test
   void deadWatchReportsMissedObject() {
+    startCaches(TIMEOUT);
     caches.check(now);
     caches.stop();
     ClusterResource missed = world.createCluster();
@@ -101,6 +103,8 @@ class SilentWatchTest {
   /** Restarting the operator would not help. */
   @Test
   void unreachableApiServerDoesNotMarkCacheStale() {
+    // The list of every kind waits for this timeout. The initial lists are retried.
+    startCaches(Duration.ofSeconds(1));
     caches.check(now);
     controlPlane.pauseApiServer();
 

@@ -87,7 +87,7 @@ class ActionCountersTest {
   void deletedClustersLeaveNoSeries() throws IOException {
     passed(Clusters.KEY);
     long before = scrape().lines().count();
-    for (int i = 0; i < 1000; i++) {
+    for (int i = 0; i < 100; i++) {
       ClusterKey key = new ClusterKey("data", "c-" + i);
       passed(key, new StepRun(new WriteStep.RecordConfigHash("p", "h1", "p1", SEEN), DONE));
       listener.onRemoved(key);

@@ -9,8 +9,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Runs Prometheus' query engine, which {@code rule-engine/build} builds once. Without Go, tests are
@@ -71,7 +73,7 @@ final class RuleEngine {
     Path file = Files.createTempFile("rules", ".yaml");
     try {
       Files.writeString(file, rules);
-      return run(List.of("-rules", file.toString()), scrapes).stream()
+      return run(List.of("-rules", file.toString()), usedBy(rules, scrapes)).stream()
           .map(line -> line.split("\t", 4))
           .map(
               part ->
@@ -84,6 +86,20 @@ final class RuleEngine {
     } finally {
       Files.delete(file);
     }
+  }
+
+  /** Drops the metrics that no rule names. Storing them would take most of the engine's time. */
+  private static String usedBy(String rules, String scrapes) {
+    Set<String> words = Set.copyOf(List.of(rules.split("\\W+")));
+    return scrapes
+        .lines()
+        .filter(line -> line.startsWith("@") || words.contains(metricName(line)))
+        .collect(Collectors.joining("\n", "", "\n"));
+  }
+
+  private static String metricName(String line) {
+    int labels = line.indexOf('{');
+    return line.substring(0, Math.max(0, labels < 0 ? line.indexOf(' ') : labels));
   }
 
   /** Returns the number of series that each expression yields after the last scrape. */
@@ -108,11 +124,11 @@ final class RuleEngine {
     Path errors = Files.createTempFile("errors", ".txt");
     try {
       Files.writeString(input, scrapes);
-      Process process =
-          new ProcessBuilder(command)
-              .redirectInput(input.toFile())
-              .redirectError(errors.toFile())
-              .start();
+      ProcessBuilder builder =
+          new ProcessBuilder(command).redirectInput(input.toFile()).redirectError(errors.toFile());
+      // With its small heap, the engine would otherwise collect garbage most of the time.
+      builder.environment().put("GOGC", "800");
+      Process process = builder.start();
       String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (process.waitFor() != 0) {
         throw new IllegalStateException(Files.readString(errors));

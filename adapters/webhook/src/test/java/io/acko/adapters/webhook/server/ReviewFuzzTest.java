@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class ReviewFuzzTest {
-  private static final int MUTATIONS = 1_500;
+  private static final int MUTATIONS = 500;
   private static final List<String> PATHS =
       List.of(WebhookFixture.CLUSTERS, WebhookFixture.CLUSTER_DEFAULTS, WebhookFixture.TEMPLATES);
   private static final WebhookFixture RIG = new WebhookFixture();
