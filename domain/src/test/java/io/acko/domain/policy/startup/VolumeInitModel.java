@@ -121,7 +121,7 @@ record VolumeInitModel(
       next.add(discarding(views.get(i)));
     }
     next.addAll(surroundings());
-    return next.stream().filter(cluster -> !cluster.equals(this)).distinct().toList();
+    return next.stream().filter(cluster -> !cluster.equals(this)).toList();
   }
 
   /** Returns the actions of the kubelet, the StatefulSet controller and the user. */
