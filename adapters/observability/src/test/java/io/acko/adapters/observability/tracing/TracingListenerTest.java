@@ -95,9 +95,15 @@ class TracingListenerTest {
                       "10"))
               .orElseThrow();
       listener.onReconciled(failedReconcile());
-      assertThat(received.poll(20, TimeUnit.SECONDS))
-          .contains("reconcile", "apply", "demo", "acko", "9.9.9")
-          .doesNotContain(SECRET);
+      // The exporter can split the spans of one reconcile over several requests.
+      List<String> expected = List.of("reconcile", "apply", "demo", "acko", "9.9.9");
+      String exported = "";
+      while (!expected.stream().allMatch(exported::contains)) {
+        String request = received.poll(20, TimeUnit.SECONDS);
+        assertThat(request).as("a request with the rest of %s", expected).isNotNull();
+        exported += request;
+      }
+      assertThat(exported).doesNotContain(SECRET);
     } finally {
       collector.stop(0);
     }
