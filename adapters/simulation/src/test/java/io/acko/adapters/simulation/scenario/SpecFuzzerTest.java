@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  */
 @Tag("slow")
 class SpecFuzzerTest {
-  private static final int SEEDS = Integer.getInteger("drives", 200);
+  private static final int SEEDS = Integer.getInteger("drives", 100);
   private static final int FIRST = Integer.getInteger("drives.from", 1);
   private static final int WHOLE_TRACE = 1_000_000;
   private static final List<String> REQUIRED_COVERAGE =

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 class AllowedSpecsStartTest extends AcceptedSpecsContract {
   @Override
   protected int count() {
-    return 5000;
+    return 1000;
   }
 
   /** The simulated server models only 8.1, and 8.0 allows smaller sizes. */

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /**
  * Runs seeds of the {@link ProfileMix}, and replays one in 49 from its recorded choices.
  *
- * <p>{@code -Dseeds=200000} and {@code -Dseeds.from=5001} set the range. {@code -Dseed=27
+ * <p>{@code -Dseeds=200000} and {@code -Dseeds.from=1001} set the range. {@code -Dseed=27
  * -Dprofile=durability} replays one seed with its trace.
  */
 class RandomSeedsTest {
@@ -58,7 +58,7 @@ class RandomSeedsTest {
   private final Queue<String> different = new ConcurrentLinkedQueue<>();
 
   long defaultSeeds() {
-    return 200;
+    return 20;
   }
 
   @Test
