@@ -61,7 +61,7 @@ public record ConfigChangeImpact(int rack, List<String> pods, Optional<Running> 
 
   private static Optional<ServerConfig> find(ClusterResource stored, int rack, String hash) {
     List<ClusterSpec> known = new ArrayList<>(List.of(stored.spec()));
-    stored.status().appliedSpec().map(ClusterSpec::read).ifPresent(known::add);
+    stored.appliedSpec().ifPresent(known::add);
     return known.stream()
         .flatMap(spec -> spec.rack(rack).stream().map(one -> ServerConfig.of(spec, one)))
         .filter(config -> config.hash().equals(hash))

@@ -68,8 +68,7 @@ public final class CanaryRollout {
    * Finds a ready, up-to-date pod in a rack whose desired revision differs from the applied one.
    */
   private static Optional<String> first(SafetyContext context) {
-    Optional<ClusterSpec> before =
-        context.observed().resource().status().appliedSpec().map(ClusterSpec::read);
+    Optional<ClusterSpec> before = context.observed().resource().appliedSpec();
     return context.topology().statefulSets().stream()
         .filter(set -> before.filter(spec -> isTheSame(spec, set)).isEmpty())
         .flatMap(set -> set.pods().reversed().stream())

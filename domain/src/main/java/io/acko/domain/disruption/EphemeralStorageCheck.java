@@ -9,7 +9,6 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonString;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Volume;
 import io.acko.domain.spec.VolumeMount;
@@ -43,9 +42,7 @@ final class EphemeralStorageCheck {
 
   private static boolean mayHoldRecords(ClusterResource resource, Rack rack, Volume volume) {
     String path = volume.aerospike().map(VolumeMount::path).orElse("/");
-    return Stream.concat(
-            Stream.of(resource.spec()),
-            resource.status().appliedSpec().map(ClusterSpec::read).stream())
+    return Stream.concat(Stream.of(resource.spec()), resource.appliedSpec().stream())
         .map(spec -> ServerConfig.of(spec, rack).document())
         .anyMatch(config -> usesDirectory(config, path.endsWith("/") ? path : path + "/"));
   }

@@ -1,6 +1,8 @@
 package io.acko.domain.json;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 
 /** An immutable JSON array. */
@@ -34,8 +36,12 @@ public record JsonArray(List<JsonValue> items) implements JsonValue {
 
   /** Returns the items that are objects. */
   public List<JsonObject> maps() {
-    return items.isEmpty()
-        ? List.of()
-        : items.stream().filter(JsonObject.class::isInstance).map(JsonObject.class::cast).toList();
+    List<JsonObject> maps = new ArrayList<>(items.size());
+    for (JsonValue item : items) {
+      if (item instanceof JsonObject map) {
+        maps.add(map);
+      }
+    }
+    return Collections.unmodifiableList(maps);
   }
 }

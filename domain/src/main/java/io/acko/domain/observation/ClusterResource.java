@@ -82,6 +82,13 @@ public record ClusterResource(
     return new ObjectNames(key);
   }
 
+  /** Returns the last applied spec. It is parsed only if it differs from the current one. */
+  public Optional<ClusterSpec> appliedSpec() {
+    return status
+        .appliedSpec()
+        .map(applied -> applied.equals(spec.document()) ? spec : ClusterSpec.read(applied));
+  }
+
   /** Returns {@code spec.lifecycle}, which a template cannot set. */
   public LifecycleSettings lifecycle() {
     return spec.lifecycle();

@@ -55,8 +55,7 @@ public record UnwatchedResourceQuery(
     List<MonitoringSettings> settings =
         Stream.concat(
                 Stream.of(resource.spec().monitoring()),
-                resource.status().appliedSpec().map(ClusterSpec::read).stream()
-                    .map(ClusterSpec::monitoring))
+                resource.appliedSpec().stream().map(ClusterSpec::monitoring))
             .toList();
     TreeSet<ObjectRef> refs = new TreeSet<>();
     // The condition stays until the objects are deleted, and is the only record that they exist.

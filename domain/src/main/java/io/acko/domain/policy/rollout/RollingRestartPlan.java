@@ -7,7 +7,6 @@ import io.acko.domain.disruption.SplitBrainNodes;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
-import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -134,7 +133,7 @@ record RollingRestartPlan(
    * would stop serving.
    */
   private boolean wouldFallBelowMinClusterSize() {
-    return observed.resource().status().appliedSpec().map(ClusterSpec::read).stream()
+    return observed.resource().appliedSpec().stream()
         .flatMap(spec -> spec.racks().stream().map(rack -> ServerConfig.of(spec, rack)))
         .anyMatch(config -> config.minClusterSize() > observed.resource().spec().size());
   }

@@ -120,7 +120,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
   }
 
   private static Optional<ClusterSpec> appliedSpec(ReconcileContext context) {
-    return context.resource().status().appliedSpec().map(ClusterSpec::read);
+    return context.resource().appliedSpec();
   }
 
   private static Set<String> names(ClusterSpec spec) {

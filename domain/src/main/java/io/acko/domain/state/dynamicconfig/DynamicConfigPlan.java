@@ -61,12 +61,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
     if (revisions.outdated().isEmpty()) {
       return Optional.empty();
     }
-    return observed
-        .resource()
-        .status()
-        .appliedSpec()
-        .map(ClusterSpec::read)
-        .flatMap(applied -> of(observed, applied, revisions));
+    return observed.resource().appliedSpec().flatMap(applied -> of(observed, applied, revisions));
   }
 
   private static Optional<DynamicConfigPlan> of(

@@ -4,7 +4,6 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Manifest;
-import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import java.util.Optional;
@@ -48,9 +47,7 @@ public record AckoPodSpecHashAlias(String foreign, String own) {
     String own = PodSpecHash.digest(resource.spec(), rack);
     boolean isSpecUnchanged =
         resource
-            .status()
             .appliedSpec()
-            .map(ClusterSpec::read)
             .map(applied -> PodSpecHash.digest(applied, applied.rack(rack.id()).orElse(rack)))
             .filter(last -> !last.equals(own))
             .isEmpty();

@@ -1,7 +1,6 @@
 package io.acko.domain.state.topology;
 
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
 import java.util.List;
 
@@ -16,25 +15,19 @@ public final class RemovedRacks {
   private RemovedRacks() {}
 
   public static List<Rack> of(ObservedCluster observed) {
-    List<Rack> before =
-        observed
-            .resource()
-            .status()
-            .appliedSpec()
-            .map(spec -> ClusterSpec.read(spec).racks())
-            .orElse(List.of());
     return RackTopology.of(observed).statefulSets().stream()
         .filter(set -> set.rack().isEmpty())
         .filter(set -> set.replicasIncludingHibernated() > 0 && !set.object().terminating())
-        .map(set -> rack(set.id(), before))
+        .map(set -> rack(set.id(), observed))
         .toList();
   }
 
   /** A rack that was never applied gets the default settings. */
-  private static Rack rack(int id, List<Rack> before) {
-    return before.stream()
-        .filter(rack -> rack.id() == id)
-        .findFirst()
+  private static Rack rack(int id, ObservedCluster observed) {
+    return observed
+        .resource()
+        .appliedSpec()
+        .flatMap(applied -> applied.rack(id))
         .orElseGet(() -> Rack.withDefaults(id));
   }
 }
