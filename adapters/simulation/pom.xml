@@ -10,12 +10,6 @@
   <name>acko adapter simulation</name>
   <description>A deterministic simulation of Kubernetes and Aerospike, and the acko simulate command</description>
 
-  <properties>
-    <!-- Simulations allocate many short-lived objects. A large young generation keeps collections rare,
-         and transparent huge pages (Linux only) speed up allocation. -->
-    <test.jvmArgs>-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms1g -Xmx1g -Xmn400m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED</test.jvmArgs>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.acko</groupId>
@@ -99,6 +93,14 @@
           <includeOnlyProperties>
             <property>git.commit.id.describe</property>
           </includeOnlyProperties>
+        </configuration>
+      </plugin>
+      <plugin>
+        <!-- Only the slow tests run long enough to gain from the C2 compiler. They allocate many short-lived
+             objects: a large young generation keeps collections rare, and huge pages (Linux only) speed up allocation. -->
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <argLine>-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms1g -Xmx1g -Xmn400m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
       <plugin>
