@@ -40,6 +40,7 @@ class BenchmarkTest {
                 controlPlane.kubeconfig(),
                 Duration.ofSeconds(IDLE_SECONDS),
                 CLUSTERS,
+                Boolean.getBoolean("bench.full"),
                 List.of("@bin/jvm.options"),
                 _ -> {})
             .measure();
@@ -78,6 +79,7 @@ class BenchmarkTest {
                             controlPlane.kubeconfig(),
                             Duration.ofSeconds(1),
                             List.of(),
+                            false,
                             List.of(),
                             _ -> {})
                         .measure())

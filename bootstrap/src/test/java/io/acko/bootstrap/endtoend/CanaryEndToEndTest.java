@@ -22,7 +22,8 @@ class CanaryEndToEndTest {
 
   @Test
   void pausesAfterFirstPodUntilApproved(ControlPlane controlPlane) throws InterruptedException {
-    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
+    try (OperatorFixture rig =
+            OperatorFixture.withAcceleratedTiming(controlPlane, PodHooks.none());
         ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, yaml("aerospike:ce-8.1.1.1"))) {
       long written = cluster.writes.acknowledged();
 

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 /** A cluster that receives client writes throughout a test. */
 final class ClusterUnderLoad implements AutoCloseable {
@@ -67,11 +66,8 @@ final class ClusterUnderLoad implements AutoCloseable {
 
   /** Waits for a cluster that has no client load. */
   static void awaitConverged(OperatorFixture rig) {
-    await("the desired state of " + NAME)
-        .atMost(TIMEOUT)
-        .pollInterval(100, TimeUnit.MILLISECONDS)
-        .untilAsserted(
-            () -> assertThat(isConverged(rig)).describedAs("%s", rig.cluster(NAME)).isTrue());
+    rig.awaitCluster(
+        NAME, await("the desired state of " + NAME).atMost(TIMEOUT), () -> isConverged(rig));
   }
 
   /** Asserts that no acknowledged write was lost and that writes made progress. */

@@ -47,7 +47,7 @@ class DynamicConfigEndToEndTest {
 
   @Test
   void reachesEveryServerWithoutARestart(ControlPlane controlPlane) throws InterruptedException {
-    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, hooks());
+    try (OperatorFixture rig = OperatorFixture.withAcceleratedTiming(controlPlane, hooks());
         ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, files(16_000))) {
       long written = cluster.writes.acknowledged();
 
@@ -65,6 +65,7 @@ class DynamicConfigEndToEndTest {
   @Test
   void rollsBackRejectedChangeAndReportsDrift(ControlPlane controlPlane)
       throws InterruptedException {
+    // The test must act between two reconciles, so it needs the default poll interval.
     try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, hooks());
         ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, files(16_000))) {
       long written = cluster.writes.acknowledged();
@@ -102,7 +103,7 @@ class DynamicConfigEndToEndTest {
   @Test
   void setsReplicationFactorDynamicallyBeforeAnyRestart(ControlPlane controlPlane)
       throws InterruptedException {
-    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, hooks());
+    try (OperatorFixture rig = OperatorFixture.withAcceleratedTiming(controlPlane, hooks());
         ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml())) {
       long written = cluster.writes.acknowledged();
 

@@ -19,7 +19,7 @@ class FailedRolloutTest {
   private static final String NO_IMAGE = "aerospike:ce-8.1.9.9";
 
   /** Long enough for the safety checks to approve two more restarts, if they were going to. */
-  private static final long A_WHILE_MILLIS = 15_000;
+  private static final long A_WHILE_MILLIS = 4_000;
 
   private static final PodHooks HOOKS =
       new PodHooks(
@@ -44,7 +44,7 @@ class FailedRolloutTest {
 
   private static void stopsAndHeals(ControlPlane controlPlane, String bad, String why)
       throws InterruptedException {
-    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, HOOKS);
+    try (OperatorFixture rig = OperatorFixture.withAcceleratedTiming(controlPlane, HOOKS);
         ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml())) {
       long written = cluster.writes.acknowledged();
 

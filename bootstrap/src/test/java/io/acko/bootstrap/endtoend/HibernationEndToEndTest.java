@@ -15,7 +15,8 @@ class HibernationEndToEndTest {
 
   @Test
   void hibernatesAndResumesWithoutDataLoss(ControlPlane controlPlane) throws InterruptedException {
-    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
+    try (OperatorFixture rig =
+            OperatorFixture.withAcceleratedTiming(controlPlane, PodHooks.none());
         ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, yaml(false))) {
       long written = cluster.writes.acknowledged();
       List<String> claims = claims(rig);

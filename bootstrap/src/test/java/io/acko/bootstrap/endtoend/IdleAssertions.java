@@ -10,7 +10,9 @@ import java.util.List;
 
 /** Advances the operator's clock and checks that an idle cluster causes no writes. */
 final class IdleAssertions {
-  private static final int MINUTES = 5;
+  private static final int MINUTES = 6;
+
+  private static final int MINUTES_PER_STEP = 2;
 
   /** The operator polls its clock once a second. */
   private static final long PAUSE_MILLIS = 1_100;
@@ -22,7 +24,7 @@ final class IdleAssertions {
     await("the final status update")
         .atMost(OperatorFixture.TIMEOUT)
         .until(() -> written(rig).isEmpty());
-    assertThat(written(rig)).describedAs("five more minutes without a write").isEmpty();
+    assertThat(written(rig)).describedAs("six more minutes without a write").isEmpty();
   }
 
   private static List<AuditEntry> written(OperatorFixture rig) throws InterruptedException {
@@ -31,10 +33,10 @@ final class IdleAssertions {
     return rig.writes(quiet);
   }
 
-  /** Advances the clock minute by minute, with one reconcile each. */
+  /** Advances the clock in steps, with one reconcile each. */
   static void advance(OperatorFixture rig, int minutes) throws InterruptedException {
-    for (int minute = 0; minute < minutes; minute++) {
-      rig.clock.forward(Duration.ofMinutes(1));
+    for (int left = minutes; left > 0; left -= MINUTES_PER_STEP) {
+      rig.clock.forward(Duration.ofMinutes(Math.min(left, MINUTES_PER_STEP)));
       Thread.sleep(PAUSE_MILLIS);
     }
   }

@@ -24,16 +24,20 @@ class InterruptedRollingRestartTest {
       Map.of("memory-3-0-0", 1, "memory-3-0-1", 1, "memory-3-0-2", 1);
 
   /** Long enough for the safety checks to approve two more restarts, if they were going to. */
-  private static final long A_WHILE_MILLIS = 15_000;
+  private static final long A_WHILE_MILLIS = 4_000;
 
   /** Longer than leader election plus the status debounce. */
   private static final Duration QUIET = Duration.ofSeconds(25);
 
   private static final int MOST_WRITES = 60;
 
+  /** Starts dozens of JVMs. The simulator's crash tests cover every write in each build. */
+  private static final boolean EVERY_WRITE = Boolean.getBoolean("kill.everyWrite");
+
   @Test
   void pauseStopsRollingRestartUntilResumed(ControlPlane controlPlane) throws InterruptedException {
-    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
+    try (OperatorFixture rig =
+            OperatorFixture.withAcceleratedTiming(controlPlane, PodHooks.none());
         ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml())) {
       long written = cluster.writes.acknowledged();
 
@@ -64,7 +68,6 @@ class InterruptedRollingRestartTest {
     }
   }
 
-  /** Kills the operator after it records the intent, evicts the pod, and reports the eviction. */
   @Test
   void successorContinuesAfterOperatorIsKilled(ControlPlane controlPlane)
       throws InterruptedException {
@@ -73,15 +76,11 @@ class InterruptedRollingRestartTest {
       long written = cluster.writes.acknowledged();
       rig.stopOperator();
 
-      AuditLog.Mark begin = controlPlane.auditLog().mark();
       cluster.change(rolled());
-      killedAt(rig, begin, AuditEntry::isPodRemoval);
-      killedAt(rig, controlPlane.auditLog().mark(), InterruptedRollingRestartTest::isStatus);
-      killedAt(rig, controlPlane.auditLog().mark(), AuditEntry::isPodRemoval);
-      killedAt(rig, controlPlane.auditLog().mark(), InterruptedRollingRestartTest::isStatus);
-      killedAt(rig, controlPlane.auditLog().mark(), InterruptedRollingRestartTest::isStatus);
-      try (OperatorProcess _ = OperatorProcess.start(rig)) {
-        cluster.awaitConverged();
+      if (EVERY_WRITE) {
+        killAfterEveryWrite(rig, cluster);
+      } else {
+        killAfterTypicalWrites(rig, cluster);
       }
 
       assertThat(cluster.pods.recreations()).isEqualTo(ONCE_EACH);
@@ -91,32 +90,34 @@ class InterruptedRollingRestartTest {
     }
   }
 
-  /** Each process is killed after its first write, so that write must make progress. */
-  @Test
-  void finishesWhenKilledAfterEveryWrite(ControlPlane controlPlane) throws InterruptedException {
-    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
-        ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml())) {
-      long written = cluster.writes.acknowledged();
-      rig.stopOperator();
-
-      cluster.change(rolled());
-      List<AuditEntry> last = new ArrayList<>();
-      Optional<AuditEntry> first = firstWrite(rig, cluster);
-      while (first.isPresent()) {
-        last.add(first.get());
-        assertThat(last).describedAs("writes without progress").hasSizeLessThan(MOST_WRITES);
-        first = firstWrite(rig, cluster);
-      }
-
-      System.out.println(
-          "killed at " + last.stream().map(InterruptedRollingRestartTest::text).toList());
-      assertThat(last).filteredOn(AuditEntry::isPodRemoval).hasSize(3);
-      assertThat(last).filteredOn(InterruptedRollingRestartTest::isStatus).hasSizeGreaterThan(3);
-      assertThat(cluster.pods.recreations()).isEqualTo(ONCE_EACH);
-      assertThat(cluster.pods.minAvailable()).isEqualTo(2);
-      cluster.assertServedThroughout(written);
-      rig.startOperator(); // it takes the cluster away at the end
+  /** Kills the operator after it records the intent, evicts the pod, and reports the eviction. */
+  private static void killAfterTypicalWrites(OperatorFixture rig, ClusterUnderLoad cluster)
+      throws InterruptedException {
+    killedAt(rig, AuditEntry::isPodRemoval);
+    killedAt(rig, InterruptedRollingRestartTest::isStatus);
+    killedAt(rig, AuditEntry::isPodRemoval);
+    killedAt(rig, InterruptedRollingRestartTest::isStatus);
+    killedAt(rig, InterruptedRollingRestartTest::isStatus);
+    try (OperatorProcess _ = OperatorProcess.start(rig)) {
+      cluster.awaitConverged();
     }
+  }
+
+  /** Each process is killed after its first write, so that write must make progress. */
+  private static void killAfterEveryWrite(OperatorFixture rig, ClusterUnderLoad cluster)
+      throws InterruptedException {
+    List<AuditEntry> last = new ArrayList<>();
+    Optional<AuditEntry> first = firstWrite(rig, cluster);
+    while (first.isPresent()) {
+      last.add(first.get());
+      assertThat(last).describedAs("writes without progress").hasSizeLessThan(MOST_WRITES);
+      first = firstWrite(rig, cluster);
+    }
+
+    System.out.println(
+        "killed at " + last.stream().map(InterruptedRollingRestartTest::text).toList());
+    assertThat(last).filteredOn(AuditEntry::isPodRemoval).hasSize(3);
+    assertThat(last).filteredOn(InterruptedRollingRestartTest::isStatus).hasSizeGreaterThan(3);
   }
 
   /** Returns the write after which the process was killed, or empty if none was needed. */
@@ -128,7 +129,7 @@ class InterruptedRollingRestartTest {
       await("a write, or an idle operator")
           .atMost(OperatorFixture.TIMEOUT)
           .pollDelay(Duration.ZERO)
-          .pollInterval(Duration.ofMillis(20))
+          .pollInterval(Duration.ofMillis(50))
           .failFast("the operator exited on its own", () -> !operator.isAlive())
           .until(
               () ->
@@ -153,14 +154,14 @@ class InterruptedRollingRestartTest {
     return what + "/" + write.name() + " " + write.responseCode();
   }
 
-  private static void killedAt(
-      OperatorFixture rig, AuditLog.Mark since, Predicate<AuditEntry> write)
+  private static void killedAt(OperatorFixture rig, Predicate<AuditEntry> write)
       throws InterruptedException {
+    AuditLog.Mark since = rig.controlPlane.auditLog().mark();
     try (OperatorProcess operator = OperatorProcess.start(rig)) {
       await("a write")
           .atMost(OperatorFixture.TIMEOUT)
           .pollDelay(Duration.ZERO)
-          .pollInterval(Duration.ofMillis(20))
+          .pollInterval(Duration.ofMillis(50))
           .failFast("the operator exited on its own", () -> !operator.isAlive())
           .until(() -> rig.writes(since).stream().anyMatch(write));
     }

@@ -38,7 +38,8 @@ class ManyClustersTest {
         rig.applyText(sample.replace("memory-3", "many-" + i));
       }
       await()
-          .atMost(Duration.ofSeconds(60))
+          .atMost(OperatorFixture.TIMEOUT)
+          .pollInterval(Duration.ofMillis(500))
           .until(
               () ->
                   rig.clusters().inNamespace(rig.namespace.name()).list().getItems().stream()

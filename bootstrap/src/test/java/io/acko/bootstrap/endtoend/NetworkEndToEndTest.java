@@ -367,7 +367,7 @@ class NetworkEndToEndTest {
         .until(
             () -> {
               AuditLog.Mark mark = rig.controlPlane.auditLog().mark();
-              Thread.sleep(Duration.ofSeconds(4));
+              Thread.sleep(Duration.ofSeconds(2));
               return rig.writes(mark).isEmpty();
             });
   }

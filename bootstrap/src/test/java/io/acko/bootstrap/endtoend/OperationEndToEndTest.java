@@ -20,7 +20,8 @@ class OperationEndToEndTest {
   @Test
   void restartsEveryPodOnceAndReportsCompletion(ControlPlane controlPlane)
       throws InterruptedException {
-    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
+    try (OperatorFixture rig =
+            OperatorFixture.withAcceleratedTiming(controlPlane, PodHooks.none());
         ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml())) {
       AuditLog.Mark begin = controlPlane.auditLog().mark();
       long written = cluster.writes.acknowledged();
@@ -46,7 +47,8 @@ class OperationEndToEndTest {
 
   @Test
   void cancelledOperationRestartsNoMorePods(ControlPlane controlPlane) throws InterruptedException {
-    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
+    try (OperatorFixture rig =
+            OperatorFixture.withAcceleratedTiming(controlPlane, PodHooks.none());
         ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml())) {
       long written = cluster.writes.acknowledged();
 

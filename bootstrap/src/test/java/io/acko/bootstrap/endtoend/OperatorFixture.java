@@ -1,6 +1,5 @@
 package io.acko.bootstrap.endtoend;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
@@ -26,6 +25,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.MixedOperation;
@@ -38,9 +38,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.awaitility.core.ConditionFactory;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * The end-to-end fixture: a real API server, a simulated kubelet and Aerospike nodes, and the
@@ -58,6 +61,22 @@ final class OperatorFixture implements AutoCloseable {
 
   /** Servers with measured timing need the default stability window. */
   private static final Map<Setting, String> SAFE_DELAYS = Map.of(Setting.SCALE_DOWN_DELAY, "6s");
+
+  /** How many times faster than real servers the accelerated Aerospike nodes are. */
+  private static final int SPEED = 5;
+
+  /** The stability window is the default divided by {@link #SPEED}. */
+  private static final Map<Setting, String> ACCELERATED_DELAYS =
+      Map.of(
+          Setting.STABILITY_WINDOW, "1s",
+          Setting.SCALE_DOWN_DELAY, "1200ms",
+          Setting.POLL_INTERVAL, "250ms");
+
+  /** The UID and generation of each CRD after it was last applied. Applying a CRD is slow. */
+  private static final Map<String, String> APPLIED_CRDS = new ConcurrentHashMap<>();
+
+  private static final List<CustomResourceDefinition> CRDS =
+      CustomResourceDefinitions.all().stream().map(CustomResourceDefinitions::parsed).toList();
 
   final ControlPlane controlPlane;
   final KubernetesClient client;
@@ -84,6 +103,12 @@ final class OperatorFixture implements AutoCloseable {
     return new OperatorFixture(controlPlane, hooks, ClusterTiming.measured(), SAFE_DELAYS);
   }
 
+  /** Like {@link #withRealisticTiming}, with the nodes and the safety delays equally faster. */
+  static OperatorFixture withAcceleratedTiming(ControlPlane controlPlane, PodHooks hooks) {
+    ClusterTiming timing = new ClusterTiming(MeshSettings.fast(), SPEED);
+    return new OperatorFixture(controlPlane, hooks, timing, ACCELERATED_DELAYS);
+  }
+
   /** Uses Aerospike nodes whose migrations last long after their pods are ready. */
   static OperatorFixture withSlowMigrations(ControlPlane controlPlane) {
     MeshSettings slow =
@@ -99,10 +124,7 @@ final class OperatorFixture implements AutoCloseable {
     this.delays = delays;
     this.controlPlane = controlPlane;
     client = controlPlane.newClient();
-    for (CustomResourceDefinitions definition : CustomResourceDefinitions.all()) {
-      client.resource(definition.parsed()).serverSideApply();
-    }
-    await().atMost(TIMEOUT).until(() -> areServed(client));
+    installCrds(client);
     namespace = ScratchNamespace.create(client, "acko");
     role = new OperatorServiceAccount(controlPlane, client, namespace.name());
     machines =
@@ -110,10 +132,22 @@ final class OperatorFixture implements AutoCloseable {
     startOperator();
   }
 
-  private static boolean areServed(KubernetesClient client) {
-    return CustomResourceDefinitions.all().stream()
-        .map(ours -> client.resource(ours.parsed()).get())
-        .allMatch(CrdStatus::isServed);
+  /** Applies the operator's CRDs, unless they are unchanged since the last call. */
+  static void installCrds(KubernetesClient client) {
+    CRDS.forEach(crd -> install(client, crd));
+  }
+
+  private static void install(KubernetesClient client, CustomResourceDefinition crd) {
+    String name = crd.getMetadata().getName();
+    CustomResourceDefinition found = client.resource(crd).get();
+    if (found == null || !revision(found).equals(APPLIED_CRDS.get(name))) {
+      APPLIED_CRDS.put(name, revision(client.resource(crd).serverSideApply()));
+      await().atMost(TIMEOUT).until(() -> CrdStatus.isServed(client.resource(crd).get()));
+    }
+  }
+
+  private static String revision(CustomResourceDefinition crd) {
+    return crd.getMetadata().getUid() + "/" + crd.getMetadata().getGeneration();
   }
 
   void startOperator() {
@@ -238,12 +272,19 @@ final class OperatorFixture implements AutoCloseable {
   }
 
   void awaitStatus(String name, String what, Predicate<OperatorFixture> holds) {
-    await(what + " of " + name)
-        .atMost(TIMEOUT)
-        .pollInterval(100, TimeUnit.MILLISECONDS)
-        .failFast(() -> operator.isEmpty())
-        .untilAsserted(
-            () -> assertThat(holds.test(this)).describedAs("%s", cluster(name)).isTrue());
+    awaitCluster(
+        name,
+        await(what + " of " + name).atMost(TIMEOUT).failFast(() -> operator.isEmpty()),
+        () -> holds.test(this));
+  }
+
+  /** Waits for a condition, and adds the cluster resource to the message of a timeout. */
+  void awaitCluster(String name, ConditionFactory wait, Callable<Boolean> holds) {
+    try {
+      wait.until(holds);
+    } catch (ConditionTimeoutException timeout) {
+      throw new AssertionError(timeout.getMessage() + " " + cluster(name), timeout);
+    }
   }
 
   /** Returns whether the cluster's PDB allows an eviction. */

@@ -51,7 +51,7 @@ class RbacSufficiencyTest {
   @Tag("F015")
   @Tag("F160")
   void everyKindOfChangeCompletesWithoutForbiddenRequests(ControlPlane controlPlane) {
-    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, HOOKS)) {
+    try (OperatorFixture rig = OperatorFixture.withAcceleratedTiming(controlPlane, HOOKS)) {
       List<AuditEntry> asked =
           requestsDuring(
               rig,

@@ -17,7 +17,8 @@ class ScalingUnderLoadTest {
 
   @Test
   void scalesDownAndUpWithoutDataLoss(ControlPlane controlPlane) throws InterruptedException {
-    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
+    try (OperatorFixture rig =
+            OperatorFixture.withAcceleratedTiming(controlPlane, PodHooks.none());
         ClusterUnderLoad cluster =
             ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml(SIZE, "size: 5\n"))) {
       long written = cluster.writes.acknowledged();
@@ -43,7 +44,8 @@ class ScalingUnderLoadTest {
 
   @Test
   void addsAndRemovesRacksWithoutDataLoss(ControlPlane controlPlane) throws InterruptedException {
-    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
+    try (OperatorFixture rig =
+            OperatorFixture.withAcceleratedTiming(controlPlane, PodHooks.none());
         ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, racks(4, 1))) {
       long written = cluster.writes.acknowledged();
 
@@ -73,7 +75,8 @@ class ScalingUnderLoadTest {
 
   @Test
   void enablesRacksWithoutDataLoss(ControlPlane controlPlane) throws InterruptedException {
-    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
+    try (OperatorFixture rig =
+            OperatorFixture.withAcceleratedTiming(controlPlane, PodHooks.none());
         ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml())) {
       long written = cluster.writes.acknowledged();
 

@@ -3,7 +3,6 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.testkit.controlplane.AuditLog;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.adapters.testkit.kubelet.PodHooks;
@@ -31,7 +30,8 @@ class StorageEndToEndTest {
   @Tag("F063")
   void initializesVolumesOnceAndKeepsDataAcrossRestarts(ControlPlane controlPlane)
       throws InterruptedException {
-    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
+    try (OperatorFixture rig =
+            OperatorFixture.withAcceleratedTiming(controlPlane, PodHooks.none());
         PvcStateRecorder states = new PvcStateRecorder(rig)) {
       rig.applyText(yaml(SIZE, "first", ""));
       rig.awaitPhase(NAME, "Completed");
@@ -56,9 +56,7 @@ class StorageEndToEndTest {
       for (String uid : uids.values()) {
         assertThat(states.of(uid)).containsExactly("new", "initialising", "used", "used");
       }
-      AuditLog.Mark idle = controlPlane.auditLog().mark();
-      Thread.sleep(3_000);
-      assertThat(rig.writes(idle)).as("an idle cluster").isEmpty();
+      IdleAssertions.assertNoWrites(rig);
     }
   }
 
@@ -97,7 +95,8 @@ class StorageEndToEndTest {
   @Test
   void deletesLocalPvcsOnRestartWithoutDataLoss(ControlPlane controlPlane)
       throws InterruptedException {
-    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
+    try (OperatorFixture rig =
+            OperatorFixture.withAcceleratedTiming(controlPlane, PodHooks.none());
         PvcStateRecorder states = new PvcStateRecorder(rig)) {
       String local = "deleteLocalStorageOnRestart: true\n    localStorageClasses: [simulated]";
       rig.applyText(yaml(SIZE, "first", "").replace("cleanupThreads: 2", local));
@@ -123,7 +122,8 @@ class StorageEndToEndTest {
   @Test
   void replacesLocalPvcOfLostNodeWithoutDataLoss(ControlPlane controlPlane)
       throws InterruptedException {
-    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none())) {
+    try (OperatorFixture rig =
+        OperatorFixture.withAcceleratedTiming(controlPlane, PodHooks.none())) {
       String local = "deleteLocalStorageOnRestart: true\n    localStorageClasses: [simulated]";
       rig.applyText(yaml(SIZE, "first", "").replace("cleanupThreads: 2", local));
       rig.awaitPhase(NAME, "Completed");

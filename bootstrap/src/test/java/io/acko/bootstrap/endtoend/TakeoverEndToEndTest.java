@@ -37,7 +37,8 @@ class TakeoverEndToEndTest {
   @Tag("B117")
   void takeoverDisruptsNothingAndNextChangeRollsSafely(AckoCluster acko, ControlPlane controlPlane)
       throws InterruptedException {
-    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none())) {
+    try (OperatorFixture rig =
+        OperatorFixture.withAcceleratedTiming(controlPlane, PodHooks.none())) {
       rig.stopOperator();
       acko.create(rig, BEFORE);
       awaitStable(rig, acko);

@@ -129,7 +129,8 @@ class WebhookEndToEndTest {
           .contains("spec.lifecycle.deletionProtection")
           .contains("set it to false first");
       rig.stopOperator();
-      assertThat(errorOf(protectedOne::delete)).contains("failed calling webhook");
+      assertThat(errorOf(rig.withoutRetries(rig.sample("kept"))::delete))
+          .contains("failed calling webhook");
       assertThat(errorOf(other::delete)).as("an unprotected cluster").isEmpty();
 
       rig.startOperator();
@@ -150,7 +151,8 @@ class WebhookEndToEndTest {
       assertThat(rig.validating().getWebhooks())
           .allMatch(one -> one.getFailurePolicy().equals("Fail"));
       rig.stopOperator();
-      assertThat(errorOf(() -> rig.dryRun(rig.sample("good")))).contains("failed calling webhook");
+      assertThat(errorOf(rig.withoutRetries(rig.sample("good")).dryRun(true)::create))
+          .contains("failed calling webhook");
     }
   }
 

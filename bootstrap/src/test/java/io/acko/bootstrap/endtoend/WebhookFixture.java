@@ -3,7 +3,7 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.testkit.cluster.Clusters;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.ScratchNamespace;
 import io.acko.bootstrap.CliRunner;
@@ -16,7 +16,9 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfiguration;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
+import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -48,6 +50,7 @@ final class WebhookFixture implements AutoCloseable {
   final KubernetesClient client;
   final ScratchNamespace namespace;
   final MovableClock clock = new MovableClock();
+  private final KubernetesClient withoutRetries;
   private final ControlPlane controlPlane;
   private final int port = freePort();
   private Optional<Operator> operator = Optional.empty();
@@ -58,9 +61,14 @@ final class WebhookFixture implements AutoCloseable {
   WebhookFixture(ControlPlane controlPlane, Duration ahead) {
     this.controlPlane = controlPlane;
     client = controlPlane.newClient();
-    for (CustomResourceDefinitions definition : CustomResourceDefinitions.all()) {
-      client.resource(definition.parsed()).serverSideApply();
-    }
+    OperatorFixture.installCrds(client);
+    withoutRetries =
+        new KubernetesClientBuilder()
+            .withConfig(
+                new ConfigBuilder(client.getConfiguration())
+                    .withRequestRetryBackoffLimit(0)
+                    .build())
+            .build();
     namespace = ScratchNamespace.create(client, "webhook");
     clock.forward(ahead);
     String role = Wiring.run("rbac", "--lease-namespace", name(), "--webhook-name", name());
@@ -129,7 +137,12 @@ final class WebhookFixture implements AutoCloseable {
           GenericKubernetesResourceList,
           Resource<GenericKubernetesResource>>
       clusters() {
-    return client.genericKubernetesResources("acko.io/v1alpha1", "AerospikeCluster");
+    return Clusters.of(client);
+  }
+
+  /** For requests that must fail with status 500, which the client would retry for 20 s. */
+  Resource<GenericKubernetesResource> withoutRetries(GenericKubernetesResource cluster) {
+    return Clusters.of(withoutRetries).inNamespace(name()).resource(cluster);
   }
 
   /** Returns the three-node sample with a new name and text replacements. */
@@ -252,6 +265,7 @@ final class WebhookFixture implements AutoCloseable {
       clusters().inNamespace(name()).resource(left).delete();
     }
     namespace.close();
+    withoutRetries.close();
     client.close();
   }
 }

@@ -53,8 +53,9 @@ final class WriteStream implements AutoCloseable {
   private synchronized void write() {
     String key = key();
     String value = "value-" + number;
+    long now = rig.machines.fabric().with(mesh -> mesh.time().now());
     Write outcome =
-        anywhere(path -> path.write(key, value, System.currentTimeMillis()))
+        anywhere(path -> path.write(key, value, now))
             .orElseGet(() -> new Write.Rejected(Write.UNAVAILABLE));
     acknowledged += outcome instanceof Write.Acked ? 1 : 0;
     number++;

@@ -25,6 +25,7 @@ public final class Benchmark {
   private final Path kubeconfig;
   private final Duration quiet;
   private final List<Integer> fleets;
+  private final boolean full;
   private final List<String> options;
   private final Consumer<String> progress;
 
@@ -33,6 +34,7 @@ public final class Benchmark {
    *
    * @param quiet how long to measure idle cost
    * @param fleets the numbers of clusters to measure
+   * @param full false to measure only one start and to skip scaling
    * @param options the operator's JVM options
    * @param progress receives one line per step
    */
@@ -40,11 +42,13 @@ public final class Benchmark {
       Path kubeconfig,
       Duration quiet,
       List<Integer> fleets,
+      boolean full,
       List<String> options,
       Consumer<String> progress) {
     this.kubeconfig = kubeconfig;
     this.quiet = quiet;
     this.fleets = List.copyOf(fleets);
+    this.full = full;
     this.options = List.copyOf(options);
     this.progress = progress;
   }
@@ -56,12 +60,13 @@ public final class Benchmark {
    */
   public BenchmarkReport measure() {
     try (BenchmarkEnvironment ground = BenchmarkEnvironment.open(kubeconfig)) {
+      int starts = full ? STARTS : 1;
       BenchmarkResults.Start start =
-          IntStream.range(0, STARTS)
+          IntStream.range(0, starts)
               .mapToObj(number -> start(ground, "first-" + number))
               .sorted(Comparator.comparing(BenchmarkResults.Start::firstReconcile))
               .toList()
-              .get(STARTS / 2);
+              .get(starts / 2);
       try (MeasuredOperator operator = operator(ground)) {
         operator.awaitMetrics();
         List<OperationMeasurement> jobs = jobs(ground, operator);
@@ -97,8 +102,10 @@ public final class Benchmark {
     List<OperationMeasurement> jobs = new ArrayList<>();
     jobs.add(job(ground, operator, "create three nodes", one(SIZE, "a")));
     jobs.add(job(ground, operator, "restart three nodes", one(SIZE, "b")));
-    jobs.add(job(ground, operator, "scale from three to four", one(SIZE + 1, "b")));
-    jobs.add(job(ground, operator, "scale from four to three", one(SIZE, "b")));
+    if (full) {
+      jobs.add(job(ground, operator, "scale from three to four", one(SIZE + 1, "b")));
+      jobs.add(job(ground, operator, "scale from four to three", one(SIZE, "b")));
+    }
     jobs.add(idle(operator));
     clear(ground, operator);
     return jobs;

@@ -5,9 +5,20 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 
 /** Client helpers for AerospikeCluster resources. */
 public final class Clusters {
+  /** Without it, the client sends a discovery request before every call. */
+  private static final ResourceDefinitionContext DEFINITION =
+      new ResourceDefinitionContext.Builder()
+          .withGroup("acko.io")
+          .withVersion("v1alpha1")
+          .withKind("AerospikeCluster")
+          .withPlural("aerospikeclusters")
+          .withNamespaced(true)
+          .build();
+
   private Clusters() {}
 
   /** Returns the client for clusters in all namespaces. */
@@ -16,7 +27,7 @@ public final class Clusters {
           GenericKubernetesResourceList,
           Resource<GenericKubernetesResource>>
       of(KubernetesClient client) {
-    return client.genericKubernetesResources("acko.io/v1alpha1", "AerospikeCluster");
+    return client.genericKubernetesResources(DEFINITION);
   }
 
   /** Applies a cluster to {@code namespace}, ignoring the namespace in the YAML. */

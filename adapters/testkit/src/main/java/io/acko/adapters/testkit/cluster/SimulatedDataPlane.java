@@ -8,7 +8,6 @@ import io.acko.adapters.testkit.kubelet.SimulatedKubelet;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import java.time.InstantSource;
 
 /**
  * Adds simulated Kubernetes nodes, volumes and Aerospike servers to a real control plane.
@@ -43,7 +42,7 @@ public final class SimulatedDataPlane implements AutoCloseable {
                     .build())
             .build();
     SharedClusterModel fabric =
-        new SharedClusterModel(timing, InstantSource.system(), System.nanoTime());
+        new SharedClusterModel(timing, timing.startClock(), System.nanoTime());
     SimulatedDataPlane simulation = new SimulatedDataPlane(own, settings, fabric);
     simulation.kubelet.start();
     return simulation;
