@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The operator running in a separate JVM. */
 final class MeasuredOperator implements AutoCloseable {
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final long LEAVING_SECONDS = 20;
   private static final int FINE = 200;
   private static final long KIB = 1024;
