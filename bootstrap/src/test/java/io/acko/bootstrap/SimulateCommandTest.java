@@ -8,7 +8,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
-import org.assertj.core.api.InstanceOfAssertFactories;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,10 +60,13 @@ class SimulateCommandTest {
     assertThat(result.out())
         .startsWith("20 seeds from 1: 0 failed\n")
         .contains(" seeds/s, virtual:real ", "  swarm ");
+    // A slow run also reports its progress in between.
     assertThat(result.err().lines())
-        .hasSize(9)
-        .first(InstanceOfAssertFactories.STRING)
-        .isEqualTo("2 of 20 seeds, 0 failed");
+        .allMatch(line -> line.matches("1?\\d of 20 seeds, 0 failed"))
+        .containsSubsequence(
+            IntStream.range(1, 10)
+                .mapToObj(tenth -> 2 * tenth + " of 20 seeds, 0 failed")
+                .toList());
   }
 
   @Test
