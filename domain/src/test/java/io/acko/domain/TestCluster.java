@@ -15,6 +15,7 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedRuntimeConfig;
 import io.acko.domain.observation.ObservedVolumeInit;
+import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.plan.ReconcileDecision;
@@ -197,7 +198,10 @@ public final class TestCluster {
                   withAddresses.flatMap(Pod::nonEmpty)))
           .containers(
               new ObservedPod.Containers(
-                  server, nonEmpty(trouble), Optional.of("run-" + runs), changedIn))
+                  server,
+                  nonEmpty(trouble).map(text -> PodProblem.ofPod(text, "")),
+                  Optional.of("run-" + runs),
+                  changedIn))
           .readiness(
               new ObservedPod.Readiness(
                   ready, ready ? Optional.empty() : Optional.of(Clusters.NOON), gated, satisfied))

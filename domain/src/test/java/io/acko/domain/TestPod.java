@@ -55,7 +55,7 @@ public final class TestPod {
             new Revision(none, "", "", "", ""),
             new Network(
                 none, Optional.of("10.0.0.1"), Optional.of("192.168.0.1"), 3000, false, none),
-            new Containers(ServerContainerState.READY, none, none, none),
+            new Containers(ServerContainerState.READY, Optional.empty(), none, none),
             new Readiness(true, Optional.empty(), false, false),
             Optional.empty()));
   }

@@ -50,6 +50,9 @@ public sealed interface Failure {
   /** The API server rejected a request. */
   record Rejected(FailureReason reason, String message) implements Failure {}
 
+  /** A pod does not run; the message names the pod and the container. */
+  record PodFailed(FailureReason reason, String message) implements Failure {}
+
   /** The API server throttled a request. */
   record Throttled(String message, Optional<Duration> retryAfter) implements Failure {
     @Override

@@ -4,6 +4,7 @@ package io.acko.domain.failure;
 public enum FailureReason {
   INVALID_SPEC("InvalidSpec", FailureKind.PERMANENT),
   REJECTED_BY_API_SERVER("RejectedByAPIServer", FailureKind.PERMANENT),
+  REJECTED_BY_AEROSPIKE("RejectedByAerospike", FailureKind.PERMANENT),
   CONFLICTING_OWNER("ConflictingOwner", FailureKind.TRANSIENT),
   FORBIDDEN("Forbidden", FailureKind.TRANSIENT),
   UNAUTHORIZED("Unauthorized", FailureKind.TRANSIENT),
@@ -16,6 +17,11 @@ public enum FailureReason {
   TIMEOUT("Timeout", FailureKind.TRANSIENT),
   UNREACHABLE("Unreachable", FailureKind.TRANSIENT),
   AEROSPIKE_UNREACHABLE("AerospikeUnreachable", FailureKind.TRANSIENT),
+  IMAGE_PULL_FAILED("ImagePullFailed", FailureKind.TRANSIENT),
+  OOM_KILLED("OOMKilled", FailureKind.TRANSIENT),
+  MOUNT_FAILED("MountFailed", FailureKind.TRANSIENT),
+  CONTAINER_CRASHED("ContainerCrashed", FailureKind.TRANSIENT),
+  POD_NOT_STARTED("PodNotStarted", FailureKind.TRANSIENT),
   UNEXPECTED("Unexpected", FailureKind.TRANSIENT);
 
   private final String text;

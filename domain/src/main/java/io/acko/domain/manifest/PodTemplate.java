@@ -153,7 +153,8 @@ public record PodTemplate(
         Arrays.stream(ServerPort.values())
             .map(one -> containerPort(one.text(), config.number(one)))
             .toList();
-    return withServerImage(ObjectNames.SERVER_CONTAINER, "/usr/bin/asd", "--foreground")
+    return withServerImage(
+            ObjectNames.SERVER_CONTAINER, ServerStartScript.COMMAND.toArray(String[]::new))
         .put("ports", JsonArray.of(ports))
         // Gives clients time to notice that the node is leaving.
         .put("lifecycle", JsonObject.of("preStop", JsonObject.of("exec", exec("sleep", "15"))))
@@ -173,7 +174,7 @@ public record PodTemplate(
   private JsonObjectBuilder withServerImage(String name, String... command) {
     return container(name, spec.image())
         .put("command", strings(command))
-        // The server reports a startup failure only in its log.
+        // For failures that the scripts do not report themselves.
         .put("terminationMessagePolicy", "FallbackToLogsOnError")
         .putUnlessEmpty(
             "securityContext",

@@ -65,7 +65,7 @@ public record ObservedPod(
    */
   public record Containers(
       ServerContainerState server,
-      Optional<String> problem,
+      Optional<PodProblem> problem,
       Optional<String> containerRunId,
       Optional<String> dynamicConfigRunId) {}
 
@@ -87,7 +87,7 @@ public record ObservedPod(
 
   /** Returns why a container is waiting or has terminated, if one is. */
   public Optional<String> problem() {
-    return containers.problem();
+    return containers.problem().map(PodProblem::text);
   }
 
   /** Returns the Kubernetes node; absent until the pod is scheduled. */

@@ -2,6 +2,7 @@ package io.acko.domain.aerospike.config;
 
 import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.conffile.ConfItem;
 import io.acko.domain.aerospike.conffile.ConfSetting;
 import io.acko.domain.aerospike.diff.ConfigChangeSet;
 import io.acko.domain.aerospike.diff.ConfigDiff;
@@ -116,8 +117,8 @@ public record ServerConfig(Optional<JsonObject> document) {
   }
 
   /**
-   * Renders {@code aerospike.conf}, adding the access addresses, the mesh seeds of all pods and the
-   * node id placeholder.
+   * Renders {@code aerospike.conf}, adding the access addresses, the mesh seeds of all pods, the
+   * node id placeholder and a console log.
    *
    * @param leaving pods that are being removed but still run; without them as seeds, their
    *     replacements could form a separate cluster
@@ -126,7 +127,8 @@ public record ServerConfig(Optional<JsonObject> document) {
   public String render(ObjectNames names, ClusterSpec spec, List<String> leaving, int quorum) {
     ConfFile conf = conf(names, spec, config -> withAddresses(config, spec));
     List<ConfSetting> seeds = seeds(names, spec, leaving);
-    return conf.change(heartbeat -> heartbeat.with(seeds), "network", "heartbeat")
+    return withConsoleLog(conf)
+        .change(heartbeat -> heartbeat.with(seeds), "network", "heartbeat")
         .change(ServerConfig::withNodeId, "service")
         .change(service -> withQuorum(service, quorum), "service")
         .text();
@@ -145,6 +147,23 @@ public record ServerConfig(Optional<JsonObject> document) {
 
   private static ParameterTable table(ClusterSpec spec) {
     return ParameterTable.of(ServerVersion.ofImage(spec.image()));
+  }
+
+  /** Without a console sink, the container log does not even say why the server failed. */
+  private static ConfFile withConsoleLog(ConfFile conf) {
+    if (conf.blocks("logging").stream().anyMatch(sinks -> sinks.block("console").isPresent())) {
+      return conf;
+    }
+    List<ConfItem> console =
+        List.of(
+            new ConfBlock(
+                "console", List.of(), List.of(new ConfSetting("context", List.of("any", "info")))));
+    if (conf.block("logging").isPresent()) {
+      return conf.change(sinks -> sinks.with(console), "logging");
+    }
+    List<ConfItem> items = new ArrayList<>(conf.items());
+    items.add(new ConfBlock("logging", List.of(), console));
+    return new ConfFile(items);
   }
 
   private static ConfBlock withNodeId(ConfBlock service) {

@@ -42,6 +42,14 @@ final class RemediationHints {
           "An admission policy denied the request; contact the Kubernetes administrator.";
       case WEBHOOK_UNAVAILABLE -> "Restore the unavailable admission webhook.";
       case API_SERVER_ERROR, TIMEOUT, UNREACHABLE -> "Check the health of the API server.";
+      case REJECTED_BY_AEROSPIKE -> "Correct spec.aerospikeConfig or the rack's override.";
+      case IMAGE_PULL_FAILED ->
+          "Check the image name and imagePullSecrets; kubectl describe pod shows the registry's response.";
+      case OOM_KILLED -> "Raise the memory limit of the container.";
+      case MOUNT_FAILED ->
+          "Check the pod's PVCs, Secrets and ConfigMaps; kubectl describe pod names the volume.";
+      case CONTAINER_CRASHED -> "Read the container's log with kubectl logs --previous.";
+      case POD_NOT_STARTED -> "Run kubectl describe pod for the details.";
       case AEROSPIKE_UNREACHABLE -> "Check the logs of the Aerospike pods.";
       case UNEXPECTED -> "Check the operator log.";
     };

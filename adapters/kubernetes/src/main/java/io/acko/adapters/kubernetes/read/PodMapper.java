@@ -70,7 +70,7 @@ public final class PodMapper {
   private static ObservedPod.Containers containers(Pod pod) {
     return new ObservedPod.Containers(
         ContainerStateMapper.of(pod),
-        nonEmpty(PodProblemSummary.of(pod)),
+        PodProblemMapper.of(pod),
         containerRunId(pod),
         ConfigHash.dynamicConfigRunId(name -> annotation(pod.getMetadata(), name)));
   }

@@ -233,14 +233,17 @@ class PodMapperTest {
       textBlock =
           """
           {waiting: {reason: ContainerCreating}} |
-          {waiting: {reason: ImagePullBackOff, message: "no such image"}} | ImagePullBackOff: s: no such image
+          {waiting: {reason: ImagePullBackOff, message: "no such image"}} | ImagePullBackOff: s: cannot pull image i:1
+          {waiting: {reason: ErrImagePull, message: "rpc error"}} | ImagePullBackOff: s: cannot pull image i:1
           {running: {}} |
           {terminated: {exitCode: 0, reason: Completed}} |
           {terminated: {exitCode: 137, reason: OOMKilled}} | OOMKilled: s, exit code 137
-          {terminated: {exitCode: 1}} | Terminated: s, exit code 1
+          {terminated: {exitCode: 1}} | CrashLoopBackOff: s, exit code 1
           """)
   void classifiesContainerProblems(String state, String trouble) {
-    assertThat(read("status: {containerStatuses: [{name: s, state: " + state + "}]}").problem())
+    assertThat(
+            read("status: {containerStatuses: [{name: s, image: 'i:1', state: " + state + "}]}")
+                .problem())
         .isEqualTo(Optional.ofNullable(trouble));
   }
 
@@ -257,7 +260,7 @@ class PodMapperTest {
                 lastState: {terminated: {exitCode: 1}}
             """)
                 .problem())
-        .hasValue("CrashLoopBackOff: aerospike-server, exit code 1: back-off 10s");
+        .hasValue("CrashLoopBackOff: aerospike-server, exit code 1");
   }
 
   @Test
@@ -286,10 +289,10 @@ class PodMapperTest {
   @Test
   void fallsBackToLastLogLine() {
     assertThat(
-            read("status: {containerStatuses: [{name: s, state: {terminated: {exitCode: 2,"
+            read("status: {containerStatuses: [{name: aerospike-init, state: {terminated: {exitCode: 2,"
                     + " message: \"one\\ntwo\\n\\n\"}}}]}")
                 .problem())
-        .hasValue("Terminated: s, exit code 2: two");
+        .hasValue("CrashLoopBackOff: aerospike-init, exit code 2: two");
   }
 
   @Test

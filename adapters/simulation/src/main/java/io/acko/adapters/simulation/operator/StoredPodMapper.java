@@ -7,6 +7,7 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedVolumeInit;
+import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ObjectNames;
 import java.util.Optional;
@@ -47,7 +48,7 @@ final class StoredPodMapper {
             pod.annotation(ObjectNames.ADVERTISED_ADDRESSES).flatMap(StoredPodMapper::nonEmpty)),
         new ObservedPod.Containers(
             server(state),
-            nonEmpty(state.waitingReason()),
+            nonEmpty(state.waitingReason()).map(reason -> PodProblem.ofPod(reason, "")),
             // The simulator gives each run a new IP, so the IP identifies the run.
             nonEmpty(state.address()),
             pod.annotation(ObjectNames.DYNAMIC_CONFIG_RUN_ID)),

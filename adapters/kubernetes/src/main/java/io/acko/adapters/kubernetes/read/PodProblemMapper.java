@@ -1,0 +1,121 @@
+package io.acko.adapters.kubernetes.read;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.acko.domain.observation.PodProblem;
+import io.acko.domain.spec.ObjectNames;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds out why a pod or one of its containers does not run. */
+final class PodProblemMapper {
+  /** Waiting reasons for which the last termination has the cause. */
+  private static final Set<String> RESTARTING = Set.of("CrashLoopBackOff", "RunContainerError");
+
+  private PodProblemMapper() {}
+
+  /** Returns the problem of an init container, else of the server, else of a sidecar. */
+  static Optional<PodProblem> of(Pod pod) {
+    PodStatus status = pod.getStatus();
+    if (status == null) {
+      return Optional.empty();
+    }
+    Comparator<ContainerStatus> serverFirst =
+        Comparator.comparing(one -> !ObjectNames.SERVER_CONTAINER.equals(one.getName()));
+    return Stream.concat(
+            status.getInitContainerStatuses().stream(),
+            status.getContainerStatuses().stream().sorted(serverFirst))
+        .flatMap(container -> of(pod, container).stream())
+        .findFirst()
+        .or(() -> unschedulable(pod))
+        .or(() -> failed(status));
+  }
+
+  private static Optional<PodProblem> of(Pod pod, ContainerStatus container) {
+    ContainerState state = container.getState();
+    if (state == null) {
+      return Optional.empty();
+    }
+    if (state.getTerminated() != null) {
+      return Optional.of(state.getTerminated())
+          .filter(PodProblemMapper::hasFailed)
+          .map(end -> terminated(container, end));
+    }
+    Optional<ContainerStateTerminated> last =
+        Optional.ofNullable(container.getLastState()).map(ContainerState::getTerminated);
+    ContainerStateWaiting waiting = state.getWaiting();
+    if (waiting == null) {
+      // A failure lasts through the next attempt, until that has succeeded.
+      return last.filter(end -> hasFailed(end) && !hasRecovered(container))
+          .map(end -> terminated(container, end));
+    }
+    String reason = requireNonNullElse(waiting.getReason(), "");
+    return last.filter(_ -> RESTARTING.contains(reason))
+        .map(end -> terminated(container, end))
+        .or(
+            () ->
+                PodProblem.waiting(
+                    container.getName(),
+                    image(pod, container),
+                    reason,
+                    requireNonNullElse(waiting.getMessage(), "")));
+  }
+
+  /** The server has a startup probe; other containers count as started as soon as they run. */
+  private static boolean hasRecovered(ContainerStatus container) {
+    return Boolean.TRUE.equals(container.getReady())
+        || (ObjectNames.SERVER_CONTAINER.equals(container.getName())
+            && Boolean.TRUE.equals(container.getStarted()));
+  }
+
+  private static boolean hasFailed(ContainerStateTerminated end) {
+    return !Integer.valueOf(0).equals(end.getExitCode());
+  }
+
+  private static PodProblem terminated(ContainerStatus container, ContainerStateTerminated end) {
+    return PodProblem.terminated(
+        container.getName(),
+        requireNonNullElse(end.getReason(), ""),
+        requireNonNullElse(end.getExitCode(), -1),
+        requireNonNullElse(end.getMessage(), ""));
+  }
+
+  /** Prefers the image in the spec, because the container runtime may normalize the name. */
+  private static String image(Pod pod, ContainerStatus status) {
+    return Stream.ofNullable(pod.getSpec())
+        .flatMap(
+            spec -> Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream()))
+        .filter(container -> status.getName().equals(container.getName()))
+        .findFirst()
+        .map(Container::getImage)
+        .orElse(requireNonNullElse(status.getImage(), ""));
+  }
+
+  private static Optional<PodProblem> unschedulable(Pod pod) {
+    return PodMapper.condition(pod, "PodScheduled")
+        .filter(condition -> "False".equals(condition.getStatus()))
+        .map(
+            condition ->
+                PodProblem.ofPod(
+                    requireNonNullElse(condition.getReason(), "Unschedulable"),
+                    requireNonNullElse(condition.getMessage(), "")));
+  }
+
+  private static Optional<PodProblem> failed(PodStatus status) {
+    return "Failed".equals(status.getPhase())
+        ? Optional.of(
+            PodProblem.ofPod(
+                requireNonNullElse(status.getReason(), "Failed"),
+                requireNonNullElse(status.getMessage(), "")))
+        : Optional.empty();
+  }
+}

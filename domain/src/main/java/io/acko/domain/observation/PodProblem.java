@@ -1,0 +1,138 @@
+package io.acko.domain.observation;
+
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.spec.ObjectNames;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Why a pod or one of its containers does not run. The value stays the same through the kubelet's
+ * cycle of attempts and back-offs, so that reporting it causes no repeated writes or events.
+ *
+ * @param container empty if the problem concerns the whole pod
+ * @param text one line that names the state, the container and the cause
+ */
+public record PodProblem(FailureReason reason, String container, String text) {
+
+  /** The first line of the termination message if the server has never started in this pod. */
+  public static final String NEVER_STARTED = "The server has never started in this pod.";
+
+  private static final int MAX_DETAIL = 400;
+  private static final Set<String> STARTING = Set.of("", "ContainerCreating", "PodInitializing");
+  private static final Set<String> PULLING =
+      Set.of("ErrImagePull", "ImagePullBackOff", "RegistryUnavailable");
+  private static final Set<String> QUOTED =
+      Set.of(
+          ObjectNames.SERVER_CONTAINER,
+          ObjectNames.INIT_CONTAINER,
+          ObjectNames.VOLUMES_CONTAINER,
+          ObjectNames.WAIT_VOLUMES_CONTAINER);
+  private static final Pattern MOUNT = Pattern.compile("(?i)mount|subPath");
+  private static final Pattern LOG_PREFIX =
+      Pattern.compile("^.*?(?=(CRITICAL|WARNING|INFO) \\([\\w-]+\\): )");
+
+  /** Startup errors that depend on the data, the volumes or the Kubernetes node. */
+  private static final Pattern ENVIRONMENT =
+      Pattern.compile(
+          "CRITICAL \\((drv[_-]\\w+|storage|flat|record|index|sindex|smd|arenax|xmem|alloc"
+              + "|hardware|os)\\)"
+              + "|(?i:no space left|quota exceeded|input/output error|already in use"
+              + "|allocate|out of memory|file descriptors|too many open files"
+              + "|unable to open (device|file|shadow)|temporar(y failure|ily unavailable))");
+
+  /** A problem of the whole pod, such as {@code Unschedulable} or {@code Evicted}. */
+  public static PodProblem ofPod(String reason, String message) {
+    return new PodProblem(FailureReason.POD_NOT_STARTED, "", line(reason, "", message));
+  }
+
+  /** The problem of a waiting container; empty for the reasons of a normal start. */
+  public static Optional<PodProblem> waiting(
+      String container, String image, String reason, String message) {
+    if (STARTING.contains(reason)) {
+      return Optional.empty();
+    }
+    if (PULLING.contains(reason)) {
+      // The message alternates together with the reason, so the image is named instead.
+      return Optional.of(
+          new PodProblem(
+              FailureReason.IMAGE_PULL_FAILED,
+              container,
+              line("ImagePullBackOff", container, "cannot pull image " + image)));
+    }
+    FailureReason cause =
+        reason.contains("Image") ? FailureReason.IMAGE_PULL_FAILED : startFailure(message);
+    return Optional.of(new PodProblem(cause, container, line(reason, container, message)));
+  }
+
+  /**
+   * The problem of a container whose last run failed.
+   *
+   * @param reason the kubelet's reason for the termination, such as {@code OOMKilled}
+   * @param message the termination message, or the end of the log
+   */
+  public static PodProblem terminated(
+      String container, String reason, int exitCode, String message) {
+    String where = container + ", exit code " + exitCode;
+    if (reason.equals("OOMKilled")) {
+      return new PodProblem(FailureReason.OOM_KILLED, container, line(reason, where, ""));
+    }
+    if (reason.equals("StartError") || reason.equals("ContainerCannotRun")) {
+      return new PodProblem(startFailure(message), container, line(reason, where, message));
+    }
+    // The output of a user's container may contain secrets.
+    String cause = QUOTED.contains(container) ? cause(message) : "";
+    boolean rejected =
+        container.equals(ObjectNames.SERVER_CONTAINER)
+            && message.startsWith(NEVER_STARTED)
+            && cause.contains("CRITICAL")
+            && !ENVIRONMENT.matcher(cause).find();
+    return new PodProblem(
+        rejected ? FailureReason.REJECTED_BY_AEROSPIKE : FailureReason.CONTAINER_CRASHED,
+        container,
+        "CrashLoopBackOff: " + where + (cause.isEmpty() ? "" : ": " + cause));
+  }
+
+  private static FailureReason startFailure(String message) {
+    return MOUNT.matcher(message).find()
+        ? FailureReason.MOUNT_FAILED
+        : FailureReason.POD_NOT_STARTED;
+  }
+
+  /** Returns the CRITICAL line and the warning before it, or else the last line of text. */
+  private static String cause(String message) {
+    List<String> lines =
+        message
+            .lines()
+            .filter(line -> !line.isBlank() && !line.equals(NEVER_STARTED))
+            // The timestamp differs at each attempt.
+            .map(line -> shorten(LOG_PREFIX.matcher(line).replaceFirst("")))
+            .toList();
+    for (int i = 0; i < lines.size(); i++) {
+      if (lines.get(i).startsWith("CRITICAL")) {
+        boolean warned = i > 0 && lines.get(i - 1).startsWith("WARNING");
+        return String.join("; ", lines.subList(warned ? i - 1 : i, i + 1));
+      }
+    }
+    // Without the start script, the end of the log is a stack trace and a memory dump.
+    if (lines.stream().anyMatch(line -> line.startsWith("WARNING (as): (signal.c"))) {
+      return lines.stream()
+          .filter(line -> line.contains("received, aborting"))
+          .findFirst()
+          .orElse("the server aborted; see kubectl logs --previous");
+    }
+    return lines.isEmpty() ? "" : lines.getLast();
+  }
+
+  private static String line(String reason, String where, String message) {
+    return reason
+        + (where.isEmpty() ? "" : ": " + where)
+        + (message.isBlank() ? "" : ": " + shorten(message));
+  }
+
+  private static String shorten(String text) {
+    String line = text.strip().replaceAll("[\\s\\p{Cntrl}]+", " ");
+    return line.length() <= MAX_DETAIL ? line : line.substring(0, MAX_DETAIL - 1) + "…";
+  }
+}
