@@ -48,17 +48,19 @@ class PollingTest {
     ObservedCluster settled = with(running, reconcileRun(running, NOON).status().orElseThrow());
     assertThat(reconcileRun(settled, LATER).requeue().at())
         .contains(LATER.plus(Duration.ofMinutes(1)));
-    assertThat(reconciliation.nodesToQuery(settled, LATER)).hasSize(3);
+    assertThat(reconciliation.nodesToQuery(settled)).hasSize(3);
   }
 
   @Test
-  void doesNotPollWhileBreakerIsOpen() {
+  void pollsWhileBreakerIsOpen() {
     JsonObject config = Clusters.config().with("xdr", JsonObject.EMPTY);
     ClusterSpec spec = ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", config));
     ObservedCluster running = Clusters.withPods(Clusters.bare(Clusters.resource(spec)), 3, 3);
-    assertThat(reconciliation.nodesToQuery(running, NOON)).hasSize(3);
+    assertThat(reconciliation.nodesToQuery(running)).hasSize(3);
     ClusterStatus open = reconcileRun(running, NOON).status().orElseThrow();
     assertThat(open.breaker()).isNotEqualTo(CircuitBreaker.NEW);
-    assertThat(reconciliation.nodesToQuery(with(running, open), LATER)).isEmpty();
+    assertThat(reconciliation.nodesToQuery(with(running, open))).hasSize(3);
+    assertThat(reconcileRun(with(running, open), LATER).requeue().at())
+        .contains(LATER.plus(Duration.ofMinutes(1)));
   }
 }

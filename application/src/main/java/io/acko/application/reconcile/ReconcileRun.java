@@ -149,7 +149,7 @@ public final class ReconcileRun {
   }
 
   private void readNodes(ObservedCluster cluster) {
-    List<AerospikeEndpoint> nodes = reconciler.nodesToQuery(cluster, now);
+    List<AerospikeEndpoint> nodes = reconciler.nodesToQuery(cluster);
     if (nodes.isEmpty()) {
       // The caches were read at some point since the start.
       plan(cluster, started, now);
@@ -203,7 +203,13 @@ public final class ReconcileRun {
         response ->
             DryRun.permanent(response.rejections())
                 .ifPresentOrElse(
-                    failure -> reportFailure(decision, failure), () -> verifyVersions(decision)));
+                    failure -> protectOnly(decision, failure), () -> verifyVersions(decision)));
+  }
+
+  private void protectOnly(ReconcileDecision rejected, Failure failure) {
+    ReconcileDecision decision = reconciler.reject(rejected, failure, cache);
+    planned = Optional.of(decision);
+    verifyVersions(decision);
   }
 
   private void verifyVersions(ReconcileDecision decision) {
@@ -301,10 +307,8 @@ public final class ReconcileRun {
   }
 
   private void cleanUp(ClusterResource resource, ReconcileResult result) {
-    if (resource.deleting()) {
-      // The circuit breaker is not used during deletion, so it does not store a Retry-After.
-      backoff = backoff.withRetryAfter(outcomes(), resource, now);
-    }
+    // The circuit breaker delays neither a deletion nor a protective write.
+    backoff = backoff.withRetryAfter(outcomes(), resource, now);
     List<WriteStep.ApiWrite> removals = new ArrayList<>(result.postStatusSteps());
     usedTokens.forEach(
         token ->

@@ -96,7 +96,7 @@ public final class PlanCluster {
     ClusterResource stored = cluster.resource();
     ClusterResource desired = clusters.resolve(with(stored, given));
     ClusterSpec desiredSpec = desired.spec();
-    ObservedCluster withNodeInfo = withNodeInfo(cluster.withResource(desired), now);
+    ObservedCluster withNodeInfo = withNodeInfo(cluster.withResource(desired));
     ObservedCluster observed = withNodeInfo.withResource(stored);
     ReconcileDecision next = reconciler.plan(withNodeInfo, now);
     RenderedManifests after = RenderedManifests.of(reconciler, desired, now);
@@ -144,8 +144,8 @@ public final class PlanCluster {
         .orElse(projected);
   }
 
-  private ObservedCluster withNodeInfo(ObservedCluster cluster, Instant now) {
-    List<AerospikeEndpoint> nodes = reconciler.nodesToQuery(cluster, now);
+  private ObservedCluster withNodeInfo(ObservedCluster cluster) {
+    List<AerospikeEndpoint> nodes = reconciler.nodesToQuery(cluster);
     return nodes.isEmpty()
         ? cluster
         : withRuntimeConfig(cluster.withNodes(infoReader.read(nodes, NODE_TIMEOUT)));

@@ -37,6 +37,7 @@ class ReconcileLoopTest {
   private Optional<Instant> wakeAt = Optional.empty();
   private Runnable wake = () -> {};
   private boolean leading = true;
+  private int pods = 3;
   private JsonObject config = Clusters.config();
 
   private final ReconcileLoop loop =
@@ -76,6 +77,7 @@ class ReconcileLoopTest {
   @Test
   void detectsForwardClockJumpWithinOneMinute() {
     config = config.with("xdr", JsonObject.EMPTY); // opens the circuit breaker
+    pods = 0; // nothing to poll before the trial
     loop.changed(Clusters.KEY);
     wakeWhenDue();
     started.getFirst().run();
@@ -142,7 +144,7 @@ class ReconcileLoopTest {
         new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT),
         _ ->
             new ReadResult.Found<>(
-                Clusters.withPods(Clusters.bare(Clusters.resource(spec())), 3, 3)),
+                Clusters.withPods(Clusters.bare(Clusters.resource(spec())), pods, pods)),
         (_, _) -> new LiveVersionReader.Read(ObservedResourceVersions.NONE),
         (_, _) -> new TreeMap<>(),
         new FakeCommander(),

@@ -22,15 +22,18 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -307,7 +310,11 @@ class PlanClusterTest {
         RenderedManifests.podSpecHash(
                 made.object(made.resource().names().statefulSet(0)).orElseThrow().body())
             .orElseThrow();
-    ObservedCluster running = Clusters.withPods(made, size, ready);
+    // The nodes of these tests do not respond, so the PDB is closed.
+    Manifest pdb = PdbManifest.of(made.resource(), JsonValue.of(0));
+    ObservedCluster running =
+        Clusters.withPods(
+            Clusters.after(made, List.of(new WriteStep.Apply(pdb, Optional.empty()))), size, ready);
     return ObservedCluster.of(
             running.resource(),
             running.objects(),

@@ -31,19 +31,23 @@ public enum PdbEvictionState {
   public static PdbEvictionState of(
       ObservedCluster observed, PersistedOperatorState state, Instant now, ReconcileDelays delays) {
     SafetyContext context = SafetyContext.withoutTarget(observed, state, now);
-    if (context.neverFormed()) {
+    // The status may have been lost, so a ready server that does not respond may hold records.
+    if (context.neverFormed()
+        && observed.servers().stream().noneMatch(server -> context.mayHoldRecords(server.pod()))) {
       return ALLOWED;
     }
     if (state.disruption().current().isPresent()
         || !state.disruption().cancelled().isEmpty()
-        || state.disruption().scaleDown().isPresent()
         || state.hibernation().isPresent()
         // One pod may be the only one that has a namespace.
         || NamespacePresence.differ(context)) {
       return BLOCKED;
     }
+    // A scale-down is verified at the first stable observation, unless the spec is not being
+    // applied.
+    PdbEvictionState unconfirmed = state.disruption().scaleDown().isPresent() ? BLOCKED : UNDECIDED;
     return DisruptionGuard.stableKey(context)
-        .map(key -> isSeenTwice(context, key, delays) ? ALLOWED : UNDECIDED)
+        .map(key -> isSeenTwice(context, key, delays) ? ALLOWED : unconfirmed)
         .orElse(BLOCKED);
   }
 

@@ -120,6 +120,13 @@ public record ClusterResource(
     return List.copyOf(tokens);
   }
 
+  /** Returns a copy with an earlier effective spec, as it is stored in the status. */
+  public ClusterResource withSpec(JsonObject effective) {
+    return effective.equals(spec.document())
+        ? this
+        : copy(finalizers, annotations, ClusterSpec.read(effective), status, template);
+  }
+
   public ClusterResource withStatus(ClusterStatus other) {
     return copy(finalizers, annotations, spec, other, template);
   }

@@ -77,6 +77,16 @@ public record ObservedCluster(
     return new ObservedCluster(other, kubernetes, aerospike);
   }
 
+  /** Returns a copy with the last valid spec, or this observation if none is recorded. */
+  public ObservedCluster withLastValidSpec() {
+    return resource
+        .status()
+        .lastValidSpec()
+        .map(resource::withSpec)
+        .map(this::withResource)
+        .orElse(this);
+  }
+
   public ObservedCluster withUnserved(Set<ObjectKind> kinds) {
     return new ObservedCluster(resource, kubernetes.withUnserved(kinds), aerospike);
   }

@@ -12,6 +12,7 @@ import java.util.List;
  * The result of planning a reconcile, before its steps run.
  *
  * @param observed the state that the plan is based on
+ * @param specAccepted whether the observed spec is in effect; otherwise the last valid one is
  * @param breaker the circuit breaker after its permit decision
  * @param events the circuit breaker events so far
  * @param stateAlways the state to persist whatever the outcome of the steps
@@ -21,6 +22,7 @@ import java.util.List;
 public record ReconcileDecision(
     ObservedCluster observed,
     ReconcileMode mode,
+    boolean specAccepted,
     ReconcilePlan plan,
     CircuitBreaker breaker,
     List<CircuitBreakerEvent> events,

@@ -17,6 +17,7 @@ import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.topology.HibernationProgress;
 import io.acko.domain.state.topology.OperationProgress;
+import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
 import java.util.List;
@@ -27,13 +28,16 @@ import java.util.Optional;
  *
  * @param operatorState the stored operator state, updated with this observation
  * @param cache the results of expensive computations
+ * @param specUnverified whether the spec is not in effect and no valid one is recorded to replace
+ *     it
  */
 public record ReconcileContext(
     ObservedCluster observed,
     PersistedOperatorState operatorState,
     Instant now,
     ReconcileDelays delays,
-    ComputationCache cache) {
+    ComputationCache cache,
+    boolean specUnverified) {
 
   /** Creates a context with the default delays. */
   public ReconcileContext(ObservedCluster observed, Instant now) {
@@ -48,7 +52,39 @@ public record ReconcileContext(
         OperationProgress.update(DisruptionStateTracker.update(observed, now), observed, now),
         now,
         delays,
-        cache);
+        cache,
+        /* specUnverified= */ false);
+  }
+
+  /** Returns the context for protective policies while the current spec is not in effect. */
+  public ReconcileContext withLastValidSpec() {
+    return resource().status().lastValidSpec().isPresent()
+        ? new ReconcileContext(observed.withLastValidSpec(), now, delays, cache)
+        : new ReconcileContext(
+            observed, operatorState, now, delays, cache, /* specUnverified= */ true);
+  }
+
+  /**
+   * Returns the context with the spec from which a StatefulSet's pod template was built: this one
+   * or the applied one. They differ while a valid change waits or cannot be written.
+   */
+  public Optional<ReconcileContext> withSpecOf(RackStatefulSet set) {
+    return set.hasTemplateOf(spec())
+        ? Optional.of(this)
+        : resource()
+            .status()
+            .appliedSpec()
+            .map(resource()::withSpec)
+            .filter(applied -> set.hasTemplateOf(applied.spec()))
+            .map(
+                applied ->
+                    new ReconcileContext(
+                        observed.withResource(applied),
+                        operatorState,
+                        now,
+                        delays,
+                        cache,
+                        /* specUnverified= */ false));
   }
 
   /** Returns the validation result; empty during deletion. */

@@ -1,15 +1,14 @@
 package io.acko.domain.reconcile;
 
 import io.acko.domain.breaker.BreakerHalfOpenState;
-import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.breaker.CircuitBreakerEvent;
 import io.acko.domain.breaker.CircuitBreakerTransition;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureKind;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.ReconcileDecision;
@@ -25,12 +24,13 @@ import io.acko.domain.reconcile.report.StatusCalculator;
 import io.acko.domain.reconcile.report.StatusInput;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -85,10 +85,15 @@ final class OutcomeEvaluator {
       CircuitBreakerTransition transition,
       Instant now) {
     return new StatusInput(
-        reportedObservation(decision, transition),
+        decision.observed(),
+        decision.specAccepted()
+            && StepOutcomes.failure(outcomes)
+                .filter(failure -> failure.kind() == FailureKind.PERMANENT)
+                .isEmpty(),
         withDeferredSteps(decision.mode(), outcomes),
         hasChanges(decision, outcomes),
         StepOutcomes.removedPod(decision, outcomes),
+        protectionFailure(decision, outcomes),
         transition.next(),
         stateToPersist(decision, outcomes),
         decision.warnings(),
@@ -98,7 +103,7 @@ final class OutcomeEvaluator {
   /** Returns the state to persist. A set-config command that was never sent is not an attempt. */
   private static PersistedOperatorState stateToPersist(
       ReconcileDecision decision, List<StepOutcome> outcomes) {
-    if (decision.plan().succeeded(outcomes)) {
+    if (decision.plan().succeeded(outcomes) || StepOutcomes.fenced(decision, outcomes)) {
       return decision.stateOnSuccess();
     }
     return StepOutcomes.endedBeforeInfoCommands(decision, outcomes)
@@ -110,15 +115,22 @@ final class OutcomeEvaluator {
   }
 
   /**
-   * Returns the observation to report. Aerospike nodes are not queried while the breaker is open,
-   * so their answers are dropped as soon as it opens. Otherwise the next reconcile would write the
-   * status again.
+   * Returns why a protective write failed while the spec is not applied. The circuit breaker
+   * reports the failures of a reconcile that applies it.
    */
-  private static ObservedCluster reportedObservation(
-      ReconcileDecision decision, CircuitBreakerTransition transition) {
-    return transition.next().state() instanceof BreakerOpenState
-        ? decision.observed().withNodes(Collections.emptySortedMap())
-        : decision.observed();
+  private static Optional<String> protectionFailure(
+      ReconcileDecision decision, List<StepOutcome> outcomes) {
+    Optional<String> reported =
+        decision
+            .observed()
+            .resource()
+            .status()
+            .trueCondition(ConditionType.PROTECTION_DEGRADED)
+            .map(Condition::message)
+            .filter(_ -> !decision.plan().succeeded(outcomes));
+    return decision.mode() instanceof ReconcileMode.Active
+        ? reported
+        : StepOutcomes.describeFailure(decision, outcomes).or(() -> reported);
   }
 
   /**

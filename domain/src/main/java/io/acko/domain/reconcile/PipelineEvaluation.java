@@ -26,7 +26,8 @@ import java.util.Optional;
  *       invalidate the observation it was approved on. No later step is planned. If earlier steps
  *       are planned, the result itself is left to the next reconcile.
  *   <li>For the same reason, the state that the first wait asks to persist is persisted only if no
- *       steps are planned.
+ *       steps are planned before it.
+ *   <li>The steps of a protective stage are always planned. No later step applies the same object.
  * </ol>
  *
  * <p>Best-effort steps ({@link WriteStep#isBestEffort}) do not count as planned steps in rules 4
@@ -38,20 +39,21 @@ final class PipelineEvaluation {
   private final List<PolicyResult.Wait> waits = new ArrayList<>();
   private Optional<Failure> failure = Optional.empty();
   private Optional<PolicyResult.Apply> exclusive = Optional.empty();
+  private Optional<PersistedOperatorState> waitState = Optional.empty();
   private boolean planClosed;
 
   private PipelineEvaluation() {}
 
-  /** Evaluates the stages that run in the given mode. */
+  /** Evaluates the stages that run in the given mode, the protective ones with {@code inEffect}. */
   static PipelineEvaluation evaluate(
-      List<PipelineStage> stages, Mode mode, ReconcileContext context) {
+      List<PipelineStage> stages, Mode mode, ReconcileContext context, ReconcileContext inEffect) {
     PipelineEvaluation results = new PipelineEvaluation();
     for (PipelineStage stage : stages) {
       boolean skipped =
           results.failure.isPresent() && stage.blockedBy().contains(BlockedBy.INVALID_SPEC);
       if (stage.modes().contains(mode) && !skipped) {
         for (ReconcilePolicy policy : stage.policies()) {
-          results.add(stage, policy.evaluate(context));
+          results.add(stage, policy.evaluate(stage.protective() ? inEffect : context));
         }
       }
     }
@@ -62,26 +64,40 @@ final class PipelineEvaluation {
     switch (result) {
       case PolicyResult.InSync _ -> {}
       case PolicyResult.Fail(Failure rejected) -> failure = Optional.of(failure.orElse(rejected));
-      case PolicyResult.Wait wait -> waits.add(wait);
+      case PolicyResult.Wait wait -> {
+        if (waits.isEmpty() && !hasRequiredSteps()) {
+          waitState = wait.state();
+        }
+        waits.add(wait);
+      }
       case PolicyResult.Apply apply -> addSteps(stage, apply);
     }
   }
 
   private void addSteps(PipelineStage stage, PolicyResult.Apply apply) {
-    if (planClosed || (!waits.isEmpty() && stage.blockedBy().contains(BlockedBy.WAIT))) {
+    if (!stage.protective()
+        && (planClosed || (!waits.isEmpty() && stage.blockedBy().contains(BlockedBy.WAIT)))) {
       return;
     }
     if (apply.stateAlways().isPresent() || apply.stateOnSuccess().isPresent()) {
       planClosed = true;
-      if (hasRequiredSteps()) {
+      if (!stage.protective() && hasRequiredSteps()) {
         return;
       }
       exclusive = Optional.of(apply);
     }
-    steps.addAll(apply.steps());
+    apply.steps().stream().filter(step -> !isAlreadyApplied(step)).forEach(steps::add);
     if (!stage.blockedBy().contains(BlockedBy.FAILED_STEP)) {
       independentSteps.addAll(apply.steps());
     }
+  }
+
+  private boolean isAlreadyApplied(WriteStep step) {
+    return step instanceof WriteStep.Apply
+        && steps.stream()
+            .anyMatch(
+                earlier ->
+                    earlier instanceof WriteStep.Apply && earlier.target().equals(step.target()));
   }
 
   private boolean hasRequiredSteps() {
@@ -102,13 +118,7 @@ final class PipelineEvaluation {
 
   /** Returns the disruption state to persist whatever the outcome of the steps, if it changes. */
   Optional<PersistedOperatorState> stateAlways() {
-    return exclusive
-        .flatMap(PolicyResult.Apply::stateAlways)
-        .or(
-            () ->
-                waits.isEmpty() || hasRequiredSteps()
-                    ? Optional.empty()
-                    : waits.getFirst().state());
+    return exclusive.flatMap(PolicyResult.Apply::stateAlways).or(() -> waitState);
   }
 
   /** Returns the disruption state to persist if every step succeeds, if it changes. */

@@ -9,14 +9,24 @@ import java.util.Set;
  *
  * @param modes the modes in which the stage runs
  * @param blockedBy what keeps the stage's steps from running when it happens earlier in a reconcile
+ * @param protective whether the stage protects running pods; see {@link #protecting}
  * @param policies the policies, in evaluation order
  */
 record PipelineStage(
-    String name, Set<Mode> modes, Set<BlockedBy> blockedBy, List<ReconcilePolicy> policies) {
+    String name,
+    Set<Mode> modes,
+    Set<BlockedBy> blockedBy,
+    boolean protective,
+    List<ReconcilePolicy> policies) {
 
   PipelineStage(
       String name, Set<Mode> modes, Set<BlockedBy> blockedBy, ReconcilePolicy... policies) {
-    this(name, modes, blockedBy, List.of(policies));
+    this(name, modes, blockedBy, /* protective= */ false, List.of(policies));
+  }
+
+  /** Returns a stage that nothing blocks and that uses the last valid spec (ADR 0060). */
+  static PipelineStage protecting(String name, Set<Mode> modes, ReconcilePolicy... policies) {
+    return new PipelineStage(name, modes, Set.of(), /* protective= */ true, List.of(policies));
   }
 
   /** The mode of a cluster. If several apply, the last one in this list wins. */

@@ -9,6 +9,8 @@ import static io.acko.domain.reconcile.PipelineStage.Mode.DELETING;
 import static io.acko.domain.reconcile.PipelineStage.Mode.HIBERNATED;
 import static io.acko.domain.reconcile.PipelineStage.Mode.PAUSED;
 
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.lifecycle.DeletionPolicy;
 import io.acko.domain.policy.lifecycle.DeletionProtectionPolicy;
 import io.acko.domain.policy.lifecycle.HibernationPolicy;
@@ -17,6 +19,7 @@ import io.acko.domain.policy.lifecycle.TemplateSnapshotPolicy;
 import io.acko.domain.policy.resources.ConfigMapPolicy;
 import io.acko.domain.policy.resources.MonitoringPolicy;
 import io.acko.domain.policy.resources.NetworkIsolationPolicy;
+import io.acko.domain.policy.resources.PodDependenciesPolicy;
 import io.acko.domain.policy.resources.PvcPolicy;
 import io.acko.domain.policy.resources.ServicePolicy;
 import io.acko.domain.policy.resources.StatefulSetPolicy;
@@ -68,24 +71,21 @@ final class ReconcilePipeline {
               Set.of(INVALID_SPEC, WAIT, FAILED_STEP),
               new HibernationRecoveryPolicy()),
           // Later stages wait for pods to become ready, so they must not block this one.
-          new PipelineStage(
+          PipelineStage.protecting(
               "PodStartup",
               Set.of(ACTIVE, BREAKER_OPEN, PAUSED),
-              Set.of(INVALID_SPEC, WAIT, FAILED_STEP),
               new VolumeInitPolicy(),
-              new ReadinessGatePolicy()),
+              new ReadinessGatePolicy(),
+              new PodDependenciesPolicy(),
+              new AccessAddressPolicy()),
           // The PDB must block evictions before the operator disrupts a pod itself.
-          new PipelineStage(
+          PipelineStage.protecting(
               "PodDisruptionBudget",
-              Set.of(ACTIVE, HIBERNATED),
-              Set.of(INVALID_SPEC, WAIT, FAILED_STEP),
+              Set.of(ACTIVE, HIBERNATED, BREAKER_OPEN, PAUSED),
               new PdbPolicy()),
           // A delayed write of a cancelled disruption must fail before another disruption starts.
-          new PipelineStage(
-              "Fencing",
-              Set.of(ACTIVE),
-              Set.of(INVALID_SPEC, WAIT, FAILED_STEP),
-              new LateWriteFencingPolicy()),
+          PipelineStage.protecting(
+              "Fencing", Set.of(ACTIVE, BREAKER_OPEN, PAUSED), new LateWriteFencingPolicy()),
           // Blocks a spec that is incomplete or would lose data. Any recreated pod would use it.
           new PipelineStage(
               "SpecGuards",
@@ -111,12 +111,6 @@ final class ReconcilePipeline {
               new PvcPolicy(),
               new StatefulSetPolicy(),
               new MonitoringPolicy()),
-          // A pod cannot start without its address, and an earlier wait can last indefinitely.
-          new PipelineStage(
-              "PodAddresses",
-              Set.of(ACTIVE),
-              Set.of(INVALID_SPEC, FAILED_STEP),
-              new AccessAddressPolicy()),
           new PipelineStage(
               "Rollout",
               Set.of(ACTIVE),
@@ -143,5 +137,17 @@ final class ReconcilePipeline {
               new NodeBlockListPolicy(),
               new StalePvcPolicy()));
 
+  private static final Set<String> SPEC_CHECKS = Set.of("Validation", "SpecGuards");
+
   private ReconcilePipeline() {}
+
+  /** Returns whether the spec is valid, complete and loses no data. */
+  static boolean acceptsSpec(ReconcileContext context) {
+    return STAGES.stream()
+        .filter(stage -> SPEC_CHECKS.contains(stage.name()))
+        .flatMap(stage -> stage.policies().stream())
+        .map(policy -> policy.evaluate(context))
+        .noneMatch(
+            result -> result instanceof PolicyResult.Fail || result instanceof PolicyResult.Wait);
+  }
 }

@@ -1,17 +1,16 @@
 package io.acko.domain.reconcile;
 
-import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.breaker.CircuitBreakerDecision;
 import io.acko.domain.breaker.CircuitBreakerTransition;
 import io.acko.domain.breaker.ReconcileInputHash;
 import io.acko.domain.disruption.DisruptionStateTracker;
 import io.acko.domain.disruption.ReconcileDelays;
+import io.acko.domain.failure.Failure;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
@@ -24,7 +23,6 @@ import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.state.dynamicconfig.GetConfigQuery;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,18 +58,9 @@ public final class ReconcilePlanner {
     this.outcomeEvaluator = new OutcomeEvaluator(operatorVersion, defaultConfig, delays);
   }
 
-  /**
-   * Returns the Aerospike nodes to query before planning. There are none during deletion, or while
-   * the breaker is open and no pod waits for its readiness gate.
-   */
-  public List<AerospikeEndpoint> nodesToQuery(ObservedCluster observed, Instant now) {
-    ClusterResource resource = observed.resource();
-    boolean blocked =
-        resource.status().breaker().state() instanceof BreakerOpenState
-            && (resource.spec().paused()
-                || permit(resource, now) instanceof CircuitBreakerDecision.Deny);
-    boolean skipQueries = blocked && observed.pods().stream().noneMatch(ObservedPod::waitsForGate);
-    return resource.deleting() || skipQueries ? List.of() : observed.servers();
+  /** Returns the Aerospike nodes to query before planning. There are none during deletion. */
+  public List<AerospikeEndpoint> nodesToQuery(ObservedCluster observed) {
+    return observed.resource().deleting() ? List.of() : observed.servers();
   }
 
   /** Returns the runtime configuration to read before planning; empty without a dynamic change. */
@@ -91,36 +80,48 @@ public final class ReconcilePlanner {
     CircuitBreakerTransition unchanged =
         new CircuitBreakerTransition(resource.status().breaker(), List.of());
     if (resource.deleting()) {
-      PipelineEvaluation results = evaluate(Mode.DELETING, context);
-      return decision(context, new ReconcileMode.Deleting(results.waits()), results, unchanged);
+      PipelineEvaluation results = evaluate(Mode.DELETING, context, context);
+      return decision(
+          context, context, new ReconcileMode.Deleting(results.waits()), results, unchanged);
     }
     if (resource.spec().paused()) {
-      return decision(
-          context, new ReconcileMode.Paused(), evaluate(Mode.PAUSED, context), unchanged);
+      return protect(Mode.PAUSED, new ReconcileMode.Paused(), context, unchanged);
     }
     CircuitBreakerDecision permit = permit(resource, now);
     if (permit
         instanceof
         CircuitBreakerDecision.Deny(CircuitBreakerTransition transition, Instant until)) {
-      // The nodes were queried only for the readiness gates, so the status must not use the
-      // answers.
-      ReconcileContext withoutNodes =
-          new ReconcileContext(
-              observed.withNodes(Collections.emptySortedMap()), now, delays, cache);
-      return decision(
-          withoutNodes,
-          new ReconcileMode.BreakerBlocked(until),
-          evaluate(Mode.BREAKER_OPEN, context),
-          transition);
+      return protect(
+          Mode.BREAKER_OPEN, new ReconcileMode.BreakerBlocked(until), context, transition);
     }
+    ReconcileContext inEffect =
+        ReconcilePipeline.acceptsSpec(context) ? context : context.withLastValidSpec();
     PipelineEvaluation results =
-        evaluate(context.isHibernating() ? Mode.HIBERNATED : Mode.ACTIVE, context);
+        evaluate(context.isHibernating() ? Mode.HIBERNATED : Mode.ACTIVE, context, inEffect);
     ReconcileMode mode =
         results
             .failure()
             .<ReconcileMode>map(ReconcileMode.Invalid::new)
             .orElseGet(() -> new ReconcileMode.Active(results.waits()));
-    return decision(context, mode, results, permit.transition());
+    return decision(context, inEffect, mode, results, permit.transition());
+  }
+
+  /**
+   * Replaces a plan that the API server rejected in a dry run with one that only protects the pods.
+   */
+  public ReconcileDecision reject(
+      ReconcileDecision decision, Failure failure, ComputationCache cache) {
+    return protect(
+        Mode.BREAKER_OPEN,
+        new ReconcileMode.Invalid(failure),
+        new ReconcileContext(decision.observed(), decision.at(), delays, cache),
+        new CircuitBreakerTransition(decision.breaker(), decision.events()));
+  }
+
+  private static ReconcileDecision protect(
+      Mode stages, ReconcileMode mode, ReconcileContext context, CircuitBreakerTransition breaker) {
+    ReconcileContext inEffect = context.withLastValidSpec();
+    return decision(context, inEffect, mode, evaluate(stages, context, inEffect), breaker);
   }
 
   /** Derives the status, the events and the next reconcile from the outcomes of the steps. */
@@ -129,22 +130,27 @@ public final class ReconcilePlanner {
     return outcomeEvaluator.evaluate(decision, outcomes, now);
   }
 
-  private static PipelineEvaluation evaluate(Mode mode, ReconcileContext context) {
-    return PipelineEvaluation.evaluate(ReconcilePipeline.STAGES, mode, context);
+  private static PipelineEvaluation evaluate(
+      Mode mode, ReconcileContext context, ReconcileContext inEffect) {
+    return PipelineEvaluation.evaluate(ReconcilePipeline.STAGES, mode, context, inEffect);
   }
 
   private static ReconcileDecision decision(
       ReconcileContext context,
+      ReconcileContext inEffect,
       ReconcileMode mode,
       PipelineEvaluation results,
       CircuitBreakerTransition breaker) {
     ObservedCluster observed = context.observed();
     PersistedOperatorState current =
-        DisruptionStateTracker.withoutUnstartedDisruption(context.operatorState(), observed);
+        DisruptionStateTracker.withoutUnstartedDisruption(inEffect.operatorState(), observed);
     PersistedOperatorState always = results.stateAlways().orElse(current);
     return new ReconcileDecision(
         observed,
         mode,
+        mode instanceof ReconcileMode.Active
+            && !inEffect.specUnverified()
+            && inEffect.spec().equals(context.spec()),
         results.plan(),
         breaker.next(),
         breaker.events(),

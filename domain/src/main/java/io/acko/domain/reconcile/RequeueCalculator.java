@@ -12,12 +12,15 @@ import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.Requeue;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WaitReason;
-import io.acko.domain.reconcile.report.StatusCalculator;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.MigrationStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** Computes when to reconcile a cluster again if no watch event arrives earlier. */
 final class RequeueCalculator {
@@ -25,9 +28,6 @@ final class RequeueCalculator {
   static final Duration MIN_CONFLICT_DELAY = Duration.ofMillis(500);
 
   private static final Duration MAX_CONFLICT_DELAY = Duration.ofSeconds(8);
-
-  /** The retry delay after a failed pod startup step while the cluster is paused or backing off. */
-  private static final Duration STARTUP_RETRY_DELAY = Duration.ofSeconds(5);
 
   /** The interval between queries to the Aerospike nodes of a stable cluster. */
   static final Duration STABLE_POLL_INTERVAL = Duration.ofMinutes(1);
@@ -50,43 +50,39 @@ final class RequeueCalculator {
           case BreakerOpenState open -> Requeue.at(open.nextTrial());
           case BreakerHalfOpenState _ -> Requeue.at(now.plus(delays.pollInterval()));
         };
+    Requeue protection =
+        nodePoll(decision, status, now, delays).or(stabilityConfirmation(status, now, delays));
     return switch (decision.mode()) {
-      case ReconcileMode.Deleting _, ReconcileMode.Invalid _ -> byBreaker;
-      case ReconcileMode.BreakerBlocked _, ReconcileMode.Paused _
-          when !decision.plan().succeeded(outcomes) ->
-          Requeue.at(now.plus(STARTUP_RETRY_DELAY));
-      case ReconcileMode.BreakerBlocked(Instant until) ->
-          Requeue.at(until).or(readinessGatePoll(decision, now, delays));
+      case ReconcileMode.Deleting _ -> byBreaker;
+      case ReconcileMode.Invalid _, ReconcileMode.BreakerBlocked _ ->
+          byBreaker.or(protectionRetry(outcomes, status, now, delays).orElse(protection));
       case ReconcileMode.Paused _ ->
-          (breaker.state() instanceof BreakerOpenState open && now.isBefore(open.nextTrial())
-                  ? byBreaker
-                  : Requeue.at(now.plus(STABLE_POLL_INTERVAL)))
-              .or(readinessGatePoll(decision, now, delays));
+          Requeue.at(now.plus(STABLE_POLL_INTERVAL))
+              .or(protectionRetry(outcomes, status, now, delays).orElse(protection));
       case ReconcileMode.Active(List<WaitReason> waits) -> {
         if (StepOutcomes.hasConflict(outcomes)) {
           yield Requeue.at(now.plus(conflictDelay(status, now)));
         }
         if (breaker.state() instanceof BreakerOpenState
             || StepOutcomes.failure(outcomes).isPresent()) {
-          yield byBreaker;
+          yield byBreaker.or(protection);
         }
-        yield recheck(waits, now)
-            .or(deferredSteps(outcomes, now))
-            .or(nodePoll(decision, status, now, delays))
-            .or(stabilityConfirmation(status, now, delays));
+        yield recheck(waits, now).or(deferredSteps(outcomes, now)).or(protection);
       }
     };
   }
 
-  /** Polls pods that wait for their readiness gate, less often the longer they have waited. */
-  private static Requeue readinessGatePoll(
-      ReconcileDecision decision, Instant now, ReconcileDelays delays) {
-    return new Requeue(
-        decision.observed().pods().stream()
-            .filter(ObservedPod::waitsForGate)
-            .map(pod -> pod.readiness().notReadySince().orElse(now))
-            .max(Instant::compareTo)
-            .map(since -> now.plus(clamped(Duration.between(since, now).dividedBy(4), delays))));
+  /** The delay after a failed protective write is as long as it has been failing, so it doubles. */
+  private static Optional<Requeue> protectionRetry(
+      List<StepOutcome> outcomes, ClusterStatus status, Instant now, ReconcileDelays delays) {
+    return status
+        .trueCondition(ConditionType.PROTECTION_DEGRADED)
+        .map(failing -> clamped(Duration.between(failing.lastTransitionTime(), now), delays))
+        .or(
+            () ->
+                Optional.of(conflictDelay(status, now))
+                    .filter(_ -> StepOutcomes.hasConflict(outcomes)))
+        .map(delay -> Requeue.at(now.plus(delay)));
   }
 
   /**
@@ -132,12 +128,26 @@ final class RequeueCalculator {
 
   private static Requeue nodePoll(
       ReconcileDecision decision, ClusterStatus status, Instant now, ReconcileDelays delays) {
-    if (StatusCalculator.isIdle(status, decision.observed().resource().spec(), decision.mode())) {
+    if (isIdle(decision, status)) {
       return Requeue.at(alignedToBatch(now.plus(STABLE_POLL_INTERVAL)));
     }
     return decision.observed().pods().stream().anyMatch(RequeueCalculator::needsPolling)
         ? Requeue.at(now.plus(pollInterval(status, now, delays)))
         : Requeue.ON_CHANGE;
+  }
+
+  /** Returns whether the cluster is complete, or is stable while its spec is not applied. */
+  private static boolean isIdle(ReconcileDecision decision, ClusterStatus status) {
+    if (decision.mode() instanceof ReconcileMode.Active) {
+      return status.phase().equals(Optional.of(ClusterPhase.COMPLETED));
+    }
+    DisruptionState disruption = status.operatorState().disruption();
+    return decision.plan().steps().isEmpty()
+        && disruption.lostNodes().isEmpty()
+        && disruption.cancelled().isEmpty()
+        && status.trueCondition(ConditionType.MIGRATION_COMPLETE).isPresent()
+        && status.aerospikeClusterSize().equals(Optional.of(status.pods().size()))
+        && status.size() == status.pods().size();
   }
 
   /** No watch event reports a change of an Aerospike node or of a Kubernetes node's addresses. */

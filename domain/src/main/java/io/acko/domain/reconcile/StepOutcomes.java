@@ -23,6 +23,33 @@ final class StepOutcomes {
     return outcomes.stream().anyMatch(StepOutcome.Conflict.class::isInstance);
   }
 
+  /** Returns the target and the error of the first step that failed or was deferred. */
+  static Optional<String> describeFailure(ReconcileDecision decision, List<StepOutcome> outcomes) {
+    List<WriteStep> steps = decision.plan().inRunOrder(outcomes);
+    for (int i = 0; i < Math.min(steps.size(), outcomes.size()); i++) {
+      if (outcomes.get(i) instanceof StepOutcome.Failed(Failure failure)) {
+        return Optional.of(steps.get(i).target() + ": " + failure.message());
+      }
+      if (outcomes.get(i) instanceof StepOutcome.Deferred(String message, var _)) {
+        return Optional.of(message);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns whether the plan has fences and all were written, whatever happened to other steps. */
+  static boolean fenced(ReconcileDecision decision, List<StepOutcome> outcomes) {
+    List<WriteStep> steps = decision.plan().inRunOrder(outcomes);
+    List<Integer> fences =
+        IntStream.range(0, steps.size())
+            .filter(i -> steps.get(i) instanceof WriteStep.Annotate annotate && annotate.isFence())
+            .boxed()
+            .toList();
+    return !fences.isEmpty()
+        && fences.stream()
+            .allMatch(i -> i < outcomes.size() && outcomes.get(i) instanceof StepOutcome.Done);
+  }
+
   static boolean removedPod(ReconcileDecision decision, List<StepOutcome> outcomes) {
     List<WriteStep> steps = decision.plan().inRunOrder(outcomes);
     return IntStream.range(0, outcomes.size())

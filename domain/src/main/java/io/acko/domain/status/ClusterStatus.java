@@ -17,6 +17,7 @@ import java.util.SortedMap;
  * @param size the number of ready pods
  * @param aerospikeClusterSize empty while the Aerospike nodes disagree or do not respond
  * @param appliedSpec the last spec that was fully applied
+ * @param acceptedSpec the last valid spec; empty while it equals {@code appliedSpec}
  * @param failedReconcileCount the number of consecutive failures
  * @param lastReconcileError at most 256 bytes; empty after a success
  * @param pendingRestartPods pods that need a restart to match the spec
@@ -36,6 +37,7 @@ public record ClusterStatus(
     String selector,
     Optional<JsonObject> aerospikeConfig,
     Optional<JsonObject> appliedSpec,
+    Optional<JsonObject> acceptedSpec,
     String operatorVersion,
     Optional<Instant> lastReconcileTime,
     Optional<Integer> aerospikeClusterSize,
@@ -75,6 +77,11 @@ public record ClusterStatus(
     return condition(ConditionType.CIRCUIT_BREAKER_OPEN).isEmpty();
   }
 
+  /** Returns the last spec that the operator started to apply; empty if none is recorded. */
+  public Optional<JsonObject> lastValidSpec() {
+    return acceptedSpec.or(() -> appliedSpec);
+  }
+
   /** Returns a copy with the given applied spec. */
   public ClusterStatus withAppliedSpec(JsonObject spec) {
     return toBuilder().appliedSpec(Optional.of(spec)).build();
@@ -108,6 +115,7 @@ public record ClusterStatus(
         .selector(selector)
         .aerospikeConfig(aerospikeConfig)
         .appliedSpec(appliedSpec)
+        .acceptedSpec(acceptedSpec)
         .operatorVersion(operatorVersion)
         .lastReconcileTime(lastReconcileTime)
         .aerospikeClusterSize(aerospikeClusterSize)
@@ -134,6 +142,7 @@ public record ClusterStatus(
     private String selector = "";
     private Optional<JsonObject> aerospikeConfig = Optional.empty();
     private Optional<JsonObject> appliedSpec = Optional.empty();
+    private Optional<JsonObject> acceptedSpec = Optional.empty();
     private String operatorVersion = "";
     private Optional<Instant> lastReconcileTime = Optional.empty();
     private Optional<Integer> aerospikeClusterSize = Optional.empty();
@@ -196,6 +205,11 @@ public record ClusterStatus(
 
     public Builder appliedSpec(Optional<JsonObject> value) {
       appliedSpec = value;
+      return this;
+    }
+
+    public Builder acceptedSpec(Optional<JsonObject> value) {
+      acceptedSpec = value;
       return this;
     }
 
@@ -271,6 +285,7 @@ public record ClusterStatus(
           selector,
           aerospikeConfig,
           appliedSpec,
+          acceptedSpec,
           operatorVersion,
           lastReconcileTime,
           aerospikeClusterSize,

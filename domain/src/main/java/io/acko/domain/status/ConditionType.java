@@ -21,6 +21,7 @@ public enum ConditionType {
   NETWORK_POLICY_APPLIED("NetworkPolicyApplied"),
   ADDRESSES_RESOLVED("AddressesResolved"),
   MONITORING_ACTIVE("MonitoringActive"),
+  PROTECTION_DEGRADED("ProtectionDegraded"),
   RECONCILIATION_PAUSED("ReconciliationPaused"),
   RECONCILE_HEALTHY("ReconcileHealthy"),
   CIRCUIT_BREAKER_OPEN("CircuitBreakerOpen");

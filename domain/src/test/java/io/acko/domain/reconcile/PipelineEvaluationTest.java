@@ -127,7 +127,7 @@ class PipelineEvaluationTest {
   private static PipelineEvaluation evaluate(PipelineStage... stages) {
     ReconcileContext context =
         new ReconcileContext(Clusters.bare(Clusters.resource(Clusters.spec(3))), Clusters.NOON);
-    return PipelineEvaluation.evaluate(List.of(stages), Mode.ACTIVE, context);
+    return PipelineEvaluation.evaluate(List.of(stages), Mode.ACTIVE, context, context);
   }
 
   private static PipelineStage stage(PolicyResult result) {

@@ -28,13 +28,12 @@ class ReconcilePipelineTest {
             DeletionProtection   | ACTIVE HIBERNATED BREAKER_OPEN PAUSED | INVALID_SPEC WAIT FAILED_STEP | DeletionProtectionPolicy
             Finalizer            | ACTIVE HIBERNATED DELETING            | INVALID_SPEC WAIT FAILED_STEP | DeletionPolicy
             StatusRecovery       | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | HibernationRecoveryPolicy
-            PodStartup           | ACTIVE BREAKER_OPEN PAUSED            | INVALID_SPEC WAIT FAILED_STEP | VolumeInitPolicy ReadinessGatePolicy
-            PodDisruptionBudget  | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | PdbPolicy
-            Fencing              | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | LateWriteFencingPolicy
+            PodStartup           | ACTIVE BREAKER_OPEN PAUSED            | protective                    | VolumeInitPolicy ReadinessGatePolicy PodDependenciesPolicy AccessAddressPolicy
+            PodDisruptionBudget  | ACTIVE HIBERNATED BREAKER_OPEN PAUSED | protective                    | PdbPolicy
+            Fencing              | ACTIVE BREAKER_OPEN PAUSED            | protective                    | LateWriteFencingPolicy
             SpecGuards           | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | TemplateSnapshotPolicy DataLossGuardPolicy
             ReplicationFactor    | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ReplicationFactorPolicy
             Resources            | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | ConfigMapPolicy ServicePolicy NetworkIsolationPolicy PvcPolicy StatefulSetPolicy MonitoringPolicy
-            PodAddresses         | ACTIVE                                | INVALID_SPEC FAILED_STEP      | AccessAddressPolicy
             Rollout              | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ScaleDownVerificationPolicy DynamicConfigPolicy RollingRestartPolicy
             Hibernation          | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | HibernationPolicy
             ScalingAndOperations | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ScaleDownPolicy OnDemandRestartPolicy NodeBlockListPolicy StalePvcPolicy
@@ -67,7 +66,7 @@ class ReconcilePipelineTest {
             " | ",
             stage.name(),
             names(stage.modes()),
-            names(stage.blockedBy()),
+            names(stage.blockedBy()) + (stage.protective() ? "protective" : ""),
             String.join(" ", policies))
         .replaceAll(" +", " ");
   }

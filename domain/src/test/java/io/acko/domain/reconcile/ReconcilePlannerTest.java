@@ -147,8 +147,7 @@ class ReconcilePlannerTest {
   void openBreakerCausesNoWritesOrEvents() {
     ObservedCluster bad = Clusters.bare(Clusters.resource(withXdr()));
     ClusterStatus open = reconcile(bad, List.of(), NOON).status().orElseThrow();
-    ObservedCluster later = Clusters.withPods(withStatus(bad, open, 1, Map.of()), 3, 3);
-    assertThat(reconciler.nodesToQuery(later, NOON.plusSeconds(60))).isEmpty();
+
     ObservedCluster stillBare = withStatus(bad, open, 1, Map.of());
     ReconcileResult result = reconcile(stillBare, List.of(), NOON.plusSeconds(60));
     assertThat(result.events()).isEmpty();
@@ -161,7 +160,7 @@ class ReconcilePlannerTest {
     ObservedCluster running = Clusters.withPods(bare, 3, 3);
     ClusterStatus open = reconcile(running, List.of(), NOON).status().orElseThrow();
     ObservedCluster next =
-        withStatus(running, open, 1, Map.of()).withNodes(new java.util.TreeMap<>());
+        withStatus(running, open, 1, Map.of()).withNodes(running.aerospike().nodes());
     assertThat(reconcile(next, List.of(), NOON.plusSeconds(1)).status()).contains(open);
   }
 
@@ -372,7 +371,7 @@ class ReconcilePlannerTest {
   }
 
   @Test
-  void pausedClusterWithOpenBreakerRequeuesAtTheNextTrial() {
+  void pausedClusterWithOpenBreakerIsPolled() {
     ClusterStatus open =
         reconcile(Clusters.bare(Clusters.resource(withXdr())), List.of(), NOON)
             .status()
@@ -381,7 +380,8 @@ class ReconcilePlannerTest {
         ClusterSpec.read(Clusters.specDocument(3).with("paused", JsonValue.of(true)));
     ObservedCluster observed = Clusters.bare(Clusters.resource(paused, 1, open));
     Instant trial = NOON.plus(Duration.ofMinutes(30));
-    assertThat(reconcile(observed, List.of(), NOON.plusSeconds(5)).requeue().at()).contains(trial);
+    assertThat(reconcile(observed, List.of(), NOON.plusSeconds(5)).requeue().at())
+        .contains(NOON.plusSeconds(65));
     assertThat(reconcile(observed, List.of(), trial).requeue().at().orElseThrow()).isAfter(trial);
   }
 

@@ -20,6 +20,10 @@ import java.util.Optional;
 public final class ConfigMapPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
+    return PolicyResult.of(steps(context));
+  }
+
+  static List<WriteStep> steps(ReconcileContext context) {
     ClusterResource owner = context.resource().withoutObservedState();
     List<String> surplusPods = surplusPods(context);
     int quorum = MinClusterSize.of(context.observed());
@@ -33,7 +37,7 @@ public final class ConfigMapPolicy implements ReconcilePolicy {
               owner, rack, surplusPods, quorum, VolumeInitMarker.of(owner, rack, set));
       steps.addAll(context.apply(context.cache().get(configMap)));
     }
-    return PolicyResult.of(steps);
+    return steps;
   }
 
   /**

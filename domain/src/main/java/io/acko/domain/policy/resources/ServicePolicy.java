@@ -19,12 +19,16 @@ public final class ServicePolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
+    return PolicyResult.of(steps(context));
+  }
+
+  static List<WriteStep> steps(ReconcileContext context) {
     Computation.HeadlessService headless =
         new Computation.HeadlessService(context.resource().withoutObservedState());
     List<WriteStep> steps = new ArrayList<>(context.apply(context.cache().get(headless)));
     steps.addAll(PodServices.of(context));
     steps.addAll(seedService(context));
-    return PolicyResult.of(steps);
+    return steps;
   }
 
   private static List<WriteStep> seedService(ReconcileContext context) {

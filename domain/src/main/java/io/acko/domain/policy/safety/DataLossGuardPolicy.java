@@ -80,8 +80,23 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
 
   private static Stream<ReplicationFactors> files(ReconcileContext context) {
     return RackTopology.of(context.observed()).statefulSets().stream()
-        .flatMap(set -> context.owned(context.names().configMap(set.id())).stream())
-        .map(context::replicationFactorsIn);
+        .flatMap(
+            set ->
+                context
+                    .owned(context.names().configMap(set.id()))
+                    .map(context::replicationFactorsIn)
+                    .or(() -> lastValidFactors(context))
+                    .stream());
+  }
+
+  /** Stands in for a ConfigMap that was deleted. */
+  private static Optional<ReplicationFactors> lastValidFactors(ReconcileContext context) {
+    return context
+        .resource()
+        .status()
+        .lastValidSpec()
+        .map(ClusterSpec::read)
+        .map(ReplicationFactors::of);
   }
 
   /** If the record count is unknown, a namespace counts as non-empty if it was ever applied. */

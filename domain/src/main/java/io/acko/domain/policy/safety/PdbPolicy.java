@@ -5,7 +5,6 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
@@ -15,6 +14,7 @@ import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.topology.RackTopology;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -33,14 +33,10 @@ public final class PdbPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    // The desired state is unknown without the template.
-    return context.resource().template() instanceof TemplateResolution.Unavailable
-        ? new PolicyResult.InSync()
-        : budget(context);
-  }
-
-  private static PolicyResult budget(ReconcileContext context) {
     Optional<ObservedObject> budget = context.owned(context.names().disruptionBudget());
+    if (context.specUnverified()) {
+      return withoutValidSpec(context, budget);
+    }
     if (context.spec().disruptionBudgetDisabled()) {
       return PolicyResult.of(
           Stream.concat(budget.stream(), rackPdbs(context))
@@ -58,6 +54,25 @@ public final class PdbPolicy implements ReconcilePolicy {
               .toList();
     }
     return kept(context, steps);
+  }
+
+  /**
+   * Protects existing pods, one eviction at a time. No PDB is deleted, and none is added to ACKO's.
+   */
+  private static PolicyResult withoutValidSpec(
+      ReconcileContext context, Optional<ObservedObject> budget) {
+    boolean needed =
+        budget.isPresent()
+            || (!context.spec().disruptionBudgetDisabled()
+                && !RackTopology.of(context.observed()).pods().isEmpty()
+                && rackPdbs(context).findAny().isEmpty());
+    return needed
+        ? kept(
+            context,
+            context.apply(
+                PdbManifest.of(
+                    context.resource(), isOpen(context, budget) ? JsonValue.of(1) : NONE)))
+        : new PolicyResult.InSync();
   }
 
   /** ACKO's per-rack PDBs. Kubernetes does not evict a pod that two PDBs select. */

@@ -1,7 +1,6 @@
 package io.acko.domain.policy.startup;
 
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
@@ -11,7 +10,8 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.topology.AccessAddressResolver;
-import java.util.List;
+import io.acko.domain.state.topology.RackTopology;
+import java.util.Optional;
 
 /**
  * Annotates waiting pods with the access addresses that they cannot determine themselves.
@@ -25,20 +25,21 @@ public final class AccessAddressPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    // The template may change which addresses are advertised.
-    if (context.resource().template() instanceof TemplateResolution.Unavailable) {
-      return new PolicyResult.InSync();
-    }
-    AccessAddressResolver resolver = new AccessAddressResolver(context.observed());
-    List<WriteStep> steps =
+    return PolicyResult.of(
         context.observed().pods().stream()
             .filter(ObservedPod::awaitsAddresses)
-            .flatMap(
-                pod ->
-                    resolver.of(pod).known().filter(text -> !text.isEmpty()).stream()
-                        .<WriteStep>map(text -> annotate(pod, text)))
-            .toList();
-    return PolicyResult.of(steps);
+            .flatMap(pod -> addresses(context, pod).map(text -> annotate(pod, text)).stream())
+            .toList());
+  }
+
+  /** The addresses must be those that the pod's configuration file has placeholders for. */
+  private static Optional<String> addresses(ReconcileContext context, ObservedPod pod) {
+    return RackTopology.of(context.observed())
+        .forRack(pod.rack())
+        .flatMap(context::withSpecOf)
+        .or(() -> Optional.of(context).filter(_ -> !context.specUnverified()))
+        .flatMap(deployed -> new AccessAddressResolver(deployed.observed()).of(pod).known())
+        .filter(text -> !text.isEmpty());
   }
 
   private static WriteStep annotate(ObservedPod pod, String text) {

@@ -56,7 +56,8 @@ record ClusterHealth(
   private static final Set<ObjectKind> OF_A_RACK =
       Set.of(ObjectKind.STATEFUL_SET, ObjectKind.CONFIG_MAP);
 
-  static ClusterHealth of(ObservedCluster observed) {
+  /** Only {@code configPending} refers to {@code requested}, which may not be in effect. */
+  static ClusterHealth of(ObservedCluster observed, ClusterSpec requested) {
     ClusterSpec spec = observed.resource().spec();
     List<ObservedPod> ready =
         observed.pods().stream().filter(pod -> pod.ready() && !pod.terminating()).toList();
@@ -73,7 +74,7 @@ record ClusterHealth(
         revisions.unobserved().stream().findFirst(),
         RackTopology.of(observed).statefulSets().stream().mapToInt(RackStatefulSet::surplus).sum(),
         removedRackResources(observed),
-        configPending(observed),
+        configPending(observed, requested),
         all ? agreedSize(nodes) : Optional.empty(),
         membershipProblem(observed, ready, nodes),
         all ? migrations(nodes) : Optional.empty());
@@ -108,8 +109,7 @@ record ClusterHealth(
         .toList();
   }
 
-  private static List<String> configPending(ObservedCluster observed) {
-    ClusterSpec spec = observed.resource().spec();
+  private static List<String> configPending(ObservedCluster observed, ClusterSpec spec) {
     Map<Integer, String> hashes = new TreeMap<>();
     for (Rack rack : spec.racks()) {
       hashes.put(rack.id(), ServerConfig.of(spec, rack).hash());

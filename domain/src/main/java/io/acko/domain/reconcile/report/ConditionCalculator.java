@@ -70,6 +70,7 @@ final class ConditionCalculator {
     calculator.accessControl();
     calculator.network();
     calculator.monitoring();
+    calculator.protection();
     calculator.pause();
     calculator.breaker();
     return calculator.conditions;
@@ -290,7 +291,7 @@ final class ConditionCalculator {
 
   /** Each condition is present only while the spec uses the feature. */
   private void network() {
-    NetworkConditions.of(input.observed())
+    NetworkConditions.of(input.inEffect())
         .forEach((type, state) -> put(type, state.status(), state.reason(), state.message()));
   }
 
@@ -317,6 +318,13 @@ final class ConditionCalculator {
                     .status()
                     .condition(ConditionType.MONITORING_ACTIVE)
                     .ifPresent(before -> conditions.put(before.type(), before)));
+  }
+
+  private void protection() {
+    input
+        .protectionFailure()
+        .ifPresent(
+            message -> put(ConditionType.PROTECTION_DEGRADED, Status.TRUE, "WriteFailed", message));
   }
 
   private void pause() {

@@ -38,7 +38,9 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
           new PhaseCalculator(
               ClusterPhase.BACKOFF_ACTIVE, "Running a trial reconcile after: " + opened.message());
       // Once the backoff has passed without a new failure, the progress is more useful.
-      case BreakerClosedState closed when isBackingOff(closed, input.now()) ->
+      case BreakerClosedState closed
+          when isBackingOff(closed, input.now())
+              || input.mode() instanceof ReconcileMode.BreakerBlocked ->
           new PhaseCalculator(ClusterPhase.IN_PROGRESS, "Retrying after: " + closed.message());
       case BreakerClosedState _ -> progress(input, health);
     };

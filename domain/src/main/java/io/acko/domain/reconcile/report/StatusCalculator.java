@@ -6,9 +6,7 @@ import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WaitReason;
-import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.MigrationStatus;
@@ -36,10 +34,15 @@ public final class StatusCalculator {
   public ClusterStatus calculate(StatusInput input) {
     ClusterResource resource = input.observed().resource();
     ClusterStatus before = resource.status();
-    ClusterHealth health = ClusterHealth.of(input.observed());
+    ClusterHealth health = ClusterHealth.of(input.inEffect(), resource.spec());
     PhaseCalculator phase = PhaseCalculator.of(input, health);
     boolean completed = phase.phase() == ClusterPhase.COMPLETED;
     Optional<JsonObject> config = resource.spec().aerospikeConfig();
+    Optional<JsonObject> current =
+        Optional.of(resource.spec().document()).filter(StatusCalculator::fits);
+    Optional<JsonObject> applied = completed ? current : before.appliedSpec();
+    Optional<JsonObject> valid =
+        input.specAccepted() || completed ? current : before.acceptedSpec();
     ClusterStatus next =
         ClusterStatus.builder()
             .phase(Optional.of(phase.phase()))
@@ -52,10 +55,8 @@ public final class StatusCalculator {
             .selector(resource.names().selectorText())
             .aerospikeConfig(
                 completed ? config.filter(StatusCalculator::fits) : before.aerospikeConfig())
-            .appliedSpec(
-                completed
-                    ? Optional.of(resource.spec().document()).filter(StatusCalculator::fits)
-                    : before.appliedSpec())
+            .appliedSpec(applied)
+            .acceptedSpec(valid.filter(spec -> !applied.equals(Optional.of(spec))))
             .operatorVersion(operatorVersion)
             .lastReconcileTime(before.lastReconcileTime())
             .aerospikeClusterSize(health.size())
@@ -66,7 +67,7 @@ public final class StatusCalculator {
             .pendingRestartPods(health.outdated())
             .operatorState(input.operatorState())
             .templateSnapshot(resource.template().snapshotToStore(before.templateSnapshot()))
-            .seedsEndpoint(SeedEndpointResolver.endpoint(input.observed()))
+            .seedsEndpoint(SeedEndpointResolver.endpoint(input.inEffect()))
             .restarts(RestartHistory.after(input))
             .build();
     return next.equals(before)
@@ -118,7 +119,8 @@ public final class StatusCalculator {
         status.lastReconcileError(),
         status.operatorState(),
         status.templateSnapshot(),
-        status.appliedSpec());
+        status.appliedSpec(),
+        status.acceptedSpec());
   }
 
   /** Returns when a blocked or running disruption becomes overdue. */
@@ -155,11 +157,5 @@ public final class StatusCalculator {
       case BreakerOpenState open -> open.message();
       case BreakerHalfOpenState(BreakerOpenState opened) -> opened.message();
     };
-  }
-
-  /** Returns whether the cluster is complete or paused, so that it only needs periodic polling. */
-  public static boolean isIdle(ClusterStatus status, ClusterSpec spec, ReconcileMode mode) {
-    return status.phase().equals(Optional.of(ClusterPhase.COMPLETED))
-        || (mode instanceof ReconcileMode.Paused && spec.paused());
   }
 }

@@ -7,27 +7,37 @@ import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The input from which a status is computed.
  *
  * @param observed the state observed before the steps ran
+ * @param specAccepted whether the observed spec is in effect; otherwise the last valid one is
  * @param changedObjects whether the reconcile changed objects, which makes the observation outdated
  * @param removedPod whether the reconcile evicted or deleted a pod to restart it
+ * @param protectionFailure why a write that protects the pods fails
  * @param breaker the circuit breaker after the reconcile
  * @param operatorState the operator state to persist
  * @param warnings the validation warnings for the spec
  */
 public record StatusInput(
     ObservedCluster observed,
+    boolean specAccepted,
     ReconcileMode mode,
     boolean changedObjects,
     boolean removedPod,
+    Optional<String> protectionFailure,
     CircuitBreaker breaker,
     PersistedOperatorState operatorState,
     List<ValidationFinding> warnings,
     Instant now) {
   public StatusInput {
     warnings = List.copyOf(warnings);
+  }
+
+  /** Returns the observation with the spec that is in effect. */
+  ObservedCluster inEffect() {
+    return specAccepted ? observed : observed.withLastValidSpec();
   }
 }

@@ -1,7 +1,10 @@
 package io.acko.domain.state.topology;
 
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.status.HibernationState;
@@ -89,6 +92,19 @@ public record RackStatefulSet(
   /** Returns the pod that a scale-down removes next. */
   public String lastPod() {
     return name() + "-" + (replicas - 1);
+  }
+
+  /** Returns whether its pod template has the two hashes that the spec produces. */
+  public boolean hasTemplateOf(ClusterSpec spec) {
+    JsonObject hashes =
+        object.body().map("spec").map("template").map("metadata").map("annotations");
+    Rack settings = spec.rack(id).orElseGet(() -> Rack.withDefaults(id));
+    return hashes
+            .text(ObjectNames.CONFIG_HASH)
+            .equals(Optional.of(ServerConfig.of(spec, settings).hash()))
+        && hashes
+            .text(ObjectNames.POD_SPEC_HASH)
+            .equals(Optional.of(PodSpecHash.digest(spec, settings)));
   }
 
   /** Returns whether its controller has observed its latest generation. */

@@ -62,11 +62,11 @@ class LateWriteFencingPolicyTest {
   }
 
   @Test
-  void fencesAfterPauseEnds() {
+  void fencesWhilePaused() {
     TestCluster cluster = announcing(CHANGED).withUnappliedSpec(with(CHANGED, "paused"));
 
-    assertThat(actions(cluster)).isEmpty();
-    assertThat(actions(cluster.withSpec(TestCluster.spec(3)))).containsExactly("revoke " + POD);
+    assertThat(actions(cluster)).containsExactly("revoke " + POD);
+    assertThat(actions(cluster.withSpec(TestCluster.spec(3)))).isEmpty();
   }
 
   @Test

@@ -137,7 +137,7 @@ class AccessAddressPolicyTest {
     assertThat(((ReconcileMode.Active) decision.mode()).waits().getFirst().reason())
         .isEqualTo("SpecWouldLoseData");
     assertThat(decision.plan().steps())
-        .last()
+        .first()
         .isInstanceOfSatisfying(
             WriteStep.Annotate.class, step -> assertThat(step.value()).contains(OUTSIDE));
   }

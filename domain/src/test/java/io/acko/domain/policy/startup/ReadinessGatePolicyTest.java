@@ -254,10 +254,9 @@ class ReadinessGatePolicyTest {
         ClusterSpec.read(gatedSpec(3).document().overlaidBy(Doc.of("{image: ''}"))));
     cluster.reconcile();
     ReconcilePlanner operator = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
-    assertThat(operator.nodesToQuery(cluster.observed(), cluster.now())).isEmpty();
 
     cluster.pod(FIRST).gated(false);
-    assertThat(operator.nodesToQuery(cluster.observed(), cluster.now()))
+    assertThat(operator.nodesToQuery(cluster.observed()))
         .extracting(AerospikeEndpoint::pod)
         .containsExactlyElementsOf(new TreeSet<>(cluster.podNames()));
     assertThat(words(cluster.reconcile())).containsExactly("demo-0-0=true");

@@ -58,7 +58,8 @@ class AllConditionsTest {
           ConditionType.RESTARTING,
           ConditionType.DISRUPTION_BLOCKED,
           ConditionType.DISRUPTION_OVERDUE,
-          ConditionType.DATA_AT_RISK);
+          ConditionType.DATA_AT_RISK,
+          ConditionType.PROTECTION_DEGRADED);
 
   /** A cluster setup and the condition that it must produce. */
   private record Case(
@@ -241,6 +242,7 @@ class AllConditionsTest {
             ConditionType.DISRUPTION_OVERDUE,
             ConditionType.REVISION_PENDING,
             ConditionType.RESTARTING, // See RolloutEventsTest.
+            ConditionType.PROTECTION_DEGRADED, // See ProtectionTest.
             ConditionType.ACL_SYNCED, // Never true.
             ConditionType.ADDRESSES_RESOLVED));
     assertThat(covered).containsExactlyInAnyOrder(ConditionType.values());
@@ -454,9 +456,11 @@ class AllConditionsTest {
         .calculate(
             new StatusInput(
                 view,
+                /* specAccepted= */ true,
                 new ReconcileMode.Active(List.of()),
                 false,
                 /* removedPod= */ false,
+                Optional.empty(),
                 CircuitBreaker.NEW,
                 PersistedOperatorState.EMPTY,
                 List.of(),

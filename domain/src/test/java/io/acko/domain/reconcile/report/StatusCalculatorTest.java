@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,9 +152,11 @@ class StatusCalculatorTest {
   private static StatusInput result(ObservedCluster view, Duration later) {
     return new StatusInput(
         view,
+        /* specAccepted= */ true,
         new ReconcileMode.Active(List.of()),
         false,
         /* removedPod= */ false,
+        Optional.empty(),
         CircuitBreaker.NEW,
         PersistedOperatorState.EMPTY,
         List.of(),

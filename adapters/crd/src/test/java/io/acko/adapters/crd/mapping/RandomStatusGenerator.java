@@ -72,6 +72,7 @@ final class RandomStatusGenerator {
         text(),
         maybe(() -> map(2)),
         maybe(() -> map(3)),
+        maybe(() -> map(3)),
         text(),
         maybe(this::time),
         maybe(this::count),

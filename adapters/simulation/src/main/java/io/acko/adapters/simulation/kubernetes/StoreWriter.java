@@ -5,6 +5,8 @@ import java.util.Locale;
 /** The actor that made a write. */
 public enum StoreWriter {
   USER,
+  /** A node drain, which uses the eviction API. */
+  DRAIN,
   OPERATOR,
   STATEFUL_SET_CONTROLLER,
   SCHEDULER,

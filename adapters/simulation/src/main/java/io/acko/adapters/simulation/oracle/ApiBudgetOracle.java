@@ -32,8 +32,9 @@ import java.util.TreeMap;
  * Limits the operator's API server load per cluster and hour.
  *
  * <ul>
- *   <li>While the breaker is open, at most two reconciles may run without a trigger (a change in
- *       the last minute, a dropped watch, a clock change or a due trial).
+ *   <li>While the breaker is open, a stable cluster is polled no more often than a completed one.
+ *       That limits the reconciles without a trigger (a change in the last minute, a dropped watch,
+ *       a clock change or a due trial).
  *   <li>At most 60 writes per pod are allowed, plus as many for each operator crash or user edit.
  *   <li>After a {@code Retry-After}, later reconciles must not write before the deadline, unless
  *       the user edits the cluster or the clock changes. Status writes, events and removal of the
@@ -52,7 +53,9 @@ public final class ApiBudgetOracle implements Oracle {
   /** Tolerance: Retry-After is in whole seconds and counts from the start of the reconcile. */
   private static final Duration TOLERANCE = Duration.ofSeconds(1);
 
-  private static final int MAX_RECONCILES = 2;
+  /** One poll every 45 to 60 seconds, and the shorter intervals that follow a change. */
+  private static final int MAX_RECONCILES = 90;
+
   private static final int MAX_WRITES = 60;
 
   private final SimulationEngine world;

@@ -80,22 +80,7 @@ public final class LastReplicaOracle implements Oracle {
   }
 
   private void disrupted(ObjectKey pod) {
-    Optional<Server> server = aerospike.server(pod).filter(Server::isRunning);
-    if (server.isEmpty() || isDataLossAllowed()) {
-      return;
-    }
-    List<Server> others =
-        store.list(Kinds.POD).stream()
-            .flatMap(other -> aerospike.server(other.key()).stream())
-            .filter(other -> other != server.get() && other.isRunning())
-            .toList();
-    Set<String> had = concurrentFailures ? held(server.get()) : Set.of();
-    List<AuditResult.Lost> missing =
-        client.audit(key -> best(others, key)).stream()
-            .filter(AuditResult.Lost.class::isInstance)
-            .map(AuditResult.Lost.class::cast)
-            .filter(lost -> !concurrentFailures || had.contains(lost.key()))
-            .toList();
+    List<AuditResult.Lost> missing = lastReplicasOn(pod);
     if (!missing.isEmpty()) {
       violations.report(
           this,
@@ -105,6 +90,25 @@ public final class LastReplicaOracle implements Oracle {
               + " records: "
               + missing);
     }
+  }
+
+  /** Returns the acknowledged records that no other running node has. */
+  List<AuditResult.Lost> lastReplicasOn(ObjectKey pod) {
+    Optional<Server> server = aerospike.server(pod).filter(Server::isRunning);
+    if (server.isEmpty() || isDataLossAllowed()) {
+      return List.of();
+    }
+    List<Server> others =
+        store.list(Kinds.POD).stream()
+            .flatMap(other -> aerospike.server(other.key()).stream())
+            .filter(other -> other != server.get() && other.isRunning())
+            .toList();
+    Set<String> had = concurrentFailures ? held(server.get()) : Set.of();
+    return client.audit(key -> best(others, key)).stream()
+        .filter(AuditResult.Lost.class::isInstance)
+        .map(AuditResult.Lost.class::cast)
+        .filter(lost -> !concurrentFailures || had.contains(lost.key()))
+        .toList();
   }
 
   /** Whether the user allows data loss, as needed to restart a single-node cluster. */

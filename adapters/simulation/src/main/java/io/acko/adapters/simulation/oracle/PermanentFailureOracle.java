@@ -6,22 +6,30 @@ import io.acko.application.reconcile.IoResponse;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
  * Checks that an invalid spec opens the breaker on the first attempt, and that an open breaker
- * allows no writes or info queries, except for readiness gates and the deletion protection
- * finalizer.
+ * allows only the writes that protect the pods, and the deletion protection finalizer.
  */
 public final class PermanentFailureOracle implements Oracle {
+  private static final Set<String> PROTECTIVE_ANNOTATIONS =
+      Set.of(
+          ObjectNames.FENCED_VERSION,
+          ObjectNames.ADVERTISED_ADDRESSES,
+          ObjectNames.VOLUME_STATE,
+          ObjectNames.VOLUME_INIT_COMMAND);
+
   private final OperatorClock clock;
   private final OracleViolations violations;
   private final ReconcileObservations views;
@@ -51,8 +59,7 @@ public final class PermanentFailureOracle implements Oracle {
             .isPresent();
     if (shut
         && clock.changeCount() == settingsAtBeginning
-        && isRemoteCall(call)
-        && !isForAGate(key, call)
+        && appliesSpec(call)
         && !protects(call)) {
       violations.report(this, "request while the breaker is open: " + call);
     }
@@ -103,17 +110,15 @@ public final class PermanentFailureOracle implements Oracle {
         && !resource.deleting();
   }
 
-  /** The readiness gate of a restarted pod is set even if the spec is invalid. */
-  private boolean isForAGate(ClusterKey key, IoRequest call) {
-    boolean waits =
-        views
-            .view(key)
-            .filter(view -> view.pods().stream().anyMatch(ObservedPod::waitsForGate))
-            .isPresent();
-    return waits
-        && (call instanceof IoRequest.ReadNodes
-            || (call instanceof IoRequest.Write write
-                && write.step() instanceof WriteStep.SetReadinessGate));
+  private static boolean protectsPods(WriteStep step) {
+    ObjectKind kind = step.target().kind();
+    return kind == ObjectKind.POD_DISRUPTION_BUDGET
+        || step instanceof WriteStep.SetReadinessGate
+        || (step instanceof WriteStep.Annotate annotate
+            && PROTECTIVE_ANNOTATIONS.contains(annotate.annotation()))
+        || (step instanceof WriteStep.Apply apply
+            && apply.expected().isEmpty()
+            && (kind == ObjectKind.CONFIG_MAP || kind == ObjectKind.SERVICE));
   }
 
   private static boolean protects(IoRequest call) {
@@ -125,15 +130,16 @@ public final class PermanentFailureOracle implements Oracle {
         && owner.lifecycle().isProtected();
   }
 
-  private static boolean isRemoteCall(IoRequest call) {
+  private static boolean appliesSpec(IoRequest call) {
     return switch (call) {
-      case IoRequest.Write _,
-          IoRequest.DryRunApply _,
-          IoRequest.SendCommands _,
-          IoRequest.ReadNodes _ ->
-          true;
-      case IoRequest.ReadConfig _, IoRequest.VerifyVersions _ -> true;
-      case IoRequest.Observe _,
+      case IoRequest.Write write -> !protectsPods(write.step());
+      case IoRequest.DryRunApply dryRun ->
+          !dryRun.steps().stream().allMatch(PermanentFailureOracle::protectsPods);
+      case IoRequest.SendCommands _ -> true;
+      case IoRequest.ReadNodes _,
+          IoRequest.ReadConfig _,
+          IoRequest.VerifyVersions _,
+          IoRequest.Observe _,
           IoRequest.RecordEvent _,
           IoRequest.UpdateStatus _,
           IoRequest.Finish _ ->

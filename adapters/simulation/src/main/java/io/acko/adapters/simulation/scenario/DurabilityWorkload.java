@@ -19,6 +19,7 @@ import java.util.Set;
 final class DurabilityWorkload {
   private static final Duration CREATION = Duration.ofMinutes(20);
   private static final Duration LENGTH = Duration.ofMinutes(20);
+  private static final Duration DRAIN_TIME = Duration.ofMinutes(5);
   private static final int MAX_CHANGES = 6;
   private static final int MAX_POD_FAULTS = 4;
   private static final int MAX_PODS = 4;
@@ -81,6 +82,21 @@ final class DurabilityWorkload {
     env.operator().start();
     world.runUntil(
         () -> podFaults.haveTakenEffect() && environmentFaults.haveTakenEffect(), LENGTH);
+    drainNodes();
+  }
+
+  /**
+   * Runs after the faults, because the PDB cannot follow a failure that the operator has not seen.
+   */
+  private void drainNodes() {
+    RandomStream drains = world.seed().stream("drains");
+    NodeDrains.Mode[] modes = NodeDrains.Mode.values();
+    int mode = scheduler.number("drains", "mode", drains.nextInt(modes.length), 0);
+    int pods =
+        scheduler.number("drains", "pods", drains.happens(0.5) ? 2 + drains.nextInt(2) : 0, 0);
+    if (pods > 0) {
+      new NodeDrains(env).run(modes[mode], pods, DRAIN_TIME);
+    }
   }
 
   private void chooseSpec() {

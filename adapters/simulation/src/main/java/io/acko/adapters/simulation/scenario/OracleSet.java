@@ -11,6 +11,7 @@ import io.acko.adapters.simulation.oracle.ConvergenceOracle;
 import io.acko.adapters.simulation.oracle.DelayedWriteDetector;
 import io.acko.adapters.simulation.oracle.DurabilityOracle;
 import io.acko.adapters.simulation.oracle.EventDedupOracle;
+import io.acko.adapters.simulation.oracle.EvictionOracle;
 import io.acko.adapters.simulation.oracle.FencingOracle;
 import io.acko.adapters.simulation.oracle.IdempotenceOracle;
 import io.acko.adapters.simulation.oracle.LastReplicaOracle;
@@ -20,6 +21,7 @@ import io.acko.adapters.simulation.oracle.OneDisruptionOracle;
 import io.acko.adapters.simulation.oracle.Oracle;
 import io.acko.adapters.simulation.oracle.OracleViolations;
 import io.acko.adapters.simulation.oracle.OwnershipOracle;
+import io.acko.adapters.simulation.oracle.PdbOracle;
 import io.acko.adapters.simulation.oracle.PermanentFailureOracle;
 import io.acko.adapters.simulation.oracle.ReconcileObservations;
 import io.acko.adapters.simulation.oracle.RevertOracle;
@@ -80,6 +82,7 @@ final class OracleSet {
         new ConfirmationOracle(world, store, env.operator().clock(), late, violations),
         new NoDisruptionOnUnknownOracle(violations),
         new StatusAccuracyOracle(store, views, violations),
+        new PdbOracle(store, violations),
         new FencingOracle(env.operator().lease(), violations));
   }
 
@@ -103,8 +106,10 @@ final class OracleSet {
   private void checkLastReplica(
       SimulationEnvironment env, SimulatedClient client, boolean concurrentFailures) {
     ObjectStore store = env.kubernetes().store();
-    store.listen(
-        new LastReplicaOracle(store, env.aerospike(), client, violations, concurrentFailures));
+    LastReplicaOracle replicas =
+        new LastReplicaOracle(store, env.aerospike(), client, violations, concurrentFailures);
+    store.listen(replicas);
+    store.listen(new EvictionOracle(replicas, violations));
   }
 
   OracleViolations violations() {

@@ -105,7 +105,7 @@ final class PodFaults {
   private boolean evict(StoredObject pod) {
     EvictionApi api = new EvictionApi(env.kubernetes().store());
     return !pod.terminating()
-        && !(api.evict(StoreWriter.USER, pod.key(), WriteCondition.ANY)
+        && !(api.evict(StoreWriter.DRAIN, pod.key(), WriteCondition.ANY)
             instanceof WriteResponse.Rejected);
   }
 

@@ -145,7 +145,7 @@ public final class SimulatedUser {
         .isPresent();
   }
 
-  private void edit(java.util.function.UnaryOperator<JsonObject> change) {
+  void edit(java.util.function.UnaryOperator<JsonObject> change) {
     store.edit(StoreWriter.USER, ObjectKey.of(key), WriteCondition.ANY, change);
   }
 

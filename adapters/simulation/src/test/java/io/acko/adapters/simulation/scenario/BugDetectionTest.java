@@ -40,8 +40,8 @@ class BugDetectionTest {
   }
 
   @Test
-  void thereAreTwelve() {
-    assertThat(KnownBug.values()).hasSize(12);
+  void thereAreThirteen() {
+    assertThat(KnownBug.values()).hasSize(13);
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.adapters.simulation.oracle.DurabilityOracle;
+import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
@@ -22,6 +23,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Drains Kubernetes nodes under an in-memory cluster with slow migrations (B001). */
 class DrainTest {
@@ -112,8 +115,7 @@ class DrainTest {
     env.engine().run(Duration.ofSeconds(2));
     assertThat(env.faultScheduler().fired()).isEmpty();
 
-    env.user().spec().paused(true);
-    env.user().applySpec();
+    env.operator().lease().setHeld(false);
     env.engine().run(Duration.ofSeconds(1));
     env.user().delete("PodDisruptionBudget", budget().key().name());
     await("evicted", () -> !env.faultScheduler().fired().isEmpty());
@@ -122,8 +124,29 @@ class DrainTest {
     assertThat(many.lost()).isNotEmpty();
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void drainsLoseNoRecordWhileTheSpecIsNotApplied(NodeDrains.Mode mode) {
+    assertThat(new NodeDrains(env).run(mode, 3, TIMEOUT)).isEqualTo(3);
+
+    await("healthy", () -> new TrueClusterHealth(env).isHealthy());
+    acknowledged.requireAll();
+    assertThat(oracles.violations().all()).isEmpty();
+  }
+
+  @Test
+  void detectsPdbThatIsFrozenWhileTheBreakerIsOpen() {
+    SafetyBugs.pdbFrozenWhileOpen().apply(env);
+
+    new NodeDrains(env).run(NodeDrains.Mode.BREAKER_OPEN, 3, TIMEOUT);
+
+    assertThat(oracles.violations().all())
+        .extracting(OracleViolation::oracle)
+        .contains("PdbOracle", "EvictionOracle");
+  }
+
   private boolean evicted(String pod) {
-    WriteResponse response = evictions.evict(StoreWriter.USER, key(pod), WriteCondition.ANY);
+    WriteResponse response = evictions.evict(StoreWriter.DRAIN, key(pod), WriteCondition.ANY);
     return !(response instanceof WriteResponse.Rejected);
   }
 

@@ -10,6 +10,7 @@ import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.Statuses;
 import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
@@ -19,11 +20,14 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedMembership;
 import io.acko.domain.observation.ObservedMigrations;
 import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -243,6 +247,22 @@ final class SafetyBugs {
       }
       return response;
     }
+  }
+
+  /** Skips every write of the PDB while the breaker is open. */
+  static SetupHook pdbFrozenWhileOpen() {
+    return planted(
+        _ ->
+            new InjectedBug() {
+              @Override
+              public Optional<IoResponse> fakeResponse(IoRequest call) {
+                return call instanceof IoRequest.Write(var owner, var step)
+                        && step.target().kind() == ObjectKind.POD_DISRUPTION_BUDGET
+                        && owner.status().breaker().state() instanceof BreakerOpenState
+                    ? Optional.of(new IoResponse.Executed(new StepOutcome.Unchanged()))
+                    : Optional.empty();
+              }
+            });
   }
 
   /** Halves the backoff. */

@@ -47,6 +47,10 @@ public record AerospikeClusterStatus(
     @JsonPropertyDescription("The last spec that was fully applied.")
         @SchemaFrom(type = FreeForm.class)
         Optional<JsonObject> appliedSpec,
+    @JsonPropertyDescription(
+            "The last valid spec, which protects the pods while the spec is not applied. Absent while it equals appliedSpec.")
+        @SchemaFrom(type = FreeForm.class)
+        Optional<JsonObject> acceptedSpec,
     @JsonPropertyDescription("Version of the operator that wrote this status.")
         String operatorVersion,
     @JsonPropertyDescription("Time of the last reconcile that changed the status.")
@@ -96,6 +100,7 @@ public record AerospikeClusterStatus(
         status.selector(),
         status.aerospikeConfig(),
         status.appliedSpec(),
+        status.acceptedSpec(),
         status.operatorVersion(),
         status.lastReconcileTime(),
         status.aerospikeClusterSize(),
@@ -129,6 +134,7 @@ public record AerospikeClusterStatus(
         .selector(selector)
         .aerospikeConfig(aerospikeConfig)
         .appliedSpec(appliedSpec)
+        .acceptedSpec(acceptedSpec)
         .operatorVersion(operatorVersion)
         .lastReconcileTime(lastReconcileTime)
         .aerospikeClusterSize(aerospikeClusterSize)

@@ -1,0 +1,39 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import java.util.List;
+
+/**
+ * Checks that no eviction that the PDB allows removes the last replica of a record, in any mode.
+ */
+public final class EvictionOracle implements Oracle {
+  private final LastReplicaOracle replicas;
+  private final OracleViolations violations;
+
+  public EvictionOracle(LastReplicaOracle replicas, OracleViolations violations) {
+    this.replicas = replicas;
+    this.violations = violations;
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    if (change.by() != StoreWriter.DRAIN
+        || !change.isOf(Kinds.POD)
+        || change.before().terminating()) {
+      return;
+    }
+    List<AuditResult.Lost> lost = replicas.lastReplicasOn(change.key());
+    if (!lost.isEmpty()) {
+      violations.report(
+          this,
+          change.key()
+              + " was evicted with the last replica of "
+              + lost.size()
+              + " records, for example "
+              + lost.getFirst());
+    }
+  }
+}

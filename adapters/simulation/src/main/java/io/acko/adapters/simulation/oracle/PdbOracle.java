@@ -1,0 +1,87 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.application.reconcile.ReconcileRunResult;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import java.util.Optional;
+
+/**
+ * Checks that a reconcile that observes migrations closes the PDB, in any mode. Unlike {@link
+ * EvictionOracle}, it does not need an eviction at the right moment.
+ */
+public final class PdbOracle implements Oracle {
+  private final ObjectStore store;
+  private final OracleViolations violations;
+  private boolean apiFailed;
+
+  public PdbOracle(ObjectStore store, OracleViolations violations) {
+    this.store = store;
+    this.violations = violations;
+  }
+
+  @Override
+  public void onReconcileStart(ClusterKey key) {
+    apiFailed = false;
+  }
+
+  @Override
+  public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
+    boolean pdbRejected =
+        call instanceof IoRequest.Write write
+            && write.step().target().kind() == ObjectKind.POD_DISRUPTION_BUDGET
+            && !(response instanceof IoResponse.Executed(var outcome)
+                && (outcome instanceof StepOutcome.Done
+                    || outcome instanceof StepOutcome.Unchanged));
+    apiFailed |= pdbRejected || response instanceof IoResponse.VersionsRead(Failed _);
+  }
+
+  @Override
+  public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
+    ReconcileReport report = end.finish().report();
+    if (apiFailed || report.result().isEmpty()) {
+      return;
+    }
+    report
+        .decision()
+        .filter(
+            decision -> isMigrating(decision.observed()) && isStillOpen(key, decision.observed()))
+        .ifPresent(
+            decision ->
+                violations.report(
+                    this, "the PDB allows evictions during migrations in mode " + decision.mode()));
+  }
+
+  private static boolean isMigrating(ObservedCluster view) {
+    return view.resource().status().operatorState().disruption().lastStable().isPresent()
+        && view.aerospike().nodes().values().stream()
+            .flatMap(
+                node ->
+                    node.flatMap(info -> info.migrations().partitionsRemaining()).known().stream())
+            .anyMatch(left -> left > 0);
+  }
+
+  /** A PDB that has changed since the observation is left to the next reconcile. */
+  private boolean isStillOpen(ClusterKey key, ObservedCluster view) {
+    ObjectRef ref = view.resource().names().disruptionBudget();
+    return store
+        .get(ObjectKey.of(key.namespace(), ref))
+        .filter(
+            pdb ->
+                view.object(ref)
+                    .filter(seen -> seen.version().text().equals(String.valueOf(pdb.version())))
+                    .isPresent())
+        .filter(
+            pdb ->
+                !pdb.terminating() && !pdb.spec().integer("maxUnavailable").equals(Optional.of(0)))
+        .isPresent();
+  }
+}
