@@ -2,27 +2,77 @@ package io.acko.application.reconcile;
 
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
+import io.acko.domain.plan.PlannedStep;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
  * Checks the objects of a plan with a server-side dry run before the first write, so that a
- * permanent rejection names every object and leaves no partly created cluster.
+ * permanent rejection names every object and leaves no change partly applied.
  */
 final class DryRun {
   private DryRun() {}
 
   /** Returns the steps to check. A single object needs no dry run, because its write is atomic. */
-  static List<WriteStep.Apply> of(List<WriteStep> plan) {
+  static List<WriteStep.Apply> of(ReconcilePlan plan) {
     List<WriteStep.Apply> objects =
-        plan.stream()
-            .filter(step -> !step.isBestEffort())
+        plan.planned().stream()
+            .filter(one -> !one.isOptional())
+            .map(PlannedStep::step)
             .filter(WriteStep.Apply.class::isInstance)
             .map(WriteStep.Apply.class::cast)
             .toList();
     return objects.size() > 1 ? objects : List.of();
+  }
+
+  /**
+   * Returns the steps that must not run after permanent rejections. These are the rejected objects
+   * and those written for them: a recreated pod would start with the new ConfigMap although its
+   * StatefulSet was rejected.
+   */
+  static List<WriteStep> excluded(ReconcilePlan plan, List<IoResponse.Rejection> rejections) {
+    List<ObjectRef> refs =
+        rejections.stream()
+            .filter(rejection -> rejection.failure().kind() == FailureKind.PERMANENT)
+            .map(IoResponse.Rejection::object)
+            .toList();
+    List<WriteStep> excluded = new ArrayList<>();
+    for (PlannedStep one : plan.planned()) {
+      if (refs.contains(one.step().target())) {
+        excluded.add(one.step());
+        one.dependencies().stream()
+            .filter(WriteStep.Apply.class::isInstance)
+            .forEach(excluded::add);
+      }
+    }
+    return excluded;
+  }
+
+  /**
+   * Returns whether a StatefulSet cannot be written and the rest of the plan must not run either.
+   * It would leave a partly created cluster, or protect the pods according to the rejected spec.
+   */
+  static boolean invalidatesPlan(ReconcileDecision decision, List<WriteStep> excluded) {
+    List<PlannedStep> steps = decision.plan().planned();
+    boolean affectsPods =
+        steps.stream()
+            .filter(one -> one.step().target().kind() == ObjectKind.STATEFUL_SET)
+            .anyMatch(
+                one ->
+                    excluded.contains(one.step())
+                        || one.dependencies().stream().anyMatch(excluded::contains));
+    boolean isNew =
+        decision.observed().objects().keySet().stream()
+            .noneMatch(ref -> ref.kind() == ObjectKind.STATEFUL_SET);
+    return affectsPods
+        && (isNew || steps.stream().anyMatch(one -> one.role() == PlannedStep.Role.PROTECTIVE));
   }
 
   /** Combines the permanent rejections. Transient ones are left for the real write to report. */

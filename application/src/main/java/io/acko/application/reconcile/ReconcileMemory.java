@@ -1,8 +1,10 @@
 package io.acko.application.reconcile;
 
 import io.acko.domain.breaker.ForceRetryAnnotation;
+import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.policy.ComputationCache;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The state that one reconcile of a cluster passes to the next. It is not persisted: a new process
@@ -10,16 +12,24 @@ import java.util.List;
  *
  * @param usedTokens force-reconcile annotations that have had their trial but could not be removed
  * @param cache the validation result and the manifests of the last plan
+ * @param retries the writes that are backing off
  */
 public record ReconcileMemory(
     StaleCacheGuard guard,
     RetryBackoff backoff,
     List<ForceRetryAnnotation> usedTokens,
-    ComputationCache cache) {
+    ComputationCache cache,
+    WriteRetries retries,
+    Optional<UnsavedTrial> unsavedTrial) {
   /** The state before the first reconcile. */
   public static final ReconcileMemory EMPTY =
       new ReconcileMemory(
-          StaleCacheGuard.NONE, RetryBackoff.NONE, List.of(), new ComputationCache());
+          StaleCacheGuard.NONE,
+          RetryBackoff.NONE,
+          List.of(),
+          new ComputationCache(),
+          WriteRetries.NONE,
+          Optional.empty());
 
   public ReconcileMemory {
     usedTokens = List.copyOf(usedTokens);

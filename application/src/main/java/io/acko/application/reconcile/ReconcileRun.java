@@ -15,11 +15,13 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedResourceVersions;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.MetadataPatch;
+import io.acko.domain.plan.PlannedStep;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.Requeue;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.reconcile.ReconcilePlanner;
@@ -30,11 +32,12 @@ import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * One reconcile of one cluster, in five phases:
@@ -66,6 +69,19 @@ public final class ReconcileRun {
   private RetryBackoff backoff;
   private final List<ForceRetryAnnotation> usedTokens;
   private ComputationCache cache;
+  private WriteRetries retries;
+  private Optional<UnsavedTrial> unsavedTrial;
+
+  /** The status in the cache, without the result of an unsaved trial. */
+  private ClusterStatus storedStatus = ClusterStatus.NONE;
+
+  /** Whether the cache has the same version of the resource as in the previous reconcile. */
+  private boolean sameVersion;
+
+  /** The steps that failed verification. They get this outcome without being sent. */
+  private final Map<WriteStep, Failure> rejected = new HashMap<>();
+
+  private final List<StepOutcome> outcomes = new ArrayList<>();
 
   /** The version of the cluster resource, if this run has changed it. */
   private Optional<ResourceVersion> writtenVersion = Optional.empty();
@@ -88,6 +104,8 @@ public final class ReconcileRun {
     this.backoff = memory.backoff();
     this.usedTokens = new ArrayList<>(memory.usedTokens());
     this.cache = memory.cache();
+    this.retries = memory.retries();
+    this.unsavedTrial = memory.unsavedTrial();
     this.request = new IoRequest.Observe();
     this.onResponse = response -> observe((IoResponse.Observed) response);
   }
@@ -106,7 +124,7 @@ public final class ReconcileRun {
 
   /** Returns the state for the next reconcile. */
   public ReconcileMemory memory() {
-    return new ReconcileMemory(guard, backoff, usedTokens, cache);
+    return new ReconcileMemory(guard, backoff, usedTokens, cache, retries, unsavedTrial);
   }
 
   /** Ends the reconcile after an exception in the operator, and schedules a retry. */
@@ -130,7 +148,12 @@ public final class ReconcileRun {
   private void checkPreconditions(ObservedCluster cached) {
     usedTokens.removeIf(
         token -> !token.value().equals(cached.resource().annotations().get(token.annotation())));
-    ObservedCluster cluster = cached.withResource(withoutUsedTokens(cached.resource()));
+    ClusterResource stored = withoutUsedTokens(cached.resource());
+    storedStatus = stored.status();
+    unsavedTrial = unsavedTrial.filter(trial -> trial.stored().equals(storedStatus.breaker()));
+    ObservedCluster cluster =
+        cached.withResource(unsavedTrial.map(trial -> trial.applyTo(stored)).orElse(stored));
+    sameVersion = guard.newest().equals(stored.version());
     guard = guard.afterObserving(cluster);
     backoff = backoff.withoutExpiredRetryAfter(cluster.resource(), now);
 
@@ -180,7 +203,7 @@ public final class ReconcileRun {
   /** The nodes' state was read between {@code requested} and {@code answered}. */
   private void plan(ObservedCluster cluster, Instant requested, Instant answered) {
     cache = cache.next();
-    ReconcileDecision decision = reconciler.plan(cluster, answered, cache);
+    ReconcileDecision decision = reconciler.plan(cluster, answered, cache, retries);
     planned = Optional.of(decision);
     if (StaleCacheGuard.isTooSlow(Duration.between(requested, answered), decision.plan().steps())) {
       finish(after(ReconcileTimeouts.OUTDATED_PLAN), "the Aerospike nodes responded too slowly");
@@ -192,7 +215,7 @@ public final class ReconcileRun {
   // Phase 3: verify.
 
   private void verify(ReconcileDecision decision) {
-    List<WriteStep.Apply> objects = DryRun.of(decision.plan().steps());
+    List<WriteStep.Apply> objects = DryRun.of(decision.plan());
     if (objects.isEmpty()) {
       verifyVersions(decision);
       return;
@@ -203,17 +226,26 @@ public final class ReconcileRun {
         response ->
             DryRun.permanent(response.rejections())
                 .ifPresentOrElse(
-                    failure -> protectOnly(decision, failure), () -> verifyVersions(decision)));
+                    failure -> exclude(decision, response.rejections(), failure),
+                    () -> verifyVersions(decision)));
   }
 
-  private void protectOnly(ReconcileDecision rejected, Failure failure) {
-    ReconcileDecision decision = reconciler.reject(rejected, failure, cache);
-    planned = Optional.of(decision);
-    verifyVersions(decision);
+  private void exclude(
+      ReconcileDecision decision, List<IoResponse.Rejection> rejections, Failure failure) {
+    List<WriteStep> excluded = DryRun.excluded(decision.plan(), rejections);
+    if (DryRun.invalidatesPlan(decision, excluded)) {
+      planned = Optional.of(reconciler.reject(decision, failure, cache));
+      verifyVersions(planned.get());
+    } else {
+      excluded.forEach(step -> rejected.put(step, failure));
+      verifyVersions(decision);
+    }
   }
 
   private void verifyVersions(ReconcileDecision decision) {
-    if (!guard.requiresLiveRead(decision.observed(), decision.plan().steps())) {
+    List<WriteStep> remaining =
+        decision.plan().steps().stream().filter(step -> !rejected.containsKey(step)).toList();
+    if (!guard.requiresLiveRead(decision.observed(), remaining)) {
       execute(decision);
       return;
     }
@@ -223,7 +255,7 @@ public final class ReconcileRun {
         IoResponse.VersionsRead.class,
         response -> {
           switch (response.result()) {
-            case Failed(Failure failure) -> reportFailure(decision, failure);
+            case Failed(Failure failure) -> executeUnverified(decision, failure);
             case Read(ObservedResourceVersions live) ->
                 cached
                     .firstDifference(live)
@@ -237,9 +269,20 @@ public final class ReconcileRun {
         });
   }
 
+  /** Runs only the protective steps that need no uncached read. */
+  private void executeUnverified(ReconcileDecision decision, Failure failure) {
+    for (PlannedStep one : decision.plan().planned()) {
+      if (one.role() != PlannedStep.Role.PROTECTIVE
+          || guard.requiresLiveRead(decision.observed(), List.of(one.step()))) {
+        rejected.putIfAbsent(one.step(), failure);
+      }
+    }
+    execute(decision);
+  }
+
   private void verifyStatus(ReconcileDecision decision) {
     if (guard.requiresStatusConfirmation(decision.observed())) {
-      writeStatus(resource(decision), resource(decision).status(), () -> execute(decision));
+      writeStatus(resource(decision), storedStatus, () -> execute(decision));
     } else {
       execute(decision);
     }
@@ -248,12 +291,21 @@ public final class ReconcileRun {
   // Phase 4: execute.
 
   private void execute(ReconcileDecision decision) {
-    decision
-        .plan()
-        .next(outcomes())
+    Optional<WriteStep> next = decision.plan().next(outcomes);
+    if (next.isEmpty()) {
+      report(decision);
+      return;
+    }
+    Consumer<StepOutcome> proceed =
+        outcome -> {
+          outcomes.add(outcome);
+          execute(decision);
+        };
+    WriteStep step = next.get();
+    Optional.ofNullable(rejected.get(step))
         .ifPresentOrElse(
-            step -> runStep(resource(decision), step, _ -> execute(decision)),
-            () -> report(decision, outcomes()));
+            failure -> proceed.accept(step.effectiveOutcome(new StepOutcome.Failed(failure))),
+            () -> runStep(resource(decision), step, proceed));
   }
 
   private void runStep(ClusterResource owner, WriteStep step, Consumer<StepOutcome> then) {
@@ -275,14 +327,11 @@ public final class ReconcileRun {
 
   // Phase 5: report.
 
-  private void report(ReconcileDecision decision, List<StepOutcome> outcomes) {
+  private void report(ReconcileDecision decision) {
     ReconcileResult result = reconciler.complete(decision, outcomes, now);
     completed = Optional.of(result);
+    retries = result.retries();
     recordEvents(resource(decision), result, result.events().iterator());
-  }
-
-  private void reportFailure(ReconcileDecision decision, Failure failure) {
-    report(decision, List.of(new StepOutcome.Failed(failure)));
   }
 
   private void recordEvents(
@@ -300,15 +349,17 @@ public final class ReconcileRun {
   private void updateStatus(ClusterResource resource, ReconcileResult result) {
     result
         .status()
-        .filter(status -> !status.equals(resource.status()))
+        .filter(status -> !status.equals(storedStatus))
         .ifPresentOrElse(
             status -> writeStatus(resource, status, () -> cleanUp(resource, result)),
             () -> cleanUp(resource, result));
   }
 
   private void cleanUp(ClusterResource resource, ReconcileResult result) {
-    // The circuit breaker delays neither a deletion nor a protective write.
-    backoff = backoff.withRetryAfter(outcomes(), resource, now);
+    if (resource.deleting()) {
+      // Single writes do not back off during deletion, so the whole reconcile waits.
+      backoff = backoff.withRetryAfter(outcomes, resource, now);
+    }
     List<WriteStep.ApiWrite> removals = new ArrayList<>(result.postStatusSteps());
     usedTokens.forEach(
         token ->
@@ -366,13 +417,14 @@ public final class ReconcileRun {
         IoResponse.Executed.class,
         response -> {
           StepOutcome outcome = response.outcome();
-          if (!status.equals(resource.status())) {
+          if (!status.equals(storedStatus)) {
             statusOutcome = Optional.of(outcome);
           }
           if (outcome instanceof StepOutcome.Done(ResourceVersion version)) {
             guard = guard.afterWrite(resource.names().self(), version);
             writtenVersion = Optional.of(version);
           } else if (!(outcome instanceof StepOutcome.Unchanged)) {
+            rememberTrial(resource, status);
             statusWriteFailed(resource, outcome);
             return;
           }
@@ -382,13 +434,25 @@ public final class ReconcileRun {
         });
   }
 
+  private void rememberTrial(ClusterResource resource, ClusterStatus unsaved) {
+    UnsavedTrial.of(storedStatus.breaker(), unsaved.breaker())
+        .ifPresent(
+            trial -> {
+              unsavedTrial = Optional.of(trial);
+              if (!resource.spec().paused()) {
+                usedTokens.addAll(resource.retryTokens());
+              }
+            });
+  }
+
   private void statusWriteFailed(ClusterResource resource, StepOutcome outcome) {
-    List<StepOutcome> all = Stream.concat(outcomes().stream(), Stream.of(outcome)).toList();
-    backoff = backoff.withRetryAfter(all, resource, now);
+    backoff = backoff.withRetryAfter(List.of(outcome), withoutUsedTokens(resource), now);
     if (outcome instanceof StepOutcome.Failed) {
       backOff(Cause.WRITE_FAILED, "the status could not be written");
     } else {
-      backOff(Cause.CONFLICT, "the status write had a conflict");
+      backOff(
+          sameVersion && backoff.failures() > 0 ? Cause.STALE_CACHE : Cause.CONFLICT,
+          "the status write had a conflict");
     }
   }
 
@@ -423,10 +487,6 @@ public final class ReconcileRun {
 
   private Requeue after(Duration delay) {
     return Requeue.at(now.plus(delay));
-  }
-
-  private List<StepOutcome> outcomes() {
-    return steps.stream().map(StepRun::outcome).toList();
   }
 
   private ClusterResource withoutUsedTokens(ClusterResource resource) {

@@ -22,15 +22,18 @@ record RetryBackoff(int failures, Optional<RetryAfter> retryAfter) {
 
   private static final Backoff DELAY = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
 
-  /** The breaker has the same limit. A longer Retry-After is assumed to be an error. */
-  private static final Duration MAX_RETRY_AFTER = Duration.ofHours(1);
+  /** For conflicts on one cached version. The cache triggers a reconcile when it catches up. */
+  private static final Backoff STALE = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
   /** A bug is likely to recur, so its backoff skips this many of the short delays. */
   private static final int SKIPPED_AFTER_BUG = 4;
 
   /** Why the status was not written. */
   enum Cause {
+    /** The resource was edited during the reconcile. */
     CONFLICT,
+    /** The cache still has the version that caused the previous conflict. */
+    STALE_CACHE,
     WRITE_FAILED,
     BUG
   }
@@ -63,9 +66,8 @@ record RetryBackoff(int failures, Optional<RetryAfter> retryAfter) {
   RetryBackoff withRetryAfter(List<StepOutcome> outcomes, ClusterResource resource, Instant now) {
     Optional<RetryAfter> longest =
         outcomes.stream()
-            .flatMap(outcome -> requestedDelay(outcome).stream())
+            .flatMap(outcome -> outcome.retryAfter().stream())
             .max(Comparator.naturalOrder())
-            .map(delay -> delay.compareTo(MAX_RETRY_AFTER) > 0 ? MAX_RETRY_AFTER : delay)
             .map(delay -> new RetryAfter(now, now.plus(delay), resource));
     return new RetryBackoff(failures, longest.or(() -> retryAfter));
   }
@@ -78,19 +80,13 @@ record RetryBackoff(int failures, Optional<RetryAfter> retryAfter) {
   Instant retryAt(Cause cause, ClusterKey key, Instant now) {
     Duration delay =
         switch (cause) {
-          // Repeated conflicts mean a lagging cache, whose updates trigger a reconcile anyway.
           case CONFLICT ->
               failures == 1 ? ReconcileTimeouts.CACHE_LAG : DELAY.jittered(1, key.toString());
+          case STALE_CACHE -> STALE.jittered(failures - 1, key.toString());
           case WRITE_FAILED -> DELAY.jittered(failures, key.toString());
           case BUG -> DELAY.jittered(failures + SKIPPED_AFTER_BUG, key.toString());
         };
     Instant earliest = now.plus(delay);
     return retryAfter.map(RetryAfter::until).filter(earliest::isBefore).orElse(earliest);
-  }
-
-  private static Optional<Duration> requestedDelay(StepOutcome outcome) {
-    return outcome instanceof StepOutcome.Failed(var failure)
-        ? failure.retryAfter()
-        : Optional.empty();
   }
 }

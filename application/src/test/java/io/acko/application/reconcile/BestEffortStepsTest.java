@@ -6,6 +6,8 @@ import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.Manifest;
+import io.acko.domain.plan.PlannedStep;
+import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectKind;
@@ -18,7 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A failed monitoring or reporting step must not block the other steps. */
+/** A failed readiness gate update must not block the other steps. */
 class BestEffortStepsTest {
   private static final StepOutcome FORBIDDEN =
       new StepOutcome.Failed(new Failure.Rejected(FailureReason.FORBIDDEN, "not for you"));
@@ -36,12 +38,10 @@ class BestEffortStepsTest {
   @Test
   @Tag("F160")
   void failureIsDeferredAndNotCounted() {
-    for (WriteStep step : List.of(vouch(), apply(ObjectKind.PROMETHEUS_RULE))) {
-      assertThat(step.effectiveOutcome(FORBIDDEN))
-          .isInstanceOfSatisfying(
-              StepOutcome.Deferred.class,
-              postponed -> assertThat(postponed.message()).contains("demo", "not for you"));
-    }
+    assertThat(vouch().effectiveOutcome(FORBIDDEN))
+        .isInstanceOfSatisfying(
+            StepOutcome.Deferred.class,
+            postponed -> assertThat(postponed.message()).contains("demo", "not for you"));
   }
 
   @Test
@@ -53,12 +53,12 @@ class BestEffortStepsTest {
 
   @Test
   void doNotBlockOtherWrites() {
-    assertThat(
-            DryRun.of(
-                List.of(
-                    apply(ObjectKind.SERVICE),
-                    apply(ObjectKind.CONFIG_MAP),
-                    apply(ObjectKind.PROMETHEUS_RULE))))
-        .hasSize(2);
+    List<PlannedStep> steps =
+        List.of(
+            new PlannedStep(apply(ObjectKind.SERVICE), PlannedStep.Role.REQUIRED, List.of()),
+            new PlannedStep(apply(ObjectKind.CONFIG_MAP), PlannedStep.Role.REQUIRED, List.of()),
+            new PlannedStep(
+                apply(ObjectKind.PROMETHEUS_RULE), PlannedStep.Role.MONITORING, List.of()));
+    assertThat(DryRun.of(new ReconcilePlan(steps, List.of(), List.of()))).hasSize(2);
   }
 }

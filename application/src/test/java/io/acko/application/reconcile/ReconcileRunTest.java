@@ -13,8 +13,12 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedResourceVersions;
+import io.acko.domain.plan.PlannedStep;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.reconcile.ReconcilePlanner;
@@ -64,7 +68,7 @@ class ReconcileRunTest {
   }
 
   @Test
-  void stopsAtFailedStepAndStillReports() {
+  void skipsTheStatefulSetAfterFailedStepsAndStillReports() {
     IoRequest.Finish end =
         run(
             fresh(),
@@ -73,6 +77,8 @@ class ReconcileRunTest {
         .containsExactly(
             IoRequest.Observe.class,
             IoRequest.DryRunApply.class,
+            IoRequest.Write.class,
+            IoRequest.Write.class,
             IoRequest.Write.class,
             IoRequest.RecordEvent.class,
             IoRequest.UpdateStatus.class,
@@ -136,7 +142,8 @@ class ReconcileRunTest {
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
     List<WriteStep.Apply> several = ((IoRequest.DryRunApply) asked.get(1)).steps();
     assertThat(several).hasSizeGreaterThan(1);
-    assertThat(DryRun.of(List.of(several.getFirst()))).isEmpty();
+    PlannedStep single = new PlannedStep(several.getFirst(), PlannedStep.Role.REQUIRED, List.of());
+    assertThat(DryRun.of(new ReconcilePlan(List.of(single), List.of(), List.of()))).isEmpty();
   }
 
   /** The last status write may have been applied, so the cached disruption state may be stale. */
@@ -209,7 +216,13 @@ class ReconcileRunTest {
   }
 
   private ReconcileMemory withGuard(StaleCacheGuard guard) {
-    return new ReconcileMemory(guard, memory.backoff(), memory.usedTokens(), memory.cache());
+    return new ReconcileMemory(
+        guard,
+        memory.backoff(),
+        memory.usedTokens(),
+        memory.cache(),
+        memory.retries(),
+        memory.unsavedTrial());
   }
 
   private static StepOutcome superseded() {
@@ -278,7 +291,9 @@ class ReconcileRunTest {
             memory.guard(),
             memory.backoff(),
             List.of(new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true")),
-            memory.cache());
+            memory.cache(),
+            memory.retries(),
+            memory.unsavedTrial());
 
     run(forced, ReconcileRunTest::rejectingRemoval);
 
@@ -370,7 +385,7 @@ class ReconcileRunTest {
     for (int edit = 0; edit < 15; edit++) {
       IoRequest.Finish end =
           run(
-              fresh(),
+              inVersion(fresh(), 101 + edit),
               step ->
                   step instanceof WriteStep.Delete
                       ? new StepOutcome.Conflict("409")
@@ -379,6 +394,85 @@ class ReconcileRunTest {
           .satisfies(status -> assertThat(status.failedReconcileCount()).isZero());
       assertThat(end.requeue().at().orElseThrow()).isBefore(NOON.plusSeconds(2));
     }
+  }
+
+  @Test
+  void backsOffWhileTheCacheKeepsTheVersionThatConflicted() {
+    Duration wait = Duration.ZERO;
+    for (int i = 0; i < 10; i++) {
+      IoRequest.Finish end = run(Clusters.bare(Clusters.resource(withXdr())), _ -> superseded());
+      wait = Duration.between(NOON, end.requeue().at().orElseThrow());
+    }
+    assertThat(wait).isGreaterThan(Duration.ofSeconds(50));
+  }
+
+  @Test
+  void keepsTheResultOfATrialAfterAConcurrentEdit() {
+    ObservedCluster invalid = Clusters.bare(Clusters.resource(withXdr()));
+    run(invalid, _ -> new StepOutcome.Unchanged());
+    ObservedCluster open = invalid.withResource(invalid.resource().withStatus(published()));
+    at = at.plus(Duration.ofMinutes(31));
+    run(open, _ -> superseded());
+    ClusterStatus afterTrial = published();
+    assertThat(afterTrial.breaker().openCount()).isEqualTo(2);
+
+    at = at.plusSeconds(1);
+    IoRequest.Finish end = run(inVersion(open, 101), _ -> done());
+
+    assertThat(end.report().decision().orElseThrow().mode())
+        .isInstanceOf(ReconcileMode.BreakerBlocked.class);
+    assertThat(published().breaker()).isEqualTo(afterTrial.breaker());
+  }
+
+  @Test
+  void aRejectedServiceHoldsUpNothingInTheDryRun() {
+    ObservedCluster created =
+        Clusters.after(fresh(), reconciliation.plan(fresh(), NOON).plan().steps());
+    JsonObject annotated =
+        JsonObject.of("metadata", JsonObject.of("annotations", JsonObject.of("a", "b")));
+    ClusterSpec larger =
+        ClusterSpec.read(Clusters.specDocument(4).with("headlessService", annotated));
+    rejections = step -> rejectedIf(step, ObjectKind.SERVICE);
+
+    run(created.withResource(Clusters.resource(larger)), _ -> new StepOutcome.Unchanged());
+
+    assertThat(writtenKinds()).contains(ObjectKind.STATEFUL_SET).doesNotContain(ObjectKind.SERVICE);
+    assertThat(published().breaker().openCount()).isEqualTo(1);
+
+    rejections = step -> rejectedIf(step, ObjectKind.STATEFUL_SET);
+    run(created.withResource(Clusters.resource(larger)), _ -> new StepOutcome.Unchanged());
+
+    assertThat(writtenKinds())
+        .contains(ObjectKind.SERVICE)
+        .doesNotContain(ObjectKind.STATEFUL_SET, ObjectKind.CONFIG_MAP);
+  }
+
+  private static Optional<Failure> rejectedIf(WriteStep step, ObjectKind kind) {
+    return step.target().kind() == kind
+        ? Optional.of(new Failure.Rejected(FailureReason.REJECTED_BY_API_SERVER, "invalid"))
+        : Optional.empty();
+  }
+
+  private List<ObjectKind> writtenKinds() {
+    return asked.stream()
+        .filter(IoRequest.Write.class::isInstance)
+        .map(call -> ((IoRequest.Write) call).step().target().kind())
+        .toList();
+  }
+
+  private static ObservedCluster inVersion(ObservedCluster cluster, int version) {
+    ClusterResource resource = cluster.resource();
+    return cluster.withResource(
+        new ClusterResource(
+            resource.key(),
+            resource.uid(),
+            new ResourceVersion(String.valueOf(version)),
+            resource.generation(),
+            resource.deleting(),
+            resource.finalizers(),
+            resource.annotations(),
+            resource.spec(),
+            resource.status()));
   }
 
   private ObservedCluster fresh() {

@@ -35,7 +35,7 @@ class RetryBackoffTest {
   private final List<Class<?>> asked = new ArrayList<>();
   private final ObservedCluster view = Clusters.bare(Clusters.resource(Clusters.spec(3)));
   private StepOutcome written = throttled(ASKED);
-  private StepOutcome published = unreachable();
+  private StepOutcome published = new StepOutcome.Unchanged();
   private ReconcileMemory memory = ReconcileMemory.EMPTY;
   private Instant at = Clusters.NOON;
 
@@ -46,7 +46,7 @@ class RetryBackoffTest {
     at = until.minusMillis(1);
 
     assertThat(reconcileRun(view)).contains(until);
-    assertThat(asked).containsExactly(IoRequest.Observe.class, IoRequest.Finish.class);
+    assertThat(asked).doesNotContain(IoRequest.Write.class, IoRequest.DryRunApply.class);
   }
 
   @Test
@@ -86,7 +86,7 @@ class RetryBackoffTest {
     at = at.plusSeconds(10);
     reconcileRun(view.withResource(as(1, "101")));
 
-    assertThat(asked).containsExactly(IoRequest.Observe.class, IoRequest.Finish.class);
+    assertThat(asked).doesNotContain(IoRequest.Write.class, IoRequest.DryRunApply.class);
   }
 
   @Test
@@ -96,7 +96,7 @@ class RetryBackoffTest {
     at = at.plusSeconds(10);
     reconcileRun(view);
 
-    assertThat(asked).containsExactly(IoRequest.Observe.class, IoRequest.Finish.class);
+    assertThat(asked).doesNotContain(IoRequest.Write.class, IoRequest.DryRunApply.class);
   }
 
   @Test
@@ -108,7 +108,7 @@ class RetryBackoffTest {
   }
 
   @Test
-  void breakerStoresDeadlineWhenStatusIsWritten() {
+  void aThrottledWriteDoesNotDelayTheWholeReconcile() {
     published = done();
     reconcileRun(view);
 

@@ -26,8 +26,8 @@ public record BreakerClosedState(
     String message)
     implements CircuitBreakerState {
 
-  /** The longest {@code Retry-After} delay that is honored. */
-  static final Duration MAX_RETRY_AFTER = Duration.ofHours(1);
+  /** A backoff of up to this length is plausible even if the settings have been shortened. */
+  private static final Duration PLAUSIBLE_BACKOFF = Duration.ofHours(1);
 
   /** The state without failures. */
   public static final BreakerClosedState CLEAN =
@@ -47,7 +47,7 @@ public record BreakerClosedState(
   public CircuitBreakerDecision permit(
       CircuitBreaker breaker, Instant at, CircuitBreakerConfig config) {
     // A later time can only have been written with a wrong clock.
-    Instant latest = at.plus(max(config.backoff().cap(), MAX_RETRY_AFTER));
+    Instant latest = at.plus(max(config.backoff().cap(), PLAUSIBLE_BACKOFF));
     if (nextAttempt.filter(latest::isBefore).isPresent()) {
       return new CircuitBreakerDecision.Proceed(
           CircuitBreakerTransition.to(breaker.withState(withoutBackoff())));
@@ -94,10 +94,7 @@ public record BreakerClosedState(
 
   private CircuitBreakerTransition backOff(
       CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig config, int count) {
-    Duration wait = config.backoff().jittered(count, breaker.input().text());
-    Duration requested = failure.retryAfter().orElse(Duration.ZERO);
-    Duration retryAfter = requested.compareTo(MAX_RETRY_AFTER) > 0 ? MAX_RETRY_AFTER : requested;
-    Instant next = at.plus(max(wait, retryAfter));
+    Instant next = at.plus(config.backoff().jittered(count, breaker.input().text()));
     TreeSet<FailureReason> reported = new TreeSet<>(reportedReasons);
     boolean isNewReason = reported.add(failure.reason());
     CircuitBreaker after =

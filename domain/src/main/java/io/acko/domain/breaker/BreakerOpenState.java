@@ -68,7 +68,7 @@ public record BreakerOpenState(
             waiting.cause, waiting.reason, waiting.message, waiting.nextTrial, openings));
   }
 
-  private BreakerOpenState withTrial(Instant trial) {
+  BreakerOpenState withTrial(Instant trial) {
     return new BreakerOpenState(cause, reason, message, since, trial, failures, failedTrials);
   }
 

@@ -1,7 +1,10 @@
 package io.acko.domain.breaker;
 
 import io.acko.domain.failure.Failure;
+import io.acko.domain.json.JsonDigest;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
@@ -17,6 +20,9 @@ public record CircuitBreaker(CircuitBreakerState state, ReconcileInputHash input
   public static final CircuitBreaker NEW =
       new CircuitBreaker(BreakerClosedState.CLEAN, ReconcileInputHash.NONE, 0);
 
+  /** After an operator upgrade, the open breakers are reset over this period. */
+  public static final Duration UPGRADE_JITTER = Duration.ofMinutes(1);
+
   /**
    * Decides whether a reconcile may run. A force annotation or a changed input resets the breaker.
    */
@@ -28,10 +34,34 @@ public record CircuitBreaker(CircuitBreakerState state, ReconcileInputHash input
     if (force.isPresent()) {
       return reset(current, BreakerCloseCause.FORCED);
     }
+    if (state instanceof BreakerOpenState open
+        && current.scheduled().equals(input)
+        && at.isBefore(open.nextTrial())
+        && !at.plus(UPGRADE_JITTER).isBefore(open.nextTrial())) {
+      return new CircuitBreakerDecision.Deny(CircuitBreakerTransition.to(this), open.nextTrial());
+    }
     if (!current.equals(input)) {
       return reset(current, BreakerCloseCause.INPUT_CHANGED);
     }
     return state.permit(this, at, config);
+  }
+
+  /**
+   * Schedules the reset of an open breaker if only the operator version has changed. An upgrade
+   * changes the input of all clusters at once, so each gets a delay derived from its input.
+   *
+   * @param former the current input with the operator version that wrote the status
+   */
+  public CircuitBreaker afterUpgrade(
+      ReconcileInputHash former, ReconcileInputHash current, Instant at) {
+    boolean upgraded =
+        !former.equals(current) && (input.equals(former) || input.equals(former.scheduled()));
+    if (!(state instanceof BreakerOpenState open) || !upgraded) {
+      return this;
+    }
+    long draw = Long.parseLong(JsonDigest.of(current.text()).substring(0, 8), 16);
+    Instant reset = at.truncatedTo(ChronoUnit.MILLIS).plusMillis(draw % UPGRADE_JITTER.toMillis());
+    return new CircuitBreaker(open.withTrial(reset), current.scheduled(), openCount);
   }
 
   /** Records a successful reconcile. */

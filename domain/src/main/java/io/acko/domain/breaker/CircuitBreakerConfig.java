@@ -33,4 +33,9 @@ public record CircuitBreakerConfig(
   public Duration trialDelay(int failedTrials) {
     return new Backoff(openDuration, maxOpenDuration).nominal(CircuitBreaker.next(failedTrials));
   }
+
+  /** Returns these settings for a breaker that backs off without opening. */
+  public CircuitBreakerConfig withoutThreshold() {
+    return new CircuitBreakerConfig(Integer.MAX_VALUE, backoff, openDuration, maxOpenDuration);
+  }
 }

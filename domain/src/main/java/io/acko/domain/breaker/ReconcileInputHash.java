@@ -19,4 +19,11 @@ public record ReconcileInputHash(String text) {
     return new ReconcileInputHash(
         JsonDigest.of(uid + '\n' + generation + '\n' + references + '\n' + version));
   }
+
+  /**
+   * Returns the value that marks an open breaker as waiting for its first attempt with this input.
+   */
+  public ReconcileInputHash scheduled() {
+    return new ReconcileInputHash(JsonDigest.of(text + "\nscheduled"));
+  }
 }

@@ -13,6 +13,7 @@ import java.util.List;
  *
  * @param observed the state that the plan is based on
  * @param specAccepted whether the observed spec is in effect; otherwise the last valid one is
+ * @param retries the writes that were backing off when the plan was made
  * @param breaker the circuit breaker after its permit decision
  * @param events the circuit breaker events so far
  * @param stateAlways the state to persist whatever the outcome of the steps
@@ -24,6 +25,7 @@ public record ReconcileDecision(
     ReconcileMode mode,
     boolean specAccepted,
     ReconcilePlan plan,
+    WriteRetries retries,
     CircuitBreaker breaker,
     List<CircuitBreakerEvent> events,
     PersistedOperatorState stateAlways,

@@ -2,64 +2,108 @@ package io.acko.domain.plan;
 
 import io.acko.domain.spec.ObjectKind;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The steps of one reconcile, in order. Disruptive steps come last, followed only by the deletion
- * of the disrupted pods' PVCs.
+ * of the disrupted pods' PVCs. A step is skipped if one of its dependencies did not succeed.
  *
- * @param independent the steps that still run after an earlier step did not succeed
+ * <p>The outcomes passed to the methods are those of the steps that ran, in order.
+ *
+ * @param postponed the retries of writes that are still needed but are not part of this plan
+ * @param unfinishedWork one entry for each policy that needs a later reconcile, with the steps of
+ *     this plan that it depends on
  */
-public record ReconcilePlan(List<WriteStep> steps, List<WriteStep> independent) {
+public record ReconcilePlan(
+    List<PlannedStep> planned, List<WriteRetry> postponed, List<List<WriteStep>> unfinishedWork) {
 
   public ReconcilePlan {
-    steps = List.copyOf(steps);
-    independent = List.copyOf(independent);
+    planned = List.copyOf(planned);
+    postponed = List.copyOf(postponed);
+    unfinishedWork = List.copyOf(unfinishedWork);
     boolean disrupted = false;
-    for (WriteStep step : steps) {
-      if (disrupted && !step.disrupts() && !deletesPvc(step)) {
-        throw new IllegalArgumentException("Disruptive steps must come last in a plan: " + steps);
+    for (PlannedStep one : planned) {
+      if (disrupted && !one.step().disrupts() && !deletesPvc(one.step())) {
+        throw new IllegalArgumentException("Disruptive steps must come last in a plan: " + planned);
       }
-      disrupted = disrupted || step.disrupts();
+      disrupted = disrupted || one.step().disrupts();
     }
+  }
+
+  /** A step that ran. */
+  public record Attempt(PlannedStep planned, StepOutcome outcome) {}
+
+  /** Returns the steps in plan order. */
+  public List<WriteStep> steps() {
+    return planned.stream().map(PlannedStep::step).toList();
   }
 
   /** Returns the step to run next, given the outcomes so far. Empty if the plan has ended. */
   public Optional<WriteStep> next(List<StepOutcome> outcomes) {
-    boolean blocked = !succeeded(outcomes);
-    return inRunOrder(outcomes).stream()
-        .skip(outcomes.size())
-        .findFirst()
-        .filter(step -> !blocked || independent.contains(step));
+    return runnable(outcomes).stream().skip(outcomes.size()).findFirst().map(PlannedStep::step);
   }
 
   /** Returns all steps, ordered so that each outcome has the index of its step. */
   public List<WriteStep> inRunOrder(List<StepOutcome> outcomes) {
-    List<WriteStep> ordered = new ArrayList<>(steps);
-    firstBlocking(outcomes)
-        .ifPresent(
-            i ->
-                ordered
-                    .subList(Math.min(i + 1, steps.size()), steps.size())
-                    .sort(Comparator.comparing(step -> !independent.contains(step))));
-    return ordered;
+    List<PlannedStep> runnable = runnable(outcomes);
+    return Stream.concat(runnable.stream(), planned.stream().filter(one -> !runnable.contains(one)))
+        .map(PlannedStep::step)
+        .toList();
   }
 
-  /** Returns whether no step has failed, conflicted or been deferred, except best-effort steps. */
-  public boolean succeeded(List<StepOutcome> outcomes) {
-    return firstBlocking(outcomes).isEmpty();
+  /** Pairs the outcomes with their steps. */
+  public List<Attempt> attempts(List<StepOutcome> outcomes) {
+    List<PlannedStep> runnable = runnable(outcomes);
+    return IntStream.range(0, Math.min(runnable.size(), outcomes.size()))
+        .mapToObj(i -> new Attempt(runnable.get(i), outcomes.get(i)))
+        .toList();
   }
 
-  private OptionalInt firstBlocking(List<StepOutcome> outcomes) {
+  /** Returns the outcomes without those of the steps that match. */
+  public List<StepOutcome> outcomesExcept(
+      Predicate<PlannedStep> excluded, List<StepOutcome> outcomes) {
+    List<PlannedStep> runnable = runnable(outcomes);
     return IntStream.range(0, outcomes.size())
-        .filter(i -> i >= steps.size() || !steps.get(i).isBestEffort())
-        .filter(i -> !(outcomes.get(i) instanceof StepOutcome.Done))
-        .filter(i -> !(outcomes.get(i) instanceof StepOutcome.Unchanged))
-        .findFirst();
+        .filter(i -> i >= runnable.size() || !excluded.test(runnable.get(i)))
+        .mapToObj(outcomes::get)
+        .toList();
+  }
+
+  /** Returns whether no step has failed, conflicted or been deferred, except optional steps. */
+  public boolean succeeded(List<StepOutcome> outcomes) {
+    return outcomesExcept(PlannedStep::isOptional, outcomes).stream()
+        .allMatch(StepOutcome::succeeded);
+  }
+
+  /** Returns whether a policy needs a later reconcile and depends on no unsuccessful step. */
+  public boolean hasIndependentWork(List<StepOutcome> outcomes) {
+    List<WriteStep> done =
+        attempts(outcomes).stream()
+            .filter(attempt -> attempt.outcome().succeeded())
+            .map(attempt -> attempt.planned().step())
+            .toList();
+    return unfinishedWork.stream().anyMatch(done::containsAll);
+  }
+
+  /** Returns the steps that are not skipped, assuming that those without an outcome succeed. */
+  private List<PlannedStep> runnable(List<StepOutcome> outcomes) {
+    List<PlannedStep> runnable = new ArrayList<>();
+    List<WriteStep> unsuccessful = new ArrayList<>();
+    for (PlannedStep one : planned) {
+      if (one.dependencies().stream().anyMatch(unsuccessful::contains)) {
+        unsuccessful.add(one.step());
+        continue;
+      }
+      if (runnable.size() < outcomes.size() && !outcomes.get(runnable.size()).succeeded()) {
+        unsuccessful.add(one.step());
+      }
+      runnable.add(one);
+    }
+    return runnable;
   }
 
   private static boolean deletesPvc(WriteStep step) {

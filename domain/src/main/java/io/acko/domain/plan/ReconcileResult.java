@@ -11,12 +11,14 @@ import java.util.Optional;
  * @param status the status to write if it differs from the current one; empty if none is due
  * @param postStatusSteps steps that must follow the status write, such as removing a force
  *     annotation
+ * @param retries the writes that are backing off, for the next plan
  */
 public record ReconcileResult(
     List<ClusterEvent> events,
     Optional<ClusterStatus> status,
     List<WriteStep.ApiWrite> postStatusSteps,
-    Requeue requeue) {
+    Requeue requeue,
+    WriteRetries retries) {
   public ReconcileResult {
     events = List.copyOf(events);
     postStatusSteps = List.copyOf(postStatusSteps);

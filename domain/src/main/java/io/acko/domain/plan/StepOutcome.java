@@ -3,9 +3,34 @@ package io.acko.domain.plan;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.spec.ResourceVersion;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 
 /** The result of running a step. */
 public sealed interface StepOutcome {
+
+  /** The longest {@code Retry-After} that is honored. A longer one is assumed to be an error. */
+  Duration MAX_RETRY_AFTER = Duration.ofHours(1);
+
+  /** Returns whether the steps that depend on this one may run. */
+  default boolean succeeded() {
+    return this instanceof Done || this instanceof Unchanged;
+  }
+
+  /** Returns the delay of a 429 response with {@code Retry-After}, which is a wait. */
+  default Optional<Duration> retryAfter() {
+    return this instanceof Failed(Failure failure)
+        ? failure.retryAfter().map(delay -> Collections.min(List.of(delay, MAX_RETRY_AFTER)))
+        : Optional.empty();
+  }
+
+  /** Returns the failure, unless the API server only asked the operator to wait. */
+  default Optional<Failure> countedFailure() {
+    return this instanceof Failed(Failure failure) && failure.retryAfter().isEmpty()
+        ? Optional.of(failure)
+        : Optional.empty();
+  }
 
   /** The write succeeded, and the object now has this resourceVersion. */
   record Done(ResourceVersion version) implements StepOutcome {}

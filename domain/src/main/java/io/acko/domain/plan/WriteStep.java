@@ -37,14 +37,16 @@ public sealed interface WriteStep {
    * is not counted by the circuit breaker.
    */
   default boolean isBestEffort() {
-    return target().kind().isUnwatched();
+    return false;
   }
 
   /**
    * Turns the failure of a best-effort step into a retry, so that the breaker does not count it.
    */
   default StepOutcome effectiveOutcome(StepOutcome outcome) {
-    return isBestEffort() && outcome instanceof StepOutcome.Failed(var failure)
+    return isBestEffort()
+            && outcome instanceof StepOutcome.Failed(var failure)
+            && outcome.retryAfter().isEmpty()
         ? new StepOutcome.Deferred(target() + ": " + failure.message(), Duration.ofMinutes(1))
         : outcome;
   }

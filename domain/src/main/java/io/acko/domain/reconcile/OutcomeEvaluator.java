@@ -1,6 +1,9 @@
 package io.acko.domain.reconcile;
 
+import io.acko.domain.breaker.Backoff;
+import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.breaker.CircuitBreakerEvent;
@@ -11,6 +14,7 @@ import io.acko.domain.failure.FailureKind;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.MetadataPatch;
+import io.acko.domain.plan.PlannedStep;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.ReconcileResult;
@@ -18,6 +22,8 @@ import io.acko.domain.plan.Requeue;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteRetries;
+import io.acko.domain.plan.WriteRetry;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.reconcile.report.EventFactory;
 import io.acko.domain.reconcile.report.StatusCalculator;
@@ -34,6 +40,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -55,13 +62,18 @@ final class OutcomeEvaluator {
     ClusterResource resource = decision.observed().resource();
     CircuitBreakerTransition transition = transition(decision, outcomes, now);
     List<ClusterEvent> events = events(decision, outcomes, transition);
+    WriteRetries retries = retries(decision, outcomes, transition.next(), now);
     if (decision.mode() instanceof ReconcileMode.Deleting(List<WaitReason> waits)) {
       Optional<ClusterStatus> deleting =
           StatusCalculator.deletingStatus(resource.status(), waits, now);
       return new ReconcileResult(
-          events, deleting, List.of(), RequeueCalculator.ofDeletion(outcomes, now));
+          events,
+          deleting,
+          List.of(),
+          RequeueCalculator.ofDeletion(outcomes, now),
+          WriteRetries.NONE);
     }
-    StatusInput result = result(decision, outcomes, transition, now);
+    StatusInput result = result(decision, outcomes, transition, retries, now);
     ClusterStatus status = statusCalculator.calculate(result);
     events.addAll(EventFactory.of(resource, status));
     // The start of a rolling restart precedes the event for its first pod.
@@ -69,6 +81,7 @@ final class OutcomeEvaluator {
         Comparator.comparing(event -> !event.reason().equals(EventFactory.RESTART_STARTED)));
     Requeue requeue =
         RequeueCalculator.of(decision, outcomes, transition.next(), status, now, delays)
+            .or(RequeueCalculator.ofRetries(retries, now))
             .or(new Requeue(StatusCalculator.overdueAt(status).filter(now::isBefore)));
     Duration debounce = StatusCalculator.debounce(resource.status(), status, result);
     boolean postpone = !status.equals(resource.status()) && debounce.isPositive();
@@ -76,27 +89,60 @@ final class OutcomeEvaluator {
         events,
         postpone ? Optional.empty() : Optional.of(status),
         removeForceAnnotations(decision),
-        postpone ? requeue.or(Requeue.at(now.plus(debounce))) : requeue);
+        postpone ? requeue.or(Requeue.at(now.plus(debounce))) : requeue,
+        retries);
+  }
+
+  /** Returns the writes that back off after this reconcile. */
+  private WriteRetries retries(
+      ReconcileDecision decision, List<StepOutcome> outcomes, CircuitBreaker breaker, Instant now) {
+    WriteRetries before = decision.retries();
+    String seed = before.input().text();
+    Backoff backoff =
+        ReconcilePlanner.breakerConfig(decision.observed().resource(), defaultConfig).backoff();
+    // A failure that the breaker has just counted is retried when the breaker's backoff ends.
+    Optional<Instant> counted =
+        backoffEnd(breaker, now).filter(_ -> !breaker.equals(decision.breaker()));
+    Function<Integer, Instant> afterFailure =
+        failures -> counted.orElseGet(() -> now.plus(backoff.jittered(failures, seed)));
+    Stream<WriteRetry> attempted =
+        decision.plan().attempts(outcomes).stream()
+            .flatMap(one -> WriteRetry.after(one, before.all(), afterFailure, seed, now).stream());
+    return new WriteRetries(
+        before.input(),
+        Stream.concat(decision.plan().postponed().stream(), attempted)
+            // An open breaker decides by itself when a failed write is tried again.
+            .filter(retry -> !(retry.isCounted() && breaker.state() instanceof BreakerOpenState))
+            .toList());
+  }
+
+  private static Optional<Instant> backoffEnd(CircuitBreaker breaker, Instant now) {
+    return breaker.state() instanceof BreakerClosedState closed
+        ? closed.nextAttempt().filter(now::isBefore)
+        : Optional.empty();
   }
 
   private static StatusInput result(
       ReconcileDecision decision,
       List<StepOutcome> outcomes,
       CircuitBreakerTransition transition,
+      WriteRetries retries,
       Instant now) {
+    List<StepOutcome> counted = StepOutcomes.withoutMonitoring(decision, outcomes);
     return new StatusInput(
         decision.observed(),
         decision.specAccepted()
-            && StepOutcomes.failure(outcomes)
+            && StepOutcomes.failure(counted)
                 .filter(failure -> failure.kind() == FailureKind.PERMANENT)
                 .isEmpty(),
-        withDeferredSteps(decision.mode(), outcomes),
+        withDeferredSteps(decision.mode(), counted),
         hasChanges(decision, outcomes),
         StepOutcomes.removedPod(decision, outcomes),
         protectionFailure(decision, outcomes),
         transition.next(),
         stateToPersist(decision, outcomes),
         decision.warnings(),
+        retries,
         now);
   }
 
@@ -116,10 +162,17 @@ final class OutcomeEvaluator {
 
   /**
    * Returns why a protective write failed while the spec is not applied. The circuit breaker
-   * reports the failures of a reconcile that applies it.
+   * reports the failures of a reconcile that applies it, except during a backoff.
    */
   private static Optional<String> protectionFailure(
       ReconcileDecision decision, List<StepOutcome> outcomes) {
+    boolean failed =
+        decision.plan().attempts(outcomes).stream()
+            .anyMatch(
+                one ->
+                    one.planned().role() == PlannedStep.Role.PROTECTIVE
+                        && !one.planned().isOptional()
+                        && !one.outcome().succeeded());
     Optional<String> reported =
         decision
             .observed()
@@ -127,25 +180,38 @@ final class OutcomeEvaluator {
             .status()
             .trueCondition(ConditionType.PROTECTION_DEGRADED)
             .map(Condition::message)
-            .filter(_ -> !decision.plan().succeeded(outcomes));
-    return decision.mode() instanceof ReconcileMode.Active
+            .filter(
+                _ ->
+                    failed
+                        || decision.plan().postponed().stream()
+                            .anyMatch(
+                                retry ->
+                                    retry.last().planned().role() == PlannedStep.Role.PROTECTIVE));
+    boolean backingOff = backoffEnd(decision.breaker(), decision.at()).isPresent();
+    return decision.mode() instanceof ReconcileMode.Active && !(failed && backingOff)
         ? reported
         : StepOutcomes.describeFailure(decision, outcomes).or(() -> reported);
   }
 
   /**
    * Returns whether the reconcile changed an object, or must retry a change after a conflict. PDB
-   * and readiness gate updates do not count.
+   * and readiness gate updates and monitoring objects do not count.
    */
   private static boolean hasChanges(ReconcileDecision decision, List<StepOutcome> outcomes) {
     List<WriteStep> steps = decision.plan().inRunOrder(outcomes);
     // Before a disruption the PDB is updated alone, so other writes may still be pending.
     boolean disruptionRecorded = decision.stateAlways().disruption().current().isPresent();
-    boolean conflicted = StepOutcomes.hasConflict(outcomes);
+    boolean conflicted =
+        StepOutcomes.hasConflict(StepOutcomes.withoutMonitoring(decision, outcomes));
+    List<WriteStep> optional =
+        decision.plan().planned().stream()
+            .filter(PlannedStep::isOptional)
+            .map(PlannedStep::step)
+            .toList();
     return IntStream.range(0, steps.size())
         .filter(i -> i >= outcomes.size() ? conflicted : isChange(outcomes.get(i)))
         .mapToObj(steps::get)
-        .filter(step -> !(step instanceof WriteStep.SetReadinessGate))
+        .filter(step -> !optional.contains(step))
         .anyMatch(
             step -> disruptionRecorded || step.target().kind() != ObjectKind.POD_DISRUPTION_BUDGET);
   }
@@ -156,14 +222,13 @@ final class OutcomeEvaluator {
 
   /** Adds deferred steps to the wait reasons. */
   private static ReconcileMode withDeferredSteps(ReconcileMode course, List<StepOutcome> outcomes) {
-    List<WaitReason> deferred =
+    Stream<WaitReason> deferred =
         outcomes.stream()
             .filter(StepOutcome.Deferred.class::isInstance)
             .map(StepOutcome.Deferred.class::cast)
-            .map(one -> new WaitReason("Deferred", one.message(), Optional.of(one.retryDelay())))
-            .toList();
+            .map(one -> new WaitReason("Deferred", one.message(), Optional.of(one.retryDelay())));
     return course instanceof ReconcileMode.Active(List<WaitReason> waits)
-        ? new ReconcileMode.Active(Stream.concat(waits.stream(), deferred.stream()).toList())
+        ? new ReconcileMode.Active(Stream.concat(waits.stream(), deferred).toList())
         : course;
   }
 
@@ -177,20 +242,47 @@ final class OutcomeEvaluator {
           unchanged(breaker);
       case ReconcileMode.Invalid(Failure failure) -> breaker.failed(failure, now, config);
       case ReconcileMode.Active(List<WaitReason> waits) -> {
-        Optional<Failure> failure = StepOutcomes.failure(outcomes);
+        List<StepOutcome> counted = StepOutcomes.withoutMonitoring(decision, outcomes);
+        Optional<Failure> failure = StepOutcomes.failure(counted);
         if (failure.isPresent()) {
-          yield breaker.failed(failure.get(), now, config);
+          yield afterFailedWrite(decision, outcomes, failure.get(), config, now);
+        }
+        if (decision.plan().postponed().stream().anyMatch(WriteRetry::isCounted)) {
+          yield unchanged(breaker);
         }
         // A trial that ends in a wait has not failed. Otherwise the breaker would be reported as
         // open for as long as the wait lasts.
         boolean succeeded =
-            (waits.isEmpty() && decision.plan().succeeded(outcomes))
+            (waits.isEmpty()
+                    && decision.plan().succeeded(outcomes)
+                    && decision.plan().postponed().stream().allMatch(WriteRetry::isMonitoring))
                 || breaker.state() instanceof BreakerHalfOpenState;
-        yield succeeded && !StepOutcomes.hasConflict(outcomes)
+        yield succeeded && !StepOutcomes.hasConflict(counted)
             ? breaker.succeeded()
             : unchanged(breaker);
       }
     };
+  }
+
+  /**
+   * Counts at most one transient failure per backoff. An open breaker would also stop the work that
+   * does not depend on the failed write, so it opens only once that work is finished.
+   */
+  private static CircuitBreakerTransition afterFailedWrite(
+      ReconcileDecision decision,
+      List<StepOutcome> outcomes,
+      Failure failure,
+      CircuitBreakerConfig config,
+      Instant now) {
+    CircuitBreaker breaker = decision.breaker();
+    if (failure.kind() == FailureKind.PERMANENT) {
+      return breaker.failed(failure, now, config);
+    }
+    if (backoffEnd(breaker, decision.at()).isPresent()) {
+      return unchanged(breaker);
+    }
+    boolean staysClosed = decision.plan().hasIndependentWork(outcomes);
+    return breaker.failed(failure, now, staysClosed ? config.withoutThreshold() : config);
   }
 
   private static CircuitBreakerTransition unchanged(CircuitBreaker breaker) {

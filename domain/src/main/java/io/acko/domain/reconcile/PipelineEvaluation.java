@@ -1,8 +1,11 @@
 package io.acko.domain.reconcile;
 
 import io.acko.domain.failure.Failure;
+import io.acko.domain.plan.PlannedStep;
 import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.plan.WaitReason;
+import io.acko.domain.plan.WriteRetries;
+import io.acko.domain.plan.WriteRetry;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -13,6 +16,7 @@ import io.acko.domain.status.PersistedOperatorState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Evaluates the stages of a pipeline and merges the results of their policies.
@@ -28,26 +32,45 @@ import java.util.Optional;
  *   <li>For the same reason, the state that the first wait asks to persist is persisted only if no
  *       steps are planned before it.
  *   <li>The steps of a protective stage are always planned. No later step applies the same object.
+ *   <li>A write that is backing off is left out, and so is every step that depends on it.
  * </ol>
  *
- * <p>Best-effort steps ({@link WriteStep#isBestEffort}) do not count as planned steps in rules 4
- * and 5.
+ * <p>Optional steps do not count as planned steps in rules 4 and 5. Neither does the retry of a
+ * write that the stage does not depend on, or a write that keeps failing would stop a rollout. Such
+ * a retry is postponed instead, so that it cannot delay an approved disruption.
  */
 final class PipelineEvaluation {
-  private final List<WriteStep> steps = new ArrayList<>();
-  private final List<WriteStep> independentSteps = new ArrayList<>();
+  private final ReconcileContext context;
+  private final WriteRetries retries;
+  private final List<PlannedStep> steps = new ArrayList<>();
+
+  /** Every step that a policy asked for, whether or not it is planned. */
+  private final List<WriteStep> requested = new ArrayList<>();
+
+  /** The steps that are left out by rule 7. */
+  private final List<WriteStep> backingOff = new ArrayList<>();
+
+  private final List<List<WriteStep>> unfinishedWork = new ArrayList<>();
   private final List<PolicyResult.Wait> waits = new ArrayList<>();
+
   private Optional<Failure> failure = Optional.empty();
   private Optional<PolicyResult.Apply> exclusive = Optional.empty();
   private Optional<PersistedOperatorState> waitState = Optional.empty();
   private boolean planClosed;
 
-  private PipelineEvaluation() {}
+  private PipelineEvaluation(ReconcileContext context, WriteRetries retries) {
+    this.context = context;
+    this.retries = retries;
+  }
 
   /** Evaluates the stages that run in the given mode, the protective ones with {@code inEffect}. */
   static PipelineEvaluation evaluate(
-      List<PipelineStage> stages, Mode mode, ReconcileContext context, ReconcileContext inEffect) {
-    PipelineEvaluation results = new PipelineEvaluation();
+      List<PipelineStage> stages,
+      Mode mode,
+      ReconcileContext context,
+      ReconcileContext inEffect,
+      WriteRetries retries) {
+    PipelineEvaluation results = new PipelineEvaluation(context, retries);
     for (PipelineStage stage : stages) {
       boolean skipped =
           results.failure.isPresent() && stage.blockedBy().contains(BlockedBy.INVALID_SPEC);
@@ -65,47 +88,139 @@ final class PipelineEvaluation {
       case PolicyResult.InSync _ -> {}
       case PolicyResult.Fail(Failure rejected) -> failure = Optional.of(failure.orElse(rejected));
       case PolicyResult.Wait wait -> {
-        if (waits.isEmpty() && !hasRequiredSteps()) {
+        if (waits.isEmpty() && !hasPrecedingSteps(stage)) {
           waitState = wait.state();
         }
         waits.add(wait);
+        unfinishedWork.add(dependencies(stage));
       }
-      case PolicyResult.Apply apply -> addSteps(stage, apply);
+      case PolicyResult.Apply apply -> {
+        addResult(stage, apply);
+        requested.addAll(apply.steps());
+      }
     }
   }
 
-  private void addSteps(PipelineStage stage, PolicyResult.Apply apply) {
+  private void addResult(PipelineStage stage, PolicyResult.Apply apply) {
     if (!stage.protective()
         && (planClosed || (!waits.isEmpty() && stage.blockedBy().contains(BlockedBy.WAIT)))) {
       return;
     }
     if (apply.stateAlways().isPresent() || apply.stateOnSuccess().isPresent()) {
-      planClosed = true;
-      if (!stage.protective() && hasRequiredSteps()) {
-        return;
+      addExclusive(stage, apply);
+    } else {
+      addSteps(stage, apply.steps());
+    }
+  }
+
+  private void addExclusive(PipelineStage stage, PolicyResult.Apply apply) {
+    if (stage.protective()) {
+      // A protective write that keeps failing holds up only the stages that depend on it.
+      planClosed |= apply.steps().stream().noneMatch(this::isRetry);
+      boolean waiting = apply.steps().stream().anyMatch(step -> mustWait(stage, step));
+      exclusive =
+          Optional.of(
+              waiting
+                  ? new PolicyResult.Apply(List.of(), apply.stateAlways(), Optional.empty())
+                  : apply);
+      if (waiting) {
+        backingOff.addAll(apply.steps());
+      } else {
+        addSteps(stage, apply.steps());
       }
-      exclusive = Optional.of(apply);
+      return;
     }
-    apply.steps().stream().filter(step -> !isAlreadyApplied(step)).forEach(steps::add);
-    if (!stage.blockedBy().contains(BlockedBy.FAILED_STEP)) {
-      independentSteps.addAll(apply.steps());
+    planClosed = true;
+    if (exclusive.isPresent() || hasPrecedingSteps(stage)) {
+      if (apply.steps().stream().noneMatch(this::isRetry)) {
+        unfinishedWork.add(dependencies(stage));
+      }
+      return;
     }
+    if (apply.steps().stream().anyMatch(step -> mustWait(stage, step))) {
+      // Keeps a recorded disruption. Cancelling, fencing and recording it again would be a loop.
+      Optional<PersistedOperatorState> unchanged = Optional.of(context.operatorState());
+      exclusive = Optional.of(new PolicyResult.Apply(List.of(), unchanged, Optional.empty()));
+      backingOff.addAll(apply.steps());
+      return;
+    }
+    exclusive = Optional.of(apply);
+    steps.removeIf(one -> !one.step().isBestEffort() && one.role() != PlannedStep.Role.PROTECTIVE);
+    addSteps(stage, apply.steps());
+  }
+
+  private void addSteps(PipelineStage stage, List<WriteStep> added) {
+    List<WriteStep> earlier = dependencies(stage);
+    for (int i = 0; i < added.size(); i++) {
+      WriteStep step = added.get(i);
+      if (isAlreadyApplied(step)) {
+        continue;
+      }
+      List<WriteStep> needed =
+          stage.steps() == PipelineStage.Steps.SEQUENTIAL
+              ? Stream.concat(
+                      earlier.stream(), added.stream().limit(i).filter(one -> !one.isBestEffort()))
+                  .toList()
+              : earlier.stream()
+                  .filter(one -> !Dependency.inDifferentRacks(step, one, context))
+                  .toList();
+      if (mustWait(stage, step) || needed.stream().anyMatch(backingOff::contains)) {
+        backingOff.add(step);
+      } else {
+        steps.add(new PlannedStep(step, stage.role(), needed));
+      }
+    }
+  }
+
+  /** Returns the steps so far, planned or backing off, that the stage depends on. */
+  private List<WriteStep> dependencies(PipelineStage stage) {
+    return Stream.concat(steps.stream().map(PlannedStep::step), backingOff.stream())
+        .filter(step -> stage.dependencies().stream().anyMatch(one -> one.matches(step, context)))
+        .toList();
+  }
+
+  /** Returns whether steps so far keep the stage from changing the state (rules 4 and 5). */
+  private boolean hasPrecedingSteps(PipelineStage stage) {
+    return !dependencies(stage).isEmpty()
+        || steps.stream().anyMatch(one -> !one.isOptional() && !isRetry(one.step()));
   }
 
   private boolean isAlreadyApplied(WriteStep step) {
     return step instanceof WriteStep.Apply
         && steps.stream()
+            .map(PlannedStep::step)
             .anyMatch(
                 earlier ->
                     earlier instanceof WriteStep.Apply && earlier.target().equals(step.target()));
   }
 
-  private boolean hasRequiredSteps() {
-    return !steps.stream().allMatch(WriteStep::isBestEffort);
+  private boolean isRetry(WriteStep step) {
+    return retries.all().stream().anyMatch(retry -> retry.appliesTo(step));
+  }
+
+  private boolean mustWait(PipelineStage stage, WriteStep step) {
+    return retries.all().stream()
+        .anyMatch(
+            retry ->
+                (retry.appliesTo(step) && retry.isWaiting(context.now()))
+                    || (stage.role() != PlannedStep.Role.PROTECTIVE
+                        && retry.isThrottling(context.now())));
   }
 
   ReconcilePlan plan() {
-    return new ReconcilePlan(steps, independentSteps);
+    List<WriteRetry> postponed =
+        retries.all().stream()
+            .filter(
+                retry ->
+                    retry.isThrottling(context.now())
+                        || requested.stream().anyMatch(retry::appliesTo))
+            .filter(retry -> steps.stream().map(PlannedStep::step).noneMatch(retry::appliesTo))
+            .toList();
+    return new ReconcilePlan(steps, postponed, unfinishedWork);
+  }
+
+  WriteRetries retries() {
+    return retries;
   }
 
   List<WaitReason> waits() {

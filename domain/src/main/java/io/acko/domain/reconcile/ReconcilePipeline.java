@@ -1,6 +1,13 @@
 package io.acko.domain.reconcile;
 
-import static io.acko.domain.reconcile.PipelineStage.BlockedBy.FAILED_STEP;
+import static io.acko.domain.reconcile.Dependency.CONFIG_MAP;
+import static io.acko.domain.reconcile.Dependency.FENCE;
+import static io.acko.domain.reconcile.Dependency.FINALIZER;
+import static io.acko.domain.reconcile.Dependency.NETWORK_CREATION;
+import static io.acko.domain.reconcile.Dependency.PDB;
+import static io.acko.domain.reconcile.Dependency.POD_SERVICE;
+import static io.acko.domain.reconcile.Dependency.PVC_RESIZE;
+import static io.acko.domain.reconcile.Dependency.STATEFUL_SET;
 import static io.acko.domain.reconcile.PipelineStage.BlockedBy.INVALID_SPEC;
 import static io.acko.domain.reconcile.PipelineStage.BlockedBy.WAIT;
 import static io.acko.domain.reconcile.PipelineStage.Mode.ACTIVE;
@@ -8,6 +15,8 @@ import static io.acko.domain.reconcile.PipelineStage.Mode.BREAKER_OPEN;
 import static io.acko.domain.reconcile.PipelineStage.Mode.DELETING;
 import static io.acko.domain.reconcile.PipelineStage.Mode.HIBERNATED;
 import static io.acko.domain.reconcile.PipelineStage.Mode.PAUSED;
+import static io.acko.domain.reconcile.PipelineStage.Steps.INDEPENDENT;
+import static io.acko.domain.reconcile.PipelineStage.Steps.MONITORING;
 
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -44,10 +53,15 @@ import java.util.Set;
 /**
  * Lists every reconcile policy, grouped into stages in evaluation order.
  *
- * <p>Each stage declares the modes it runs in, then what blocks it. {@link PipelineEvaluation}
- * evaluates the stages and merges their results into one plan.
+ * <p>Each stage declares the modes it runs in, what blocks it and which writes it depends on.
+ * {@link PipelineEvaluation} evaluates the stages and merges their results into one plan.
  */
 final class ReconcilePipeline {
+
+  /** What must be in place before a pod is removed, or a running node is reconfigured. */
+  private static final Dependency[] BEFORE_DISRUPTION = {
+    FINALIZER, PDB, FENCE, CONFIG_MAP, NETWORK_CREATION, POD_SERVICE, PVC_RESIZE, STATEFUL_SET
+  };
 
   static final List<PipelineStage> STAGES =
       List.of(
@@ -57,18 +71,18 @@ final class ReconcilePipeline {
           new PipelineStage(
               "DeletionProtection",
               Set.of(ACTIVE, HIBERNATED, BREAKER_OPEN, PAUSED),
-              Set.of(INVALID_SPEC, WAIT, FAILED_STEP),
+              Set.of(INVALID_SPEC, WAIT),
               new DeletionProtectionPolicy()),
           new PipelineStage(
               "Finalizer",
               Set.of(ACTIVE, HIBERNATED, DELETING),
-              Set.of(INVALID_SPEC, WAIT, FAILED_STEP),
+              Set.of(INVALID_SPEC, WAIT),
               new DeletionPolicy()),
           // ConfigMaps and StatefulSets depend on the hibernation state in the status.
           new PipelineStage(
               "StatusRecovery",
               Set.of(ACTIVE, HIBERNATED),
-              Set.of(INVALID_SPEC, WAIT, FAILED_STEP),
+              Set.of(INVALID_SPEC, WAIT),
               new HibernationRecoveryPolicy()),
           // Later stages wait for pods to become ready, so they must not block this one.
           PipelineStage.protecting(
@@ -90,52 +104,68 @@ final class ReconcilePipeline {
           new PipelineStage(
               "SpecGuards",
               Set.of(ACTIVE, HIBERNATED),
-              Set.of(INVALID_SPEC, WAIT, FAILED_STEP),
+              Set.of(INVALID_SPEC, WAIT),
               new TemplateSnapshotPolicy(),
               new DataLossGuardPolicy()),
           // Running nodes must have a new replication factor before any node starts with it.
           new PipelineStage(
-              "ReplicationFactor",
-              Set.of(ACTIVE),
-              Set.of(INVALID_SPEC, WAIT, FAILED_STEP),
-              new ReplicationFactorPolicy()),
+                  "ReplicationFactor",
+                  Set.of(ACTIVE),
+                  Set.of(INVALID_SPEC, WAIT),
+                  new ReplicationFactorPolicy())
+              .dependingOn(PDB, FENCE),
           new PipelineStage(
-              "Resources",
-              Set.of(ACTIVE, HIBERNATED),
-              Set.of(INVALID_SPEC, WAIT, FAILED_STEP),
-              new ConfigMapPolicy(),
-              new ServicePolicy(),
-              // Before the StatefulSets, so that no pod starts without its NetworkPolicy.
-              new NetworkIsolationPolicy(),
-              // Before the StatefulSets, so that a rejected PVC resize changes no pod.
-              new PvcPolicy(),
-              new StatefulSetPolicy(),
-              new MonitoringPolicy()),
+                  "Resources",
+                  Set.of(ACTIVE, HIBERNATED),
+                  Set.of(INVALID_SPEC, WAIT),
+                  new ConfigMapPolicy(),
+                  new ServicePolicy(),
+                  new NetworkIsolationPolicy(),
+                  new PvcPolicy())
+              .with(INDEPENDENT),
+          // No pod may start without its configuration and network policy, and a rejected PVC
+          // resize must change no pod.
           new PipelineStage(
-              "Rollout",
-              Set.of(ACTIVE),
-              Set.of(INVALID_SPEC, WAIT, FAILED_STEP),
-              new ScaleDownVerificationPolicy(),
-              // Before restarts, because a dynamic change can make a restart unnecessary.
-              new DynamicConfigPolicy(),
-              new RollingRestartPolicy()),
+                  "StatefulSets",
+                  Set.of(ACTIVE, HIBERNATED),
+                  Set.of(INVALID_SPEC, WAIT),
+                  new StatefulSetPolicy())
+              .dependingOn(FINALIZER, CONFIG_MAP, NETWORK_CREATION, PVC_RESIZE)
+              .with(INDEPENDENT),
+          new PipelineStage(
+                  "Monitoring",
+                  Set.of(ACTIVE, HIBERNATED),
+                  Set.of(INVALID_SPEC, WAIT),
+                  new MonitoringPolicy())
+              .with(MONITORING),
+          new PipelineStage(
+                  "Rollout",
+                  Set.of(ACTIVE),
+                  Set.of(INVALID_SPEC, WAIT),
+                  new ScaleDownVerificationPolicy(),
+                  // Before restarts, because a dynamic change can make a restart unnecessary.
+                  new DynamicConfigPolicy(),
+                  new RollingRestartPolicy())
+              .dependingOn(BEFORE_DISRUPTION),
           // After Rollout, which repairs pods that hibernation waits for. The rest can follow
           // resume.
           new PipelineStage(
-              "Hibernation",
-              Set.of(ACTIVE, HIBERNATED),
-              Set.of(INVALID_SPEC, WAIT, FAILED_STEP),
-              new HibernationPolicy()),
+                  "Hibernation",
+                  Set.of(ACTIVE, HIBERNATED),
+                  Set.of(INVALID_SPEC, WAIT),
+                  new HibernationPolicy())
+              .dependingOn(BEFORE_DISRUPTION),
           new PipelineStage(
-              "ScalingAndOperations",
-              Set.of(ACTIVE),
-              Set.of(INVALID_SPEC, WAIT, FAILED_STEP),
-              new ScaleDownPolicy(),
-              // A one-time operation must not delay a change of the spec.
-              new OnDemandRestartPolicy(),
-              // Every restart also moves a pod off a blocked node, and this wait can be long.
-              new NodeBlockListPolicy(),
-              new StalePvcPolicy()));
+                  "ScalingAndOperations",
+                  Set.of(ACTIVE),
+                  Set.of(INVALID_SPEC, WAIT),
+                  new ScaleDownPolicy(),
+                  // A one-time operation must not delay a change of the spec.
+                  new OnDemandRestartPolicy(),
+                  // Every restart also moves a pod off a blocked node, and this wait can be long.
+                  new NodeBlockListPolicy(),
+                  new StalePvcPolicy())
+              .dependingOn(BEFORE_DISRUPTION));
 
   private static final Set<String> SPEC_CHECKS = Set.of("Validation", "SpecGuards");
 

@@ -1,5 +1,7 @@
 package io.acko.domain.reconcile;
 
+import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.breaker.CircuitBreakerDecision;
 import io.acko.domain.breaker.CircuitBreakerTransition;
@@ -16,6 +18,8 @@ import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteRetries;
+import io.acko.domain.plan.WriteRetry;
 import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.reconcile.PipelineStage.Mode;
@@ -70,34 +74,44 @@ public final class ReconcilePlanner {
 
   /** Selects the cluster's mode, evaluates the policies that run in it and returns the plan. */
   public ReconcileDecision plan(ObservedCluster observed, Instant now) {
-    return plan(observed, now, new ComputationCache());
+    return plan(observed, now, new ComputationCache(), WriteRetries.NONE);
   }
 
-  /** Returns the same plan, reusing the results in the cache and adding new ones to it. */
-  public ReconcileDecision plan(ObservedCluster observed, Instant now, ComputationCache cache) {
+  /**
+   * Returns the plan that follows an earlier reconcile.
+   *
+   * @param cache results to reuse; new ones are added to it
+   * @param earlier the writes that the previous reconcile left backing off
+   */
+  public ReconcileDecision plan(
+      ObservedCluster observed, Instant now, ComputationCache cache, WriteRetries earlier) {
     ClusterResource resource = observed.resource();
+    ReconcileInputHash input = input(resource, operatorVersion);
+    WriteRetries retries = new WriteRetries(input, earlier.applicableTo(resource, input));
     ReconcileContext context = new ReconcileContext(observed, now, delays, cache);
     CircuitBreakerTransition unchanged =
         new CircuitBreakerTransition(resource.status().breaker(), List.of());
     if (resource.deleting()) {
-      PipelineEvaluation results = evaluate(Mode.DELETING, context, context);
+      PipelineEvaluation results = evaluate(Mode.DELETING, context, context, retries);
       return decision(
           context, context, new ReconcileMode.Deleting(results.waits()), results, unchanged);
     }
     if (resource.spec().paused()) {
-      return protect(Mode.PAUSED, new ReconcileMode.Paused(), context, unchanged);
+      return protect(Mode.PAUSED, new ReconcileMode.Paused(), context, unchanged, retries);
     }
     CircuitBreakerDecision permit = permit(resource, now);
     if (permit
-        instanceof
-        CircuitBreakerDecision.Deny(CircuitBreakerTransition transition, Instant until)) {
+            instanceof
+            CircuitBreakerDecision.Deny(CircuitBreakerTransition transition, Instant until)
+        && !backsOffSingleWrites(transition.next(), retries)) {
       return protect(
-          Mode.BREAKER_OPEN, new ReconcileMode.BreakerBlocked(until), context, transition);
+          Mode.BREAKER_OPEN, new ReconcileMode.BreakerBlocked(until), context, transition, retries);
     }
     ReconcileContext inEffect =
         ReconcilePipeline.acceptsSpec(context) ? context : context.withLastValidSpec();
     PipelineEvaluation results =
-        evaluate(context.isHibernating() ? Mode.HIBERNATED : Mode.ACTIVE, context, inEffect);
+        evaluate(
+            context.isHibernating() ? Mode.HIBERNATED : Mode.ACTIVE, context, inEffect, retries);
     ReconcileMode mode =
         results
             .failure()
@@ -115,13 +129,18 @@ public final class ReconcilePlanner {
         Mode.BREAKER_OPEN,
         new ReconcileMode.Invalid(failure),
         new ReconcileContext(decision.observed(), decision.at(), delays, cache),
-        new CircuitBreakerTransition(decision.breaker(), decision.events()));
+        new CircuitBreakerTransition(decision.breaker(), decision.events()),
+        decision.retries());
   }
 
   private static ReconcileDecision protect(
-      Mode stages, ReconcileMode mode, ReconcileContext context, CircuitBreakerTransition breaker) {
+      Mode stages,
+      ReconcileMode mode,
+      ReconcileContext context,
+      CircuitBreakerTransition breaker,
+      WriteRetries retries) {
     ReconcileContext inEffect = context.withLastValidSpec();
-    return decision(context, inEffect, mode, evaluate(stages, context, inEffect), breaker);
+    return decision(context, inEffect, mode, evaluate(stages, context, inEffect, retries), breaker);
   }
 
   /** Derives the status, the events and the next reconcile from the outcomes of the steps. */
@@ -130,9 +149,15 @@ public final class ReconcilePlanner {
     return outcomeEvaluator.evaluate(decision, outcomes, now);
   }
 
+  /** If the failed writes are known, only they wait. A new process does not know them. */
+  private static boolean backsOffSingleWrites(CircuitBreaker breaker, WriteRetries retries) {
+    return breaker.state() instanceof BreakerClosedState
+        && retries.all().stream().anyMatch(WriteRetry::isCounted);
+  }
+
   private static PipelineEvaluation evaluate(
-      Mode mode, ReconcileContext context, ReconcileContext inEffect) {
-    return PipelineEvaluation.evaluate(ReconcilePipeline.STAGES, mode, context, inEffect);
+      Mode mode, ReconcileContext context, ReconcileContext inEffect, WriteRetries retries) {
+    return PipelineEvaluation.evaluate(ReconcilePipeline.STAGES, mode, context, inEffect, retries);
   }
 
   private static ReconcileDecision decision(
@@ -152,6 +177,7 @@ public final class ReconcilePlanner {
             && !inEffect.specUnverified()
             && inEffect.spec().equals(context.spec()),
         results.plan(),
+        results.retries(),
         breaker.next(),
         breaker.events(),
         DisruptionStateTracker.withCancelledDisruption(always, observed),
@@ -162,18 +188,17 @@ public final class ReconcilePlanner {
   }
 
   private CircuitBreakerDecision permit(ClusterResource resource, Instant now) {
+    ReconcileInputHash input = input(resource, operatorVersion);
     return resource
         .status()
         .breaker()
-        .permit(
-            ReconcileInputHash.of(
-                resource.uid().text(),
-                resource.generation(),
-                references(resource.template()),
-                operatorVersion),
-            resource.retryToken(),
-            now,
-            breakerConfig(resource, defaultConfig));
+        .afterUpgrade(input(resource, resource.status().operatorVersion()), input, now)
+        .permit(input, resource.retryToken(), now, breakerConfig(resource, defaultConfig));
+  }
+
+  private static ReconcileInputHash input(ClusterResource resource, String version) {
+    return ReconcileInputHash.of(
+        resource.uid().text(), resource.generation(), references(resource.template()), version);
   }
 
   /** Identifies the referenced template, so that a template change resets the circuit breaker. */

@@ -12,6 +12,7 @@ import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.Requeue;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WaitReason;
+import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Computes when to reconcile a cluster again if no watch event arrives earlier. */
 final class RequeueCalculator {
@@ -60,14 +62,32 @@ final class RequeueCalculator {
           Requeue.at(now.plus(STABLE_POLL_INTERVAL))
               .or(protectionRetry(outcomes, status, now, delays).orElse(protection));
       case ReconcileMode.Active(List<WaitReason> waits) -> {
-        if (StepOutcomes.hasConflict(outcomes)) {
-          yield Requeue.at(now.plus(conflictDelay(status, now)));
-        }
-        if (breaker.state() instanceof BreakerOpenState
-            || StepOutcomes.failure(outcomes).isPresent()) {
+        if (breaker.state() instanceof BreakerOpenState) {
           yield byBreaker.or(protection);
         }
-        yield recheck(waits, now).or(deferredSteps(outcomes, now)).or(protection);
+
+        // Neither a failed write nor a write of an unwatched kind causes a watch event.
+        boolean wroteUnwatched =
+            decision.plan().attempts(outcomes).stream()
+                .anyMatch(
+                    one ->
+                        one.outcome().succeeded()
+                            && one.planned().step().target().kind().isUnwatched());
+        Requeue postponedWork =
+            wroteUnwatched
+                    || (!decision.plan().succeeded(outcomes)
+                        && decision.plan().hasIndependentWork(outcomes))
+                ? Requeue.at(now.plus(delays.pollInterval()))
+                : Requeue.ON_CHANGE;
+        yield recheck(waits, now)
+            .or(postponedWork)
+            .or(
+                StepOutcomes.failure(StepOutcomes.withoutMonitoring(decision, outcomes)).isPresent()
+                    ? byBreaker
+                    : Requeue.ON_CHANGE)
+            .or(deferredSteps(outcomes, now))
+            .or(protectionRetry(outcomes, status, now, delays).orElse(Requeue.ON_CHANGE))
+            .or(protection);
       }
     };
   }
@@ -181,8 +201,18 @@ final class RequeueCalculator {
     return clamped(interval, delays);
   }
 
+  /** Returns when the first backoff of a write or the first {@code Retry-After} ends. */
+  static Requeue ofRetries(WriteRetries retries, Instant now) {
+    return new Requeue(
+        retries.all().stream()
+            .flatMap(retry -> Stream.of(retry.until(), retry.retryAfterDeadline()))
+            .filter(now::isBefore)
+            .min(Instant::compareTo));
+  }
+
   static Requeue ofDeletion(List<StepOutcome> outcomes, Instant now) {
-    return StepOutcomes.failure(outcomes).isPresent() || StepOutcomes.hasConflict(outcomes)
+    return outcomes.stream().anyMatch(StepOutcome.Failed.class::isInstance)
+            || StepOutcomes.hasConflict(outcomes)
         ? Requeue.at(now.plus(Duration.ofSeconds(5)))
         : Requeue.ON_CHANGE;
   }

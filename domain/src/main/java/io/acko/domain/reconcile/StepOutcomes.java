@@ -1,9 +1,12 @@
 package io.acko.domain.reconcile;
 
 import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureKind;
+import io.acko.domain.plan.PlannedStep;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -12,11 +15,19 @@ import java.util.stream.IntStream;
 final class StepOutcomes {
   private StepOutcomes() {}
 
+  /** Returns the failure for the circuit breaker. A permanent one takes precedence. */
   static Optional<Failure> failure(List<StepOutcome> outcomes) {
     return outcomes.stream()
-        .filter(StepOutcome.Failed.class::isInstance)
-        .map(outcome -> ((StepOutcome.Failed) outcome).failure())
-        .findFirst();
+        .flatMap(outcome -> outcome.countedFailure().stream())
+        .min(Comparator.comparing(failure -> failure.kind() != FailureKind.PERMANENT));
+  }
+
+  /** Returns the outcomes that concern the cluster as a whole, which excludes monitoring. */
+  static List<StepOutcome> withoutMonitoring(
+      ReconcileDecision decision, List<StepOutcome> outcomes) {
+    return decision
+        .plan()
+        .outcomesExcept(step -> step.role() == PlannedStep.Role.MONITORING, outcomes);
   }
 
   static boolean hasConflict(List<StepOutcome> outcomes) {

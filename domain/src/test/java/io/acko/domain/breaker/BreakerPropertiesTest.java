@@ -7,6 +7,7 @@ import io.acko.domain.failure.FailureKind;
 import io.acko.domain.failure.FailureReason;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -137,22 +138,35 @@ class BreakerPropertiesTest {
   }
 
   @Test
-  void honorsRetryAfter() {
-    Failure throttled = new Failure.Throttled("429", Optional.of(Duration.ofSeconds(90)));
-    CircuitBreaker after =
-        CircuitBreaker.NEW.failed(throttled, T0, CircuitBreakerConfig.DEFAULT).next();
-    assertThat(((BreakerClosedState) after.state()).nextAttempt()).contains(T0.plusSeconds(90));
-  }
+  void spreadsTheResetsAfterAnUpgrade() {
+    CircuitBreakerConfig config = CircuitBreakerConfig.DEFAULT;
+    Failure invalid = new Failure.Rejected(FailureReason.REJECTED_BY_API_SERVER, "invalid");
+    List<Long> seconds = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      ReconcileInputHash former = ReconcileInputHash.of("uid-" + i, 1, "", "1.0");
+      ReconcileInputHash current = ReconcileInputHash.of("uid-" + i, 1, "", "1.1");
+      CircuitBreaker open =
+          new CircuitBreaker(BreakerClosedState.CLEAN, former, 0)
+              .failed(invalid, T0, config)
+              .next();
+      CircuitBreaker scheduled = open.afterUpgrade(former, current, T0);
+      Instant reset = ((BreakerOpenState) scheduled.state()).nextTrial();
+      seconds.add(Duration.between(T0, reset).toSeconds());
 
-  @Test
-  void honorsRetryAfterAboveTheBackoffCap() {
-    Failure throttled = new Failure.Throttled("429", Optional.of(Duration.ofMinutes(10)));
-    CircuitBreaker after =
-        CircuitBreaker.NEW.failed(throttled, T0, CircuitBreakerConfig.DEFAULT).next();
-    assertThat(after.state().permit(after, T0.plusSeconds(1), CircuitBreakerConfig.DEFAULT))
-        .isInstanceOf(CircuitBreakerDecision.Deny.class);
-    assertThat(after.state().permit(after, T0.plusSeconds(600), CircuitBreakerConfig.DEFAULT))
-        .isInstanceOf(CircuitBreakerDecision.Proceed.class);
+      assertThat(scheduled.permit(current, Optional.empty(), reset.minusMillis(1), config))
+          .isInstanceOf(CircuitBreakerDecision.Deny.class);
+      assertThat(scheduled.permit(current, Optional.empty(), reset, config).breaker().isClean())
+          .isTrue();
+      assertThat(
+              scheduled
+                  .permit(
+                      ReconcileInputHash.of("uid-" + i, 2, "", "1.1"), Optional.empty(), T0, config)
+                  .breaker()
+                  .isClean())
+          .isTrue();
+    }
+    assertThat(seconds).allMatch(delay -> delay >= 0 && delay < 60);
+    assertThat(Set.copyOf(seconds)).hasSizeGreaterThan(40);
   }
 
   @Test

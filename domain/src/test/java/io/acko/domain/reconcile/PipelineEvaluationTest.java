@@ -9,6 +9,7 @@ import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WaitReason;
+import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -17,6 +18,7 @@ import io.acko.domain.reconcile.PipelineStage.BlockedBy;
 import io.acko.domain.reconcile.PipelineStage.Mode;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.PersistedOperatorState;
 import java.util.EnumSet;
 import java.util.List;
@@ -28,7 +30,9 @@ class PipelineEvaluationTest {
   private static final WriteStep SERVICE = apply(ObjectKind.SERVICE);
   private static final WriteStep CONFIG_MAP = apply(ObjectKind.CONFIG_MAP);
   private static final WriteStep PDB = apply(ObjectKind.POD_DISRUPTION_BUDGET);
-  private static final WriteStep BEST_EFFORT = apply(ObjectKind.PROMETHEUS_RULE);
+  private static final WriteStep BEST_EFFORT =
+      new WriteStep.SetReadinessGate(
+          "demo-0-0", true, "AerospikeReady", "", Clusters.NOON, new Uid("u"));
   private static final Optional<PersistedOperatorState> STATE =
       Optional.of(PersistedOperatorState.EMPTY);
   private static final PolicyResult EXCLUSIVE = new PolicyResult.Apply(List.of(PDB), STATE, STATE);
@@ -71,20 +75,20 @@ class PipelineEvaluationTest {
   }
 
   @Test
-  void aFailedStepSkipsOnlyTheStagesItBlocks() {
+  void aFailedStepSkipsOnlyTheStagesThatDependOnIt() {
     ReconcilePlan plan =
         evaluate(
-                stage(act(SERVICE)),
                 stage(act(CONFIG_MAP)),
-                despite(BlockedBy.FAILED_STEP, act(PDB)))
+                stage(act(SERVICE)).dependingOn(Dependency.CONFIG_MAP),
+                stage(act(PDB)))
             .plan();
     StepOutcome failed = new StepOutcome.Failed(FAILURE);
     StepOutcome done = new StepOutcome.Unchanged();
 
-    assertThat(plan.next(List.of(done))).contains(CONFIG_MAP);
+    assertThat(plan.next(List.of(done))).contains(SERVICE);
     assertThat(plan.next(List.of(failed))).contains(PDB);
     assertThat(plan.next(List.of(failed, done))).isEmpty();
-    assertThat(plan.inRunOrder(List.of(failed, done))).containsExactly(SERVICE, PDB, CONFIG_MAP);
+    assertThat(plan.inRunOrder(List.of(failed, done))).containsExactly(CONFIG_MAP, PDB, SERVICE);
   }
 
   @Test
@@ -127,7 +131,8 @@ class PipelineEvaluationTest {
   private static PipelineEvaluation evaluate(PipelineStage... stages) {
     ReconcileContext context =
         new ReconcileContext(Clusters.bare(Clusters.resource(Clusters.spec(3))), Clusters.NOON);
-    return PipelineEvaluation.evaluate(List.of(stages), Mode.ACTIVE, context, context);
+    return PipelineEvaluation.evaluate(
+        List.of(stages), Mode.ACTIVE, context, context, WriteRetries.NONE);
   }
 
   private static PipelineStage stage(PolicyResult result) {

@@ -24,23 +24,40 @@ class ReconcilePipelineTest {
     assertThat(ReconcilePipeline.STAGES.stream().map(ReconcilePipelineTest::row))
         .containsExactlyElementsOf(
             """
-            Validation           | ACTIVE HIBERNATED                     |                               | SpecValidationPolicy
-            DeletionProtection   | ACTIVE HIBERNATED BREAKER_OPEN PAUSED | INVALID_SPEC WAIT FAILED_STEP | DeletionProtectionPolicy
-            Finalizer            | ACTIVE HIBERNATED DELETING            | INVALID_SPEC WAIT FAILED_STEP | DeletionPolicy
-            StatusRecovery       | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | HibernationRecoveryPolicy
-            PodStartup           | ACTIVE BREAKER_OPEN PAUSED            | protective                    | VolumeInitPolicy ReadinessGatePolicy PodDependenciesPolicy AccessAddressPolicy
-            PodDisruptionBudget  | ACTIVE HIBERNATED BREAKER_OPEN PAUSED | protective                    | PdbPolicy
-            Fencing              | ACTIVE BREAKER_OPEN PAUSED            | protective                    | LateWriteFencingPolicy
-            SpecGuards           | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | TemplateSnapshotPolicy DataLossGuardPolicy
-            ReplicationFactor    | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ReplicationFactorPolicy
-            Resources            | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | ConfigMapPolicy ServicePolicy NetworkIsolationPolicy PvcPolicy StatefulSetPolicy MonitoringPolicy
-            Rollout              | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ScaleDownVerificationPolicy DynamicConfigPolicy RollingRestartPolicy
-            Hibernation          | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | HibernationPolicy
-            ScalingAndOperations | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ScaleDownPolicy OnDemandRestartPolicy NodeBlockListPolicy StalePvcPolicy
+            Validation           | ACTIVE HIBERNATED                     |                   | SpecValidationPolicy
+            DeletionProtection   | ACTIVE HIBERNATED BREAKER_OPEN PAUSED | INVALID_SPEC WAIT | DeletionProtectionPolicy
+            Finalizer            | ACTIVE HIBERNATED DELETING            | INVALID_SPEC WAIT | DeletionPolicy
+            StatusRecovery       | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | HibernationRecoveryPolicy
+            PodStartup           | ACTIVE BREAKER_OPEN PAUSED            | protective        | VolumeInitPolicy ReadinessGatePolicy PodDependenciesPolicy AccessAddressPolicy
+            PodDisruptionBudget  | ACTIVE HIBERNATED BREAKER_OPEN PAUSED | protective        | PdbPolicy
+            Fencing              | ACTIVE BREAKER_OPEN PAUSED            | protective        | LateWriteFencingPolicy
+            SpecGuards           | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | TemplateSnapshotPolicy DataLossGuardPolicy
+            ReplicationFactor    | ACTIVE                                | INVALID_SPEC WAIT | ReplicationFactorPolicy
+            Resources            | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | ConfigMapPolicy ServicePolicy NetworkIsolationPolicy PvcPolicy
+            StatefulSets         | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | StatefulSetPolicy
+            Monitoring           | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | MonitoringPolicy
+            Rollout              | ACTIVE                                | INVALID_SPEC WAIT | ScaleDownVerificationPolicy DynamicConfigPolicy RollingRestartPolicy
+            Hibernation          | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | HibernationPolicy
+            ScalingAndOperations | ACTIVE                                | INVALID_SPEC WAIT | ScaleDownPolicy OnDemandRestartPolicy NodeBlockListPolicy StalePvcPolicy
             """
                 .lines()
                 .map(line -> line.replaceAll(" +", " "))
                 .toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ReplicationFactor, PDB FENCE",
+    "StatefulSets, FINALIZER CONFIG_MAP NETWORK_CREATION PVC_RESIZE",
+    "Rollout, FINALIZER PDB FENCE CONFIG_MAP NETWORK_CREATION POD_SERVICE PVC_RESIZE STATEFUL_SET",
+    "Hibernation, FINALIZER PDB FENCE CONFIG_MAP NETWORK_CREATION POD_SERVICE PVC_RESIZE STATEFUL_SET",
+    "ScalingAndOperations, FINALIZER PDB FENCE CONFIG_MAP NETWORK_CREATION POD_SERVICE PVC_RESIZE STATEFUL_SET"
+  })
+  void declaresTheDependencies(String name, String dependencies) {
+    assertThat(ReconcilePipeline.STAGES)
+        .filteredOn(stage -> stage.name().equals(name))
+        .extracting(stage -> names(stage.dependencies()))
+        .containsExactly(dependencies);
   }
 
   @ParameterizedTest(name = "spec.paused: {0}")

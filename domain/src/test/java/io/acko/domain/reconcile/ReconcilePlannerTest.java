@@ -6,6 +6,7 @@ import io.acko.domain.Clusters;
 import io.acko.domain.breaker.Backoff;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.failure.Failure;
@@ -185,7 +186,16 @@ class ReconcilePlannerTest {
     Instant soon = NOON.plusSeconds(5);
     assertThat(reconciler.plan(same, soon).mode()).isInstanceOf(ReconcileMode.BreakerBlocked.class);
     ReconcilePlanner newer = new ReconcilePlanner("newer", CircuitBreakerConfig.DEFAULT);
-    assertThat(newer.plan(same, soon).mode()).isInstanceOf(ReconcileMode.Invalid.class);
+    ReconcileDecision upgraded = newer.plan(same, soon);
+    assertThat(upgraded.mode()).isInstanceOf(ReconcileMode.BreakerBlocked.class);
+    ClusterStatus scheduled = newer.complete(upgraded, List.of(), soon).status().orElseThrow();
+    assertThat(
+            newer
+                .plan(
+                    withStatus(same, scheduled, 1, Map.of()),
+                    soon.plus(CircuitBreaker.UPGRADE_JITTER))
+                .mode())
+        .isInstanceOf(ReconcileMode.Invalid.class);
   }
 
   @Test
@@ -320,10 +330,12 @@ class ReconcilePlannerTest {
             CircuitBreakerConfig.DEFAULT.openDuration(),
             CircuitBreakerConfig.DEFAULT.maxOpenDuration());
     ReconcilePlanner strict = new ReconcilePlanner("test", once);
-    StepOutcome down =
-        new StepOutcome.Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "slow"));
+    Failure down = new Failure.NoResponse(FailureReason.TIMEOUT, "slow");
+    ReconcileDecision first = strict.plan(scaledDown, NOON);
     ClusterStatus open =
-        strict.complete(strict.plan(scaledDown, NOON), List.of(down), NOON).status().orElseThrow();
+        strict.complete(first, List.of(), NOON).status().orElseThrow().toBuilder()
+            .breaker(first.breaker().failed(down, NOON, once).next())
+            .build();
     assertThat(open.breaker().state()).isInstanceOf(BreakerOpenState.class);
 
     Instant trial = NOON.plus(once.openDuration());

@@ -11,6 +11,7 @@ import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.plan.WaitReason;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Condition;
@@ -300,6 +301,23 @@ final class ConditionCalculator {
    */
   private void monitoring() {
     ObservedCluster observed = input.observed();
+    Optional<WaitReason> unwritten = input.retries().monitoringProblem();
+    if (unwritten.isPresent()) {
+      WaitReason problem = unwritten.get();
+      put(ConditionType.MONITORING_ACTIVE, Status.FALSE, problem.reason(), problem.message());
+      return;
+    }
+    Optional<Condition> degraded =
+        observed
+            .resource()
+            .status()
+            .condition(ConditionType.MONITORING_ACTIVE)
+            .filter(before -> before.status() == Status.FALSE);
+    if (degraded.isPresent() && !(input.mode() instanceof ReconcileMode.Active)) {
+      // The write was not retried, so the problem is not known to have ended.
+      conditions.put(ConditionType.MONITORING_ACTIVE, degraded.get());
+      return;
+    }
     if (!MonitoringCondition.isRequested(observed.resource())
         && !MonitoringCondition.hasObsoleteResources(observed)) {
       return;

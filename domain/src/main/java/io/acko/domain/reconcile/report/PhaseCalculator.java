@@ -41,7 +41,10 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
       case BreakerClosedState closed
           when isBackingOff(closed, input.now())
               || input.mode() instanceof ReconcileMode.BreakerBlocked ->
-          new PhaseCalculator(ClusterPhase.IN_PROGRESS, "Retrying after: " + closed.message());
+          new PhaseCalculator(
+              ClusterPhase.IN_PROGRESS,
+              "Retrying after: "
+                  + input.retries().problem().map(WaitReason::message).orElse(closed.message()));
       case BreakerClosedState _ -> progress(input, health);
     };
   }
@@ -54,6 +57,10 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
     List<WaitReason> waits =
         input.mode() instanceof ReconcileMode.Active(List<WaitReason> all) ? all : List.of();
     ClusterPhase busy = activity(input, health);
+    Optional<WaitReason> unwritten = input.retries().problem();
+    if (unwritten.isPresent()) {
+      return new PhaseCalculator(busy, unwritten.get().message());
+    }
     if (!waits.isEmpty()) {
       return new PhaseCalculator(busy, waits.getFirst().message());
     }

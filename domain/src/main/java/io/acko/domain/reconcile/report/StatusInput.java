@@ -4,6 +4,7 @@ import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param breaker the circuit breaker after the reconcile
  * @param operatorState the operator state to persist
  * @param warnings the validation warnings for the spec
+ * @param retries the writes that are backing off
  */
 public record StatusInput(
     ObservedCluster observed,
@@ -31,6 +33,7 @@ public record StatusInput(
     CircuitBreaker breaker,
     PersistedOperatorState operatorState,
     List<ValidationFinding> warnings,
+    WriteRetries retries,
     Instant now) {
   public StatusInput {
     warnings = List.copyOf(warnings);

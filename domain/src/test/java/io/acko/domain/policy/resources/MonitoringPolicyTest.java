@@ -24,6 +24,7 @@ import io.acko.domain.state.topology.PodSpecHash;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -166,7 +167,7 @@ class MonitoringPolicyTest {
                 false,
                 object.body()));
     assertThat(steps(cluster)).isEmpty();
-    cluster.reconcile();
+    cluster.later(Duration.ofSeconds(15)).reconcile();
     assertThat(cluster.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow().reason())
         .isEqualTo("ConflictingOwner");
   }

@@ -16,6 +16,7 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -464,6 +465,7 @@ class AllConditionsTest {
                 CircuitBreaker.NEW,
                 PersistedOperatorState.EMPTY,
                 List.of(),
+                WriteRetries.NONE,
                 cluster.now()));
   }
 

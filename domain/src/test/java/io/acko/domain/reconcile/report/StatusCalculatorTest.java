@@ -17,6 +17,7 @@ import io.acko.domain.observation.NodeInfoQuery;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
@@ -160,6 +161,7 @@ class StatusCalculatorTest {
         CircuitBreaker.NEW,
         PersistedOperatorState.EMPTY,
         List.of(),
+        WriteRetries.NONE,
         Clusters.NOON.plus(later));
   }
 }

@@ -11,18 +11,27 @@ import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Checks that a changed input, a force-reconcile or a due trial ends an open breaker in the
- * reconcile that observes it, and that no breaker is open at the end.
+ * reconcile that observes it, that an operator upgrade does so within a minute, and that no breaker
+ * is open at the end.
  */
 public final class BreakerExitOracle implements Oracle {
   private final SimulationEngine world;
   private final ObjectStore store;
   private final OracleViolations violations;
   private final ReconcileObservations views;
+
+  /** The breakers that the operator could not write. */
+  private final List<CircuitBreaker> results = new ArrayList<>();
 
   public BreakerExitOracle(
       SimulationEngine world,
@@ -45,7 +54,14 @@ public final class BreakerExitOracle implements Oracle {
   }
 
   private void evaluate(
-      ClusterResource resource, ReconcileDecision decision, ReconcileReport report) {
+      ClusterResource stored, ReconcileDecision decision, ReconcileReport report) {
+    ClusterResource resource = withUnsavedResult(stored, decision, report);
+    if (ReconcileObservations.isOpen(resource)
+        && views.isOfAFormerBuild(resource)
+        && decision.mode() instanceof ReconcileMode.BreakerBlocked(Instant until)
+        && until.isAfter(decision.at().plus(Duration.ofMinutes(1)))) {
+      violations.report(this, "the breaker stays open until " + until + " after an upgrade");
+    }
     if (!ReconcileObservations.isOpen(resource)
         || !views.hasExit(withoutHandled(resource, decision), decision.at())) {
       return;
@@ -65,6 +81,21 @@ public final class BreakerExitOracle implements Oracle {
                     && after.openCount() <= before.openCount())
         .ifPresent(
             _ -> violations.report(this, "the breaker stayed open despite an exit condition"));
+  }
+
+  /** A trial whose status write did not succeed has still taken place. */
+  private ClusterResource withUnsavedResult(
+      ClusterResource stored, ReconcileDecision decision, ReconcileReport report) {
+    ClusterStatus used = decision.observed().resource().status();
+    boolean unsaved = !used.equals(stored.status()) && results.contains(used.breaker());
+    if (report.statusOutcome().filter(outcome -> !outcome.succeeded()).isPresent()) {
+      report
+          .result()
+          .flatMap(ReconcileResult::status)
+          .map(ClusterStatus::breaker)
+          .ifPresent(results::add);
+    }
+    return unsaved ? stored.withStatus(used) : stored;
   }
 
   /** A handled force-reconcile annotation that is not yet removed does not count again. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Stores the state that each running reconcile observed. Register it before the oracles that use
@@ -54,7 +55,7 @@ public final class ReconcileObservations implements OperatorListener {
 
   /** Whether the breaker is open and no exit condition applies. */
   boolean isBlocked(ClusterResource resource, Instant now) {
-    return isOpen(resource) && !hasExit(resource, now);
+    return isOpen(resource) && !hasExit(resource, now) && !isOfAFormerBuild(resource);
   }
 
   static boolean isOpen(ClusterResource resource) {
@@ -66,7 +67,6 @@ public final class ReconcileObservations implements OperatorListener {
   /** Whether the input changed, a force-reconcile is pending or the trial is due. */
   boolean hasExit(ClusterResource resource, Instant now) {
     return resource.generation() != resource.status().observedGeneration()
-        || isOfAFormerBuild(resource)
         || resource.retryToken().isPresent()
         || (resource.status().breaker().state() instanceof BreakerOpenState open
             && (!now.isBefore(open.nextTrial())
@@ -78,10 +78,12 @@ public final class ReconcileObservations implements OperatorListener {
     formerBuilds.add(version);
   }
 
-  private boolean isOfAFormerBuild(ClusterResource resource) {
+  /** Whether an operator upgrade has changed the input, so that a reset must be scheduled. */
+  boolean isOfAFormerBuild(ClusterResource resource) {
     return formerBuilds.stream()
         .map(
             build -> ReconcileInputHash.of(resource.uid().text(), resource.generation(), "", build))
+        .flatMap(input -> Stream.of(input, input.scheduled()))
         .anyMatch(resource.status().breaker().input()::equals);
   }
 }

@@ -14,16 +14,21 @@ import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.failure.FailureKind;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.PlannedStep;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.CircuitBreakerOverrides;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectRef;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -31,8 +36,9 @@ import java.util.TreeSet;
 
 /**
  * Checks that transient failures back off exponentially (by default from 1 s to 5 min, with 10%
- * jitter), that the breaker opens exactly at the threshold, and that only failures are counted. For
- * a delayed write from a former leader, only the count is checked.
+ * jitter), that the breaker opens at the threshold unless independent work is unfinished, and that
+ * only failures are counted, which excludes a Retry-After and monitoring objects. For a delayed
+ * write from a former leader, only the count is checked.
  */
 public final class TransientFailureOracle implements Oracle {
   private static final int LIMIT = 10;
@@ -48,6 +54,12 @@ public final class TransientFailureOracle implements Oracle {
   private final Map<ClusterKey, Instant> began = new TreeMap<>();
   private final Set<ClusterKey> failing = new TreeSet<>();
   private final DelayedWriteDetector late;
+
+  /** The objects whose failed write the breaker counted last. */
+  private final Map<ClusterKey, List<ObjectRef>> countedWrites = new TreeMap<>();
+
+  /** The status writes that passed the threshold. Each is checked when its reconcile ends. */
+  private final Set<ClusterKey> pastThreshold = new TreeSet<>();
 
   public TransientFailureOracle(
       OperatorClock clock,
@@ -65,15 +77,30 @@ public final class TransientFailureOracle implements Oracle {
     began.put(key, clock.now());
     settings.put(key, clock.changeCount());
     failing.remove(key);
+    pastThreshold.remove(key);
   }
 
   @Override
   public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
     boolean stepFailed =
-        isStep(call) && response instanceof IoResponse.Executed(StepOutcome.Failed _);
-    if (stepFailed || response instanceof IoResponse.VersionsRead(Failed _)) {
+        isStep(call)
+            && !isMonitoring(call)
+            && response instanceof IoResponse.Executed(StepOutcome outcome)
+            && outcome.countedFailure().isPresent();
+    boolean readFailed =
+        response instanceof IoResponse.VersionsRead(Failed(var why)) && why.retryAfter().isEmpty();
+    boolean rejected =
+        response instanceof IoResponse.DryRunCompleted(var rejections)
+            && rejections.stream().anyMatch(one -> one.failure().kind() == FailureKind.PERMANENT);
+    if (stepFailed || readFailed || rejected) {
       failing.add(key);
     }
+  }
+
+  private static boolean isMonitoring(IoRequest call) {
+    return call instanceof IoRequest.Write(var owner, var step)
+        && (step.target().kind().isUnwatched()
+            || step.target().equals(owner.names().metricsService()));
   }
 
   private static boolean isStep(IoRequest call) {
@@ -119,7 +146,7 @@ public final class TransientFailureOracle implements Oracle {
           counted(change, failures, to, limit);
       case BreakerOpenState open when open.cause() == BreakerOpenCause.CONSECUTIVE_FAILURES ->
           check(
-              open.failures() == limit && failures == limit - 1,
+              open.failures() >= limit && failures == open.failures() - 1,
               "opened after "
                   + open.failures()
                   + " failures, "
@@ -131,17 +158,19 @@ public final class TransientFailureOracle implements Oracle {
 
   private void counted(StoreChange change, int failures, BreakerClosedState to, int limit) {
     check(to.failures() == failures + 1, "counted " + failures + ", then " + to.failures());
-    check(to.failures() < limit, "closed although " + to.failures() + " failures were counted");
     ClusterKey key = new ClusterKey(change.key().namespace(), change.key().name());
+    if (to.failures() >= limit && !late.isActive()) {
+      pastThreshold.add(key);
+    }
     Instant next = to.nextAttempt().orElse(Instant.MIN);
     long nominal = nominal(to.failures(), change.after().spec()).toMillis();
     Instant earliest =
         began.getOrDefault(key, Instant.MIN).plusMillis((long) (nominal * (1 - JITTER)));
     Instant latest = clock.now().plusMillis((long) (nominal * (1 + JITTER)) + 1);
     boolean otherTimes = late.isActive() || settings.getOrDefault(key, -1) != clock.changeCount();
-    boolean asked = to.message().startsWith("429");
+
     check(
-        otherTimes || (!next.isBefore(earliest) && (asked || !next.isAfter(latest))),
+        otherTimes || (!next.isBefore(earliest) && !next.isAfter(latest)),
         "attempt "
             + (to.failures() + 1)
             + " at "
@@ -162,6 +191,37 @@ public final class TransientFailureOracle implements Oracle {
     ClusterResource resource = decision.observed().resource();
     boolean failed = decision.mode() instanceof ReconcileMode.Invalid || failing.contains(key);
     int before = resource.status().breaker().state().failures();
+    check(
+        !pastThreshold.contains(key)
+            || (decision.mode() instanceof ReconcileMode.Active
+                && !decision.plan().unfinishedWork().isEmpty()),
+        "closed although " + (before + 1) + " failures were counted and no other work is left");
+    List<ObjectRef> backingOff = countedWrites.getOrDefault(key, List.of());
+    boolean repeated =
+        decision.retries().all().isEmpty()
+            || decision.plan().planned().stream()
+                .anyMatch(
+                    one ->
+                        one.role() == PlannedStep.Role.REQUIRED
+                            && backingOff.contains(one.step().target())
+                            && report.steps().stream()
+                                .anyMatch(run -> run.step().equals(one.step())));
+    if (report
+        .result()
+        .get()
+        .status()
+        .filter(status -> !status.breaker().equals(decision.breaker()))
+        .isPresent()) {
+      countedWrites.put(
+          key,
+          report.steps().stream()
+              .filter(
+                  run ->
+                      run.step() instanceof WriteStep.Apply
+                          && run.outcome().countedFailure().isPresent())
+              .map(run -> run.step().target())
+              .toList());
+    }
     report
         .result()
         .get()
@@ -172,9 +232,11 @@ public final class TransientFailureOracle implements Oracle {
             after ->
                 check(
                     false, "nothing failed, but the failure count " + before + " became " + after));
-    if (decision.mode() instanceof ReconcileMode.Active
+    if (repeated
+        && decision.mode() instanceof ReconcileMode.Active
         && resource.status().breaker().state() instanceof BreakerClosedState closed
-        && !views.hasExit(resource, decision.at())) {
+        && !views.hasExit(resource, decision.at())
+        && !views.isOfAFormerBuild(resource)) {
       closed
           .nextAttempt()
           .filter(decision.at()::isBefore)

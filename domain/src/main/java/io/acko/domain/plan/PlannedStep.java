@@ -1,0 +1,30 @@
+package io.acko.domain.plan;
+
+import java.util.List;
+
+/**
+ * A step with its place in a plan.
+ *
+ * @param dependencies the earlier steps that must succeed before this one runs
+ */
+public record PlannedStep(WriteStep step, Role role, List<WriteStep> dependencies) {
+
+  public PlannedStep {
+    dependencies = List.copyOf(dependencies);
+  }
+
+  /** Decides how a failure of the step is handled. */
+  public enum Role {
+    /** Applies the spec. The circuit breaker counts a failure, and the step backs off. */
+    REQUIRED,
+    /** Protects the running cluster, so it is retried even during a backoff. */
+    PROTECTIVE,
+    /** Writes a monitoring object. A failure affects only the condition MonitoringActive. */
+    MONITORING
+  }
+
+  /** Returns whether the reconcile can succeed without this step. */
+  public boolean isOptional() {
+    return role == Role.MONITORING || step.isBestEffort();
+  }
+}
