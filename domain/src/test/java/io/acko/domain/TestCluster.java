@@ -60,7 +60,8 @@ public final class TestCluster {
     private String uid;
     private ServerContainerState server = ServerContainerState.READY;
     private boolean terminating;
-    private String trouble = "";
+    private Optional<PodProblem> problem = Optional.empty();
+ private boolean sidecarsReady = true;
     private int runs = 1;
     private Optional<String> configHash = Optional.empty();
     private Optional<String> changedIn = Optional.empty();
@@ -84,7 +85,7 @@ public final class TestCluster {
       copy.uid = uid;
       copy.server = server;
       copy.terminating = terminating;
-      copy.trouble = trouble;
+      copy.problem = problem; copy.sidecarsReady = sidecarsReady;
       copy.runs = runs;
       copy.configHash = configHash;
       copy.changedIn = changedIn;
@@ -103,9 +104,12 @@ public final class TestCluster {
     }
 
     public Pod down(String why) {
-      trouble = why;
-      return server(ServerContainerState.ENDED);
+      return failing(PodProblem.ofPod(why, "")).server(ServerContainerState.ENDED);
     }
+
+    public Pod failing(PodProblem why) { problem = Optional.of(why); return this; }
+
+    public Pod withUnreadySidecar() { sidecarsReady = false; return this; }
 
     /** Sets a runtime configuration value, identified by its set-config prefix. */
     public Pod has(String command, String value) {
@@ -181,7 +185,7 @@ public final class TestCluster {
     }
 
     private ObservedPod observed() {
-      boolean ready = server == ServerContainerState.READY && (satisfied || !gated);
+      boolean ready = server == ServerContainerState.READY && sidecarsReady && (satisfied || !gated);
       return TestPod.named(name)
           .uid(new Uid(uid))
           .rack(made.rack())
@@ -199,7 +203,7 @@ public final class TestCluster {
           .containers(
               new ObservedPod.Containers(
                   server,
-                  nonEmpty(trouble).map(text -> PodProblem.ofPod(text, "")),
+                  problem,
                   Optional.of("run-" + runs),
                   changedIn))
           .readiness(

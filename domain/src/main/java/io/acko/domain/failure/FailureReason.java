@@ -42,6 +42,14 @@ public enum FailureReason {
     return kind;
   }
 
+  /** Returns whether the failure is that of a pod, not of a request or of the validation. */
+  public boolean concernsPod() {
+    return switch (this) {
+      case REJECTED_BY_AEROSPIKE, IMAGE_PULL_FAILED, OOM_KILLED, MOUNT_FAILED, CONTAINER_CRASHED, POD_NOT_STARTED -> true;
+      default -> false;
+    };
+  }
+
   /** Parses a reason. Returns {@link #UNEXPECTED} for unknown text. */
   public static FailureReason of(String text) {
     for (FailureReason reason : values()) {

@@ -90,6 +90,16 @@ public record ObservedPod(
     return containers.problem().map(PodProblem::text);
   }
 
+  /**
+   * Returns the problem, including a failed mount. The kubelet reports that only in events, but it assigns the pod IP only after it has mounted the volumes.
+   */
+  public Optional<PodProblem> problemAt(Instant now) {
+    boolean isCreating = nodeName().isPresent() && network.podIp().isEmpty() && server() == ServerContainerState.ABSENT;
+    return containers.problem().or(() -> readiness.notReadySince()
+        .filter(since -> isCreating && now.isAfter(since.plus(PodProblem.MOUNT_TIMEOUT)))
+        .map(_ -> PodProblem.NOT_MOUNTED));
+  }
+
   /** Returns the Kubernetes node; absent until the pod is scheduled. */
   public Optional<String> nodeName() {
     return network.nodeName();

@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import java.time.Duration;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.spec.ObjectNames;
 import java.util.List;
@@ -18,6 +19,13 @@ public record PodProblem(FailureReason reason, String container, String text) {
 
   /** The first line of the termination message if the server has never started in this pod. */
   public static final String NEVER_STARTED = "The server has never started in this pod.";
+
+  /** Longer than the kubelet's timeout for attaching and mounting volumes. */
+  static final Duration MOUNT_TIMEOUT = Duration.ofMinutes(3);
+
+  static final PodProblem NOT_MOUNTED =
+      new PodProblem(FailureReason.MOUNT_FAILED, "",
+          "ContainerCreating: no container has started within " + MOUNT_TIMEOUT.toMinutes() + " minutes, most likely because a volume cannot be mounted");
 
   private static final int MAX_DETAIL = 400;
   private static final Set<String> STARTING = Set.of("", "ContainerCreating", "PodInitializing");

@@ -2,6 +2,7 @@ package io.acko.domain.reconcile;
 
 import io.acko.domain.breaker.Backoff;
 import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.CircuitBreakerState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
@@ -304,9 +305,21 @@ final class OutcomeEvaluator {
       }
     }
     for (CircuitBreakerEvent event : transition.events()) {
-      events.add(EventFactory.of(event, resource, input));
+      if (!isReported(event, resource.status().breaker(), transition.next())) {
+        events.add(EventFactory.of(event, resource, input));
+      }
     }
     return events;
+  }
+
+  /** Returns whether a retry found the pod failure for which the breaker was already open. */
+  private static boolean isReported(CircuitBreakerEvent event, CircuitBreaker stored, CircuitBreaker next) {
+    CircuitBreakerState before = stored.state() instanceof BreakerHalfOpenState(BreakerOpenState opened) ? opened : stored.state();
+    return event instanceof CircuitBreakerEvent.Opened again
+        && before instanceof BreakerOpenState open
+        && open.reason().concernsPod()
+        && open.reason() == again.reason()
+        && stored.input().equals(next.input());
   }
 
   /** Removes the force annotations after the status write, so a crash does not lose the request. */

@@ -20,6 +20,7 @@ import static io.acko.domain.reconcile.PipelineStage.Steps.MONITORING;
 
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.startup.ServerRejectionPolicy;
 import io.acko.domain.policy.lifecycle.DeletionPolicy;
 import io.acko.domain.policy.lifecycle.DeletionProtectionPolicy;
 import io.acko.domain.policy.lifecycle.HibernationPolicy;
@@ -138,6 +139,8 @@ final class ReconcilePipeline {
                   Set.of(INVALID_SPEC, WAIT),
                   new MonitoringPolicy())
               .with(MONITORING),
+          // After StatefulSets, so that a change that is not the correction is still applied.
+          new PipelineStage("ServerRejection", Set.of(ACTIVE), Set.of(INVALID_SPEC, WAIT), new ServerRejectionPolicy()),
           new PipelineStage(
                   "Rollout",
                   Set.of(ACTIVE),

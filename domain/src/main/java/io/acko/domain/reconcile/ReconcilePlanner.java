@@ -1,7 +1,9 @@
 package io.acko.domain.reconcile;
 
 import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.state.topology.PodFailures;
 import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.breaker.CircuitBreakerDecision;
 import io.acko.domain.breaker.CircuitBreakerTransition;
@@ -99,7 +101,7 @@ public final class ReconcilePlanner {
     if (resource.spec().paused()) {
       return protect(Mode.PAUSED, new ReconcileMode.Paused(), context, unchanged, retries);
     }
-    CircuitBreakerDecision permit = permit(resource, now);
+    CircuitBreakerDecision permit = withTrialAfterRecovery(permit(resource, now), observed);
     if (permit
             instanceof
             CircuitBreakerDecision.Deny(CircuitBreakerTransition transition, Instant until)
@@ -199,6 +201,12 @@ public final class ReconcilePlanner {
   private static ReconcileInputHash input(ClusterResource resource, String version) {
     return ReconcileInputHash.of(
         resource.uid().text(), resource.generation(), references(resource.template()), version);
+  }
+
+  /** The kubelet keeps restarting a server that opened the breaker, and it may yet start. */
+  private static CircuitBreakerDecision withTrialAfterRecovery(CircuitBreakerDecision permit, ObservedCluster observed) {
+    CircuitBreaker breaker = permit.transition().next();
+    return breaker.state() instanceof BreakerOpenState open && PodFailures.hasRecovered(observed, open.message()) ? open.trial(breaker) : permit;
   }
 
   /** Identifies the referenced template, so that a template change resets the circuit breaker. */

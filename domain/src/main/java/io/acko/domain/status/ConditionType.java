@@ -16,6 +16,7 @@ public enum ConditionType {
   RESTARTING("Restarting"),
   DISRUPTION_BLOCKED("DisruptionBlocked"),
   DISRUPTION_OVERDUE("DisruptionOverdue"),
+  POD_FAILED("PodFailed"),
   DATA_AT_RISK("DataAtRisk"),
   ACL_SYNCED("ACLSynced"),
   NETWORK_POLICY_APPLIED("NetworkPolicyApplied"),

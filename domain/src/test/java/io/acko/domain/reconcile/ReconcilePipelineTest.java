@@ -36,6 +36,7 @@ class ReconcilePipelineTest {
             Resources            | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | ConfigMapPolicy ServicePolicy NetworkIsolationPolicy PvcPolicy
             StatefulSets         | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | StatefulSetPolicy
             Monitoring           | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | MonitoringPolicy
+            ServerRejection      | ACTIVE                                | INVALID_SPEC WAIT | ServerRejectionPolicy
             Rollout              | ACTIVE                                | INVALID_SPEC WAIT | ScaleDownVerificationPolicy DynamicConfigPolicy RollingRestartPolicy
             Hibernation          | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | HibernationPolicy
             ScalingAndOperations | ACTIVE                                | INVALID_SPEC WAIT | ScaleDownPolicy OnDemandRestartPolicy NodeBlockListPolicy StalePvcPolicy

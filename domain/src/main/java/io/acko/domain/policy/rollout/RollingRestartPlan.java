@@ -79,13 +79,13 @@ record RollingRestartPlan(
 
   /**
    * Returns the next batch. Pods that will be scaled down are skipped. Pods that lack a namespace
-   * go first, because another pod may hold its only replica so far.
+   * go first, because another pod may hold its only replica so far. Pods with an unready sidecar follow, so that a change that does not fix it affects no further pod.
    */
   List<ObservedPod> next() {
     List<ObservedPod> staying =
         outdated.stream()
             .filter(pod -> !isSurplus(pod) || wouldFallBelowMinClusterSize())
-            .sorted(Comparator.comparing(pod -> !NamespacePresence.lacksAny(observed, pod.name())))
+            .sorted(Comparator.comparing((ObservedPod pod) -> !NamespacePresence.lacksAny(observed, pod.name())).thenComparing(ObservedPod::ready))
             .toList();
     if (staying.isEmpty()) {
       return List.of();
@@ -125,7 +125,7 @@ record RollingRestartPlan(
   private boolean hasCanary(RackStatefulSet set) {
     return observed.pods().stream()
         .filter(pod -> set.pods().contains(pod.name()))
-        .anyMatch(pod -> pod.isServerReady() && revisions.isCurrent(pod.name()));
+        .anyMatch(pod -> pod.ready() && pod.isServerReady() && revisions.isCurrent(pod.name()));
   }
 
   /**

@@ -1,5 +1,8 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.state.topology.PodFailures;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.Failure;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenCause;
@@ -66,6 +69,7 @@ final class ConditionCalculator {
     calculator.migrations();
     calculator.pendingRevision();
     calculator.rollingRestart();
+    calculator.podFailures();
     calculator.dataAtRisk();
     calculator.disruptions();
     calculator.accessControl();
@@ -231,6 +235,15 @@ final class ConditionCalculator {
         && health.unobservedStatefulSet().isEmpty()
         && health.ready() + ignored.size() >= health.desired()
         && !PhaseCalculator.isOperating(input.operatorState());
+  }
+
+  private void podFailures() {
+    List<Failure> failures = PodFailures.of(input.observed(), input.now());
+    if (!failures.isEmpty()) {
+      FailureReason reason = failures.getFirst().reason();
+      String all = failures.stream().map(Failure::message).collect(Collectors.joining(" | "));
+      put(ConditionType.POD_FAILED, Status.TRUE, reason.text(), all + ". " + RemediationHints.forReason(reason));
+    }
   }
 
   /** Warns the user, because a direct pod deletion bypasses both the PDB and the safety checks. */

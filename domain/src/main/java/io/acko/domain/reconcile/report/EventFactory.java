@@ -1,5 +1,7 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.failure.FailureKind;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.breaker.BreakerCloseCause;
 import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.CircuitBreakerEvent;
@@ -34,7 +36,7 @@ public final class EventFactory {
   /** Creates the event for a circuit breaker transition. */
   public static ClusterEvent of(CircuitBreakerEvent event, ClusterResource resource, String input) {
     return switch (event) {
-      case CircuitBreakerEvent.Opened opened -> opened(opened, resource.key());
+      case CircuitBreakerEvent.Opened opened -> opened(opened, resource.key(), input);
       case CircuitBreakerEvent.Failed(var failure, int failures, var next) ->
           new ClusterEvent(
               Severity.WARNING,
@@ -84,7 +86,7 @@ public final class EventFactory {
     };
   }
 
-  private static ClusterEvent opened(CircuitBreakerEvent.Opened opened, ClusterKey key) {
+  private static ClusterEvent opened(CircuitBreakerEvent.Opened opened, ClusterKey key, String input) {
     String message =
         RemediationHints.breakerOpen(opened.message(), opened.reason(), opened.nextTrial(), key);
     String reason =
@@ -92,7 +94,9 @@ public final class EventFactory {
           case PERMANENT_ERROR -> BreakerOpenCause.PERMANENT_ERROR.text();
           case CONSECUTIVE_FAILURES -> "CircuitBreakerActive";
         };
-    return new ClusterEvent(Severity.WARNING, reason, message, "opened/" + opened.openCount());
+    // A pod needs some time to fail again, so a retry may close the breaker in between.
+    String state = opened.reason().concernsPod() ? opened.reason() + "/" + input : String.valueOf(opened.openCount());
+    return new ClusterEvent(Severity.WARNING, reason, message, "opened/" + state);
   }
 
   /** Creates the event for a completed step. Most steps have none. */
@@ -185,9 +189,7 @@ public final class EventFactory {
                         "resumed/" + paused.lastTransitionTime())));
     becameTrue(before, after, ConditionType.DISRUPTION_OVERDUE)
         .ifPresent(condition -> events.add(overdue(condition, before)));
-    becameTrue(before, after, ConditionType.DISRUPTION_BLOCKED)
-        .filter(condition -> condition.reason().equals("RestartFailed"))
-        .ifPresent(condition -> events.add(warning("RestartFailed", condition, before)));
+    podFailure(resource, after).ifPresent(events::add);
     becameTrue(before, after, ConditionType.DYNAMIC_CONFIG_DEGRADED)
         .ifPresent(condition -> events.add(warning("DynamicConfigDegraded", condition, before)));
     after
@@ -223,6 +225,27 @@ public final class EventFactory {
                             + rollback.missing(),
                         "undone/" + rollback.generation() + "/" + rollback.replicas())));
     return events;
+  }
+
+  /** Reports a failing pod once: by the circuit breaker, as a failed restart, or on its own. */
+  private static Optional<ClusterEvent> podFailure(ClusterResource resource, ClusterStatus after) {
+    ClusterStatus before = resource.status();
+    Optional<Condition> failed = after.trueCondition(ConditionType.POD_FAILED);
+    Optional<String> reason = failed.map(Condition::reason);
+    if (reason.filter(text -> FailureReason.of(text).kind() == FailureKind.PERMANENT).isPresent()) {
+      return Optional.empty();
+    }
+    Optional<Condition> restart = after.trueCondition(ConditionType.DISRUPTION_BLOCKED).filter(condition -> condition.reason().equals("RestartFailed"));
+    if (failed.isEmpty()) {
+      return restart.filter(_ -> before.trueCondition(ConditionType.DISRUPTION_BLOCKED).isEmpty()).map(condition -> warning("RestartFailed", condition, before));
+    }
+    // The key also covers a container that runs for a while between its crashes.
+    return failed
+        .filter(_ -> !before.trueCondition(ConditionType.POD_FAILED).map(Condition::reason).equals(reason))
+        .map(condition -> new ClusterEvent(Severity.WARNING,
+            restart.isPresent() ? "RestartFailed" : "PodFailed",
+            condition.reason() + ": " + restart.orElse(condition).message(),
+            "pod-failed/" + resource.generation() + "/" + condition.reason()));
   }
 
   /** Returns the condition if it is true in {@code to} but not in {@code from}. */

@@ -69,6 +69,28 @@ class RollingRestartPolicyTest {
   }
 
   @Test
+  void stopsAtUnreadySidecarAndRestartsThatPodFirstAfterNextChange() {
+    TestCluster cluster = changed(3);
+    String updated = cluster.podNames().getFirst();
+    cluster.addPod(updated, 0, TestCluster.KEY).withUnreadySidecar();
+
+    assertThat(takenWithin(cluster, Duration.ofMinutes(5))).isEmpty();
+    assertThat(cluster.status().trueCondition(ConditionType.DISRUPTION_BLOCKED).orElseThrow().message())
+        .contains(updated, "fix or remove the container");
+
+    cluster.withSpec(ClusterSpec.read(cluster.spec().document().with("image", JsonValue.of("aerospike:ce-8.1.2.9"))));
+    assertThat(takenWithin(cluster, Duration.ofMinutes(1))).as("%s", cluster.status().conditions()).containsExactly(updated);
+  }
+
+  @Test
+  void unreadySidecarsOfOutdatedPodsDoNotBlockTheirFix() {
+    TestCluster cluster = changed(3);
+    cluster.podNames().forEach(name -> cluster.pod(name).withUnreadySidecar());
+
+    assertThat(takenWithin(cluster, Duration.ofMinutes(1))).hasSize(1);
+  }
+
+  @Test
   void doesNothingWhenUpToDate() {
     TestCluster cluster = TestCluster.stable(3);
     assertThat(new RollingRestartPolicy().evaluate(cluster.context()))

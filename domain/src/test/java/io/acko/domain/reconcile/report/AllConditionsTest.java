@@ -2,6 +2,7 @@ package io.acko.domain.reconcile.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.observation.PodProblem;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
@@ -59,6 +60,7 @@ class AllConditionsTest {
           ConditionType.RESTARTING,
           ConditionType.DISRUPTION_BLOCKED,
           ConditionType.DISRUPTION_OVERDUE,
+          ConditionType.POD_FAILED,
           ConditionType.DATA_AT_RISK,
           ConditionType.PROTECTION_DEGRADED);
 
@@ -93,6 +95,10 @@ class AllConditionsTest {
           return cluster;
         };
     return List.of(
+        whenTrue(ConditionType.POD_FAILED, "OOMKilled", "Pod demo-0-1: OOMKilled: agent", cluster -> {
+          cluster.pod("demo-0-1").withUnreadySidecar().failing(PodProblem.terminated("agent", "OOMKilled", 137, ""));
+          return cluster;
+        }),
         whenTrue(ConditionType.AVAILABLE, "ClusterAvailable", "3/3 pods ready", lastStable),
         whenFalse(ConditionType.AVAILABLE, "NoPodReady", "0/3 pods ready", down),
         whenTrue(ConditionType.READY, "AllPodsReady", "3/3 pods ready", lastStable),

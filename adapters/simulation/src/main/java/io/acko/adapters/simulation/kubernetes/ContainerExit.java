@@ -3,10 +3,10 @@ package io.acko.adapters.simulation.kubernetes;
 /**
  * How the server container terminated.
  *
- * @param log the end of its log, or empty
+ * @param message the termination message, or empty
  */
-public record ContainerExit(int exitCode, String log) {
-  /** An error exit without log output. */
+public record ContainerExit(int exitCode, String message) {
+  /** An error exit without a message. */
   public static final ContainerExit ERROR = new ContainerExit(1, "");
 
   /** Killed by SIGKILL. */

@@ -65,7 +65,7 @@ final class Kubelet implements StoreChange.Listener {
   /** Updates pod readiness after a readiness gate change. */
   private void updateReadiness(StoredObject pod) {
     PodState heeded = pod.pod().probed(pod.pod().containersReady(), true, world.now());
-    if (heeded.ready() != pod.pod().ready()) {
+    if (heeded.ready() != pod.pod().ready() && pod.unpullableSidecar().isEmpty()) {
       update(pod, _ -> heeded);
     }
   }
@@ -221,8 +221,9 @@ final class Kubelet implements StoreChange.Listener {
   }
 
   private void update(StoredObject pod, UnaryOperator<PodState> change) {
+    PodState next = change.apply(pod.pod());
     WriteCondition same = new WriteCondition(Optional.of(pod.uid()), Optional.empty());
-    store.updateStatus(StoreWriter.KUBELET, pod.key(), same, change.apply(pod.pod()));
+    store.updateStatus(StoreWriter.KUBELET, pod.key(), same, next.ready() && pod.unpullableSidecar().isPresent() ? next.unreadySince(pod.pod().notReadySince()) : next);
   }
 
   private static boolean isGated(StoredObject pod) {

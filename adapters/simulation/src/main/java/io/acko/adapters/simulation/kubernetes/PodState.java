@@ -129,6 +129,10 @@ public record PodState(
         configFiles);
   }
 
+  PodState unreadySince(Optional<Instant> since) {
+    return new PodState(node, address, running, containersReady, gateOpen, false, since, waitingReason, lastTermination, nodeUnreachable, volumesInitialized, configFiles);
+  }
+
   PodState initialised(JsonObject files) {
     return new PodState(
         node,

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.kubernetes;
 
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ResourceVersion;
@@ -209,5 +210,13 @@ public final class StoredObject {
     return spec().list("volumes").maps().stream()
         .flatMap(volume -> volume.text("persistentVolumeClaim", "claimName").stream())
         .toList();
+  }
+
+  /** Returns a sidecar of this pod from the registry {@code absent.example}, which has no images. */
+  public Optional<JsonObject> unpullableSidecar() {
+    return spec().list("containers").maps().stream()
+        .filter(one -> one.text("image").orElse("").startsWith("absent.example/"))
+        .filter(one -> !one.text("name").equals(Optional.of(ObjectNames.SERVER_CONTAINER)))
+        .findFirst();
   }
 }

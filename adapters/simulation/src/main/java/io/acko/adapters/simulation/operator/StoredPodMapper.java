@@ -48,7 +48,7 @@ final class StoredPodMapper {
             pod.annotation(ObjectNames.ADVERTISED_ADDRESSES).flatMap(StoredPodMapper::nonEmpty)),
         new ObservedPod.Containers(
             server(state),
-            nonEmpty(state.waitingReason()).map(reason -> PodProblem.ofPod(reason, "")),
+            problem(pod),
             // The simulator gives each run a new IP, so the IP identifies the run.
             nonEmpty(state.address()),
             pod.annotation(ObjectNames.DYNAMIC_CONFIG_RUN_ID)),
@@ -61,6 +61,17 @@ final class StoredPodMapper {
                         mark,
                         pod.annotation(ObjectNames.VOLUME_INIT_COMMAND).orElse(""),
                         state.volumesInitialized())));
+  }
+
+  private static Optional<PodProblem> problem(StoredObject pod) {
+    PodState state = pod.pod();
+    if (state.waitingReason().isEmpty()) {
+      return pod.unpullableSidecar().filter(_ -> state.running()).flatMap(sidecar -> PodProblem.waiting(
+          sidecar.text("name").orElse(""), sidecar.text("image").orElse(""), "ImagePullBackOff", ""));
+    }
+    return Optional.of(state.lastTermination()
+        .map(end -> PodProblem.terminated(ObjectNames.SERVER_CONTAINER, "Error", end.exitCode(), end.message()))
+        .orElseGet(() -> PodProblem.ofPod(state.waitingReason(), "")));
   }
 
   private static Optional<String> nonEmpty(String text) {

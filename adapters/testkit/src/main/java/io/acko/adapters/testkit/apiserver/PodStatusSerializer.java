@@ -114,7 +114,7 @@ final class PodStatusSerializer {
   private static JsonObject ended(ContainerExit end) {
     return JsonObject.EMPTY.with(
         "terminated",
-        JsonObject.build().put("exitCode", end.exitCode()).put("message", end.log()).build());
+        JsonObject.build().put("exitCode", end.exitCode()).put("message", end.message()).build());
   }
 
   /** Parses a status written by a kubelet. */

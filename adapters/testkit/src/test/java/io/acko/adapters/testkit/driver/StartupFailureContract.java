@@ -2,6 +2,7 @@ package io.acko.adapters.testkit.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.aerospike.conf.StartupError;
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.conf.HostWithMissingResource;
 import java.util.Optional;
@@ -64,7 +65,7 @@ public abstract class StartupFailureContract {
       String lacking, String what, String instead, String log) {
     String conf = GOOD.replace(what.replace("%n", "\n"), instead.replace("%n", "\n"));
 
-    assertThat(run(new HostWithMissingResource(lacking), conf)).contains(new End(1, log));
+    assertThat(run(new HostWithMissingResource(lacking), conf)).contains(new End(1, StartupError.terminationMessage(log)));
   }
 
   @Test
@@ -73,8 +74,8 @@ public abstract class StartupFailureContract {
         .contains(
             new End(
                 1,
-                "couldn't open configuration file /etc/aerospike/aerospike.conf: No such file or"
-                    + " directory"));
+                StartupError.terminationMessage("couldn't open configuration file /etc/aerospike/aerospike.conf: No such file or"
+                    + " directory")));
   }
 
   @Test

@@ -50,7 +50,7 @@ class VirtualStartupFailureTest extends StartupFailureContract {
     world.run(Duration.ofMinutes(1));
     assertThat(state().node()).isEqualTo(node);
     assertThat(state().running()).isNotEqualTo(state().lastTermination().isPresent());
-    return state().lastTermination().map(end -> new End(end.exitCode(), end.log()));
+    return state().lastTermination().map(end -> new End(end.exitCode(), end.message()));
   }
 
   private void put(ObjectKey key, String part, JsonObjectBuilder content) {

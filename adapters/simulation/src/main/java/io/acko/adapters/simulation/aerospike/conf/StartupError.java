@@ -1,5 +1,7 @@
 package io.acko.adapters.simulation.aerospike.conf;
 
+import io.acko.domain.observation.PodProblem;
+
 /**
  * A server startup failure.
  *
@@ -9,8 +11,13 @@ package io.acko.adapters.simulation.aerospike.conf;
 public record StartupError(String text, int exitCode) {
   private static final int ABORTED = 134;
 
-  /** The exit code as PID 1 of a container, which cannot abort. */
+  /** The exit code of a simulated container. The operator does not distinguish an abort. */
   public static final int IN_A_CONTAINER = 1;
+
+  /** Returns what the start script of a pod reports for the error. */
+  public static String terminationMessage(String text) {
+    return PodProblem.NEVER_STARTED + "\nCRITICAL (config): " + text;
+  }
 
   static StartupError of(String text) {
     return new StartupError(text, 1);

@@ -1,0 +1,25 @@
+package io.acko.domain.policy.startup;
+
+import io.acko.domain.failure.FailureKind;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.state.topology.PodFailures;
+
+/**
+ * Fails the reconcile permanently if the server rejects the desired revision at startup.
+ *
+ * <p>Transient failures of pods are only reported. The kubelet retries them, and an open circuit
+ * breaker would stop the repair of other pods.
+ */
+public final class ServerRejectionPolicy implements ReconcilePolicy {
+
+  @Override
+  public PolicyResult evaluate(ReconcileContext context) {
+    return PodFailures.of(context.observed(), context.now()).stream()
+        .filter(failure -> failure.kind() == FailureKind.PERMANENT)
+        .findFirst()
+        .<PolicyResult>map(PolicyResult.Fail::new)
+        .orElseGet(PolicyResult.InSync::new);
+  }
+}

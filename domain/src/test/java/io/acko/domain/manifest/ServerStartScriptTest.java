@@ -1,0 +1,81 @@
+package io.acko.domain.manifest;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.observation.PodProblem;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the script in bash, with shell commands in place of the server. */
+@EnabledOnOs(OS.LINUX)
+@Timeout(60)
+class ServerStartScriptTest {
+  private static final String SCRIPT = ServerStartScript.COMMAND.get(2);
+  private static final String ABORT =
+      """
+      echo 'WARNING (socket): cannot bind' >&2
+      echo 'INFO (service): unrelated' >&2
+      echo 'CRITICAL (service): no socket' >&2
+      for i in {1..500}; do echo "WARNING (as): stacktrace: memory $i" >&2; done
+      exit 134
+      """;
+
+  @TempDir Path directory;
+
+  @Test
+  void reportsCauseOfAbortAndKeepsLogAndExitCode() throws Exception {
+    Process server = start(ABORT);
+
+    assertThat(server.inputReader(UTF_8).lines()).hasSize(503);
+    assertThat(server.waitFor()).isEqualTo(134);
+    assertThat(message()).containsExactly(PodProblem.NEVER_STARTED, "WARNING (socket): cannot bind", "CRITICAL (service): no socket");
+  }
+
+  @Test
+  void remembersThatAnEarlierRunStarted() throws Exception {
+    assertThat(start("echo 'INFO (as): service ready'").waitFor()).isZero();
+    start(ABORT).waitFor();
+
+    assertThat(message()).containsExactly("WARNING (socket): cannot bind", "CRITICAL (service): no socket");
+  }
+
+  @Test
+  void forwardsSigtermAndWaitsForTheServer() throws Exception {
+    Process server = start("trap 'echo flushed; exit 7' TERM; echo up; while :; do sleep 0.1; done");
+    BufferedReader log = server.inputReader(UTF_8);
+    assertThat(log.readLine()).isEqualTo("up");
+
+    server.toHandle().destroy();
+
+    assertThat(log.readLine()).isEqualTo("flushed");
+    assertThat(server.waitFor()).isEqualTo(7);
+  }
+
+  @Test
+  void raisesSoftLimitOfOpenFiles() throws Exception {
+    assertThat(Long.parseLong(start("ulimit -Sn").inputReader(UTF_8).readLine())).isGreaterThan(256);
+  }
+
+  @Test
+  void containsNothingThatTheKubeletExpands() {
+    assertThat(SCRIPT).doesNotContain("$$", "$(");
+  }
+
+  private Process start(String server) throws IOException {
+    String script = SCRIPT.replace("/etc/aerospike", directory.toString()).replace("/dev/termination-log", directory + "/message");
+    return new ProcessBuilder("bash", "-c", "ulimit -Sn 256\n" + script, "start", "bash", "-c", server).redirectErrorStream(true).start();
+  }
+
+  private List<String> message() throws IOException {
+    return Files.readAllLines(directory.resolve("message"));
+  }
+}
