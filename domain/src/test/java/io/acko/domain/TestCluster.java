@@ -61,7 +61,7 @@ public final class TestCluster {
     private ServerContainerState server = ServerContainerState.READY;
     private boolean terminating;
     private Optional<PodProblem> problem = Optional.empty();
- private boolean sidecarsReady = true;
+    private boolean sidecarsReady = true;
     private int runs = 1;
     private Optional<String> configHash = Optional.empty();
     private Optional<String> changedIn = Optional.empty();
@@ -85,7 +85,8 @@ public final class TestCluster {
       copy.uid = uid;
       copy.server = server;
       copy.terminating = terminating;
-      copy.problem = problem; copy.sidecarsReady = sidecarsReady;
+      copy.problem = problem;
+      copy.sidecarsReady = sidecarsReady;
       copy.runs = runs;
       copy.configHash = configHash;
       copy.changedIn = changedIn;
@@ -107,9 +108,15 @@ public final class TestCluster {
       return failing(PodProblem.ofPod(why, "")).server(ServerContainerState.ENDED);
     }
 
-    public Pod failing(PodProblem why) { problem = Optional.of(why); return this; }
+    public Pod failing(PodProblem why) {
+      problem = Optional.of(why);
+      return this;
+    }
 
-    public Pod withUnreadySidecar() { sidecarsReady = false; return this; }
+    public Pod withUnreadySidecar() {
+      sidecarsReady = false;
+      return this;
+    }
 
     /** Sets a runtime configuration value, identified by its set-config prefix. */
     public Pod has(String command, String value) {
@@ -185,7 +192,8 @@ public final class TestCluster {
     }
 
     private ObservedPod observed() {
-      boolean ready = server == ServerContainerState.READY && sidecarsReady && (satisfied || !gated);
+      boolean ready =
+          server == ServerContainerState.READY && sidecarsReady && (satisfied || !gated);
       return TestPod.named(name)
           .uid(new Uid(uid))
           .rack(made.rack())
@@ -201,11 +209,7 @@ public final class TestCluster {
                   withAddresses.isPresent(),
                   withAddresses.flatMap(Pod::nonEmpty)))
           .containers(
-              new ObservedPod.Containers(
-                  server,
-                  problem,
-                  Optional.of("run-" + runs),
-                  changedIn))
+              new ObservedPod.Containers(server, problem, Optional.of("run-" + runs), changedIn))
           .readiness(
               new ObservedPod.Readiness(
                   ready, ready ? Optional.empty() : Optional.of(Clusters.NOON), gated, satisfied))

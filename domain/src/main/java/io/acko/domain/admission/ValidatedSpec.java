@@ -4,26 +4,73 @@ import io.acko.domain.admission.rules.RuleCatalog;
 import io.acko.domain.admission.rules.ValidationInput;
 import io.acko.domain.failure.Severity;
 import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.status.ClusterStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** The findings of all validation rules for the spec of a cluster. */
-public record ValidatedSpec(List<ValidationFinding> findings) {
+/**
+ * The findings of all validation rules for the spec of a cluster.
+ *
+ * @param singleUpdateErrors errors that hold only if the spec directly replaced the last valid one
+ */
+public record ValidatedSpec(
+    List<ValidationFinding> findings, List<ValidationFinding> singleUpdateErrors) {
   public ValidatedSpec {
     findings = List.copyOf(findings);
+    singleUpdateErrors = List.copyOf(singleUpdateErrors);
   }
 
-  /** Validates the spec, both on its own and as an update of the last applied spec. */
+  public ValidatedSpec(List<ValidationFinding> findings) {
+    this(findings, List.of());
+  }
+
+  /** Validates the spec, both on its own and as an update of the specs in the status. */
   public static ValidatedSpec of(ClusterResource resource) {
     ValidationInput input =
         ValidationInputFactory.ofCluster(
             resource.key(), resource.rawSpec(), resource.template().values());
+    ClusterStatus status = resource.status();
+    Optional<ValidationInput> lastValid = earlier(resource, status.lastValidSpec());
+    // The last valid spec may ask for a PVC size that was never granted, and must be revertible.
+    Optional<ValidationInput> running =
+        status.appliedSpec().isPresent() && status.acceptedSpec().isPresent()
+            ? earlier(resource, status.appliedSpec())
+            : lastValid;
     List<ValidationFinding> findings = new ArrayList<>(RuleCatalog.findings(input));
-    ValidationInputFactory.sinceLastApplied(resource, input)
-        .map(RuleCatalog::sinceLastApplied)
-        .ifPresent(findings::addAll);
-    return new ValidatedSpec(findings);
+    lastValid.ifPresent(
+        before ->
+            findings.replaceAll(
+                one ->
+                    isIntroduced(one, before, resource) ? one.withSeverity(Severity.ERROR) : one));
+    running.map(input::asUpdateOf).map(RuleCatalog::sinceLastApplied).ifPresent(findings::addAll);
+    return new ValidatedSpec(
+        findings,
+        lastValid.map(input::asUpdateOf).map(RuleCatalog::ofSingleUpdate).orElse(List.of()));
+  }
+
+  private static Optional<ValidationInput> earlier(
+      ClusterResource resource, Optional<JsonObject> spec) {
+    return spec.filter(one -> !one.equals(resource.spec().document()))
+        .map(one -> ValidationInputFactory.ofEffectiveSpec(resource.key(), one));
+  }
+
+  /** As in admission, a running cluster may keep such an error, but an update may not add it. */
+  private static boolean isIntroduced(
+      ValidationFinding finding, ValidationInput before, ClusterResource resource) {
+    if (finding.severity() != Severity.ERROR_UNLESS_RUNNING) {
+      return false;
+    }
+    // Both sides are effective specs, because a message also names the template of a value.
+    ValidationInput after =
+        ValidationInputFactory.ofEffectiveSpec(resource.key(), resource.spec().document());
+    ValidationRatchet ratchet =
+        ValidationRatchet.of(RuleCatalog.findings(before), before.effective());
+    return RuleCatalog.findings(after).stream()
+        .filter(one -> one.rule().equals(finding.rule()) && one.path().equals(finding.path()))
+        .anyMatch(one -> ratchet.apply(one, after.effective()).severity().isError());
   }
 
   /** Returns the findings that do not stop the reconcile of a running cluster. */

@@ -5,7 +5,6 @@ import io.acko.domain.admission.rules.ValidationInput;
 import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.EffectiveSpec;
@@ -56,17 +55,9 @@ public final class ValidationInputFactory {
         object, template.map(values -> JsonObject.EMPTY.with("spec", values)), Optional.empty());
   }
 
-  /** Returns the input as an update of the last applied spec, if that exists and differs. */
-  public static Optional<ValidationInput> sinceLastApplied(
-      ClusterResource resource, ValidationInput input) {
-    return resource
-        .status()
-        .appliedSpec()
-        .filter(applied -> !applied.equals(resource.spec().document()))
-        // The applied spec already contains the template's values.
-        .map(applied -> applied.without("templateRef").without("overrides"))
-        .map(applied -> ofCluster(resource.key(), applied, NO_TEMPLATE))
-        .map(input::asUpdateOf);
+  /** Creates the input for an effective spec, which already contains the template's values. */
+  static ValidationInput ofEffectiveSpec(ClusterKey key, JsonObject spec) {
+    return ofCluster(key, spec.without("templateRef").without("overrides"), NO_TEMPLATE);
   }
 
   /** Creates the input for a template in an admission request. */

@@ -78,15 +78,17 @@ public record BreakerOpenState(
     // A trial time beyond the maximum delay comes from a wrong clock or from a setting that has
     // since been shortened. Waiting for it could take indefinitely.
     boolean due = !at.isBefore(nextTrial) || at.plus(config.maxOpenDuration()).isBefore(nextTrial);
-    return due ? trial(breaker) : new CircuitBreakerDecision.Deny(CircuitBreakerTransition.to(breaker), nextTrial);
+    return due
+        ? trial(breaker)
+        : new CircuitBreakerDecision.Deny(CircuitBreakerTransition.to(breaker), nextTrial);
   }
 
   /** Starts a trial, whether or not it is due. */
   public CircuitBreakerDecision trial(CircuitBreaker breaker) {
     return new CircuitBreakerDecision.Trial(
-            CircuitBreakerTransition.to(
-                breaker.withState(new BreakerHalfOpenState(this)),
-                new CircuitBreakerEvent.HalfOpened(cause, breaker.openCount())));
+        CircuitBreakerTransition.to(
+            breaker.withState(new BreakerHalfOpenState(this)),
+            new CircuitBreakerEvent.HalfOpened(cause, breaker.openCount())));
   }
 
   /** A reconcile that ran while the breaker was open counts as a trial. */

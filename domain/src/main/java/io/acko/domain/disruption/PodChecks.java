@@ -127,21 +127,36 @@ final class PodChecks {
   }
 
   /**
-   * Stops a rolling restart at a pod that is not Ready because of a container other than the server. Pods that are still to be restarted do not count, because the restart may fix them.
+   * Stops a rolling restart at a pod that is not Ready because of a container other than the
+   * server. Pods that are still to be restarted do not count, because the restart may fix them.
    */
   static List<String> checkUpdatedPodsReady(SafetyContext context) {
-    List<ObservedPod> updated = context.topology().pods().stream()
-        .filter(name -> !context.targets().contains(name) && context.revisions().isCurrent(name))
-        .flatMap(name -> context.pod(name).stream())
-        .filter(pod -> !isRestartRequested(context, pod) && !pod.isOnAnyNodeOf(context.spec().blockedNodes()))
-        .toList();
+    List<ObservedPod> updated =
+        context.topology().pods().stream()
+            .filter(
+                name -> !context.targets().contains(name) && context.revisions().isCurrent(name))
+            .flatMap(name -> context.pod(name).stream())
+            .filter(
+                pod ->
+                    !isRestartRequested(context, pod)
+                        && !pod.isOnAnyNodeOf(context.spec().blockedNodes()))
+            .toList();
     // maxIgnorablePods must not hide the only evidence that the new revision cannot start.
     boolean isUnproven = updated.stream().noneMatch(ObservedPod::ready);
     return updated.stream()
         .filter(pod -> !pod.ready())
-        .filter(pod -> pod.isServerReady() || (isUnproven && context.ignored().contains(pod.name()) && hasFailedContainer(pod)))
-        .map(pod -> pod.name() + " is up to date but not Ready" + problemSuffix(pod)
-            + "; if this lasts, fix or remove the container that is not ready, or revert the change")
+        .filter(
+            pod ->
+                pod.isServerReady()
+                    || (isUnproven
+                        && context.ignored().contains(pod.name())
+                        && hasFailedContainer(pod)))
+        .map(
+            pod ->
+                pod.name()
+                    + " is up to date but not Ready"
+                    + problemSuffix(pod)
+                    + "; if this lasts, fix or remove the container that is not ready, or revert the change")
         .toList();
   }
 

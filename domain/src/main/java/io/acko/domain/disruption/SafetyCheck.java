@@ -89,7 +89,8 @@ public enum SafetyCheck {
   DATA_PERSISTED("DataNotPersisted", NamespaceHealthChecks::checkPersisted, CheckGroup.HIBERNATION),
 
   /** The pods that need no restart are Ready with all their containers. */
-  UPDATED_PODS_READY("UpdatedPodNotReady", PodChecks::checkUpdatedPodsReady, CheckGroup.ROLLOUT_PROGRESS),
+  UPDATED_PODS_READY(
+      "UpdatedPodNotReady", PodChecks::checkUpdatedPodsReady, CheckGroup.ROLLOUT_PROGRESS),
   /** The user has approved the canary pod, if one is required. */
   CANARY_APPROVED(
       "AwaitingCanaryApproval", CanaryRollout::checkApproved, CheckGroup.ROLLING_RESTART),

@@ -45,7 +45,13 @@ public enum FailureReason {
   /** Returns whether the failure is that of a pod, not of a request or of the validation. */
   public boolean concernsPod() {
     return switch (this) {
-      case REJECTED_BY_AEROSPIKE, IMAGE_PULL_FAILED, OOM_KILLED, MOUNT_FAILED, CONTAINER_CRASHED, POD_NOT_STARTED -> true;
+      case REJECTED_BY_AEROSPIKE,
+          IMAGE_PULL_FAILED,
+          OOM_KILLED,
+          MOUNT_FAILED,
+          CONTAINER_CRASHED,
+          POD_NOT_STARTED ->
+          true;
       default -> false;
     };
   }

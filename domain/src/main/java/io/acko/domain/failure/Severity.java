@@ -5,8 +5,9 @@ public enum Severity {
   /** Admission denies the change; a reconcile fails permanently. */
   ERROR,
   /**
-   * Like {@link #ERROR} for a cluster that is not running yet. A running cluster only gets a
-   * warning, because failing its reconcile would fix nothing and leave it unmanaged.
+   * Like {@link #ERROR} for a new cluster and for an update that introduces it. A running cluster
+   * that already has it only gets a warning, because failing its reconcile would fix nothing and
+   * leave it unmanaged.
    */
   ERROR_UNLESS_RUNNING,
   /** The change is accepted with a warning. */

@@ -142,7 +142,10 @@ public record ClusterResource(
         finalizers,
         annotations,
         spec,
-        status.appliedSpec().map(ClusterStatus.NONE::withAppliedSpec).orElse(ClusterStatus.NONE),
+        ClusterStatus.NONE.toBuilder()
+            .appliedSpec(status.appliedSpec())
+            .acceptedSpec(status.acceptedSpec())
+            .build(),
         rawSpec,
         template);
   }

@@ -91,13 +91,23 @@ public record ObservedPod(
   }
 
   /**
-   * Returns the problem, including a failed mount. The kubelet reports that only in events, but it assigns the pod IP only after it has mounted the volumes.
+   * Returns the problem, including a failed mount. The kubelet reports that only in events, but it
+   * assigns the pod IP only after it has mounted the volumes.
    */
   public Optional<PodProblem> problemAt(Instant now) {
-    boolean isCreating = nodeName().isPresent() && network.podIp().isEmpty() && server() == ServerContainerState.ABSENT;
-    return containers.problem().or(() -> readiness.notReadySince()
-        .filter(since -> isCreating && now.isAfter(since.plus(PodProblem.MOUNT_TIMEOUT)))
-        .map(_ -> PodProblem.NOT_MOUNTED));
+    boolean isCreating =
+        nodeName().isPresent()
+            && network.podIp().isEmpty()
+            && server() == ServerContainerState.ABSENT;
+    return containers
+        .problem()
+        .or(
+            () ->
+                readiness
+                    .notReadySince()
+                    .filter(
+                        since -> isCreating && now.isAfter(since.plus(PodProblem.MOUNT_TIMEOUT)))
+                    .map(_ -> PodProblem.NOT_MOUNTED));
   }
 
   /** Returns the Kubernetes node; absent until the pod is scheduled. */

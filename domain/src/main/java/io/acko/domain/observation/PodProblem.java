@@ -1,8 +1,8 @@
 package io.acko.domain.observation;
 
-import java.time.Duration;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.spec.ObjectNames;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,8 +24,12 @@ public record PodProblem(FailureReason reason, String container, String text) {
   static final Duration MOUNT_TIMEOUT = Duration.ofMinutes(3);
 
   static final PodProblem NOT_MOUNTED =
-      new PodProblem(FailureReason.MOUNT_FAILED, "",
-          "ContainerCreating: no container has started within " + MOUNT_TIMEOUT.toMinutes() + " minutes, most likely because a volume cannot be mounted");
+      new PodProblem(
+          FailureReason.MOUNT_FAILED,
+          "",
+          "ContainerCreating: no container has started within "
+              + MOUNT_TIMEOUT.toMinutes()
+              + " minutes, most likely because a volume cannot be mounted");
 
   private static final int MAX_DETAIL = 400;
   private static final Set<String> STARTING = Set.of("", "ContainerCreating", "PodInitializing");

@@ -2,12 +2,12 @@ package io.acko.domain.reconcile;
 
 import io.acko.domain.breaker.Backoff;
 import io.acko.domain.breaker.BreakerClosedState;
-import io.acko.domain.breaker.CircuitBreakerState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.breaker.CircuitBreakerEvent;
+import io.acko.domain.breaker.CircuitBreakerState;
 import io.acko.domain.breaker.CircuitBreakerTransition;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.failure.Failure;
@@ -313,8 +313,12 @@ final class OutcomeEvaluator {
   }
 
   /** Returns whether a retry found the pod failure for which the breaker was already open. */
-  private static boolean isReported(CircuitBreakerEvent event, CircuitBreaker stored, CircuitBreaker next) {
-    CircuitBreakerState before = stored.state() instanceof BreakerHalfOpenState(BreakerOpenState opened) ? opened : stored.state();
+  private static boolean isReported(
+      CircuitBreakerEvent event, CircuitBreaker stored, CircuitBreaker next) {
+    CircuitBreakerState before =
+        stored.state() instanceof BreakerHalfOpenState(BreakerOpenState opened)
+            ? opened
+            : stored.state();
     return event instanceof CircuitBreakerEvent.Opened again
         && before instanceof BreakerOpenState open
         && open.reason().concernsPod()

@@ -20,7 +20,6 @@ import static io.acko.domain.reconcile.PipelineStage.Steps.MONITORING;
 
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
-import io.acko.domain.policy.startup.ServerRejectionPolicy;
 import io.acko.domain.policy.lifecycle.DeletionPolicy;
 import io.acko.domain.policy.lifecycle.DeletionProtectionPolicy;
 import io.acko.domain.policy.lifecycle.HibernationPolicy;
@@ -47,6 +46,7 @@ import io.acko.domain.policy.safety.PdbPolicy;
 import io.acko.domain.policy.safety.SpecValidationPolicy;
 import io.acko.domain.policy.startup.AccessAddressPolicy;
 import io.acko.domain.policy.startup.ReadinessGatePolicy;
+import io.acko.domain.policy.startup.ServerRejectionPolicy;
 import io.acko.domain.policy.startup.VolumeInitPolicy;
 import java.util.List;
 import java.util.Set;
@@ -140,7 +140,11 @@ final class ReconcilePipeline {
                   new MonitoringPolicy())
               .with(MONITORING),
           // After StatefulSets, so that a change that is not the correction is still applied.
-          new PipelineStage("ServerRejection", Set.of(ACTIVE), Set.of(INVALID_SPEC, WAIT), new ServerRejectionPolicy()),
+          new PipelineStage(
+              "ServerRejection",
+              Set.of(ACTIVE),
+              Set.of(INVALID_SPEC, WAIT),
+              new ServerRejectionPolicy()),
           new PipelineStage(
                   "Rollout",
                   Set.of(ACTIVE),

@@ -1,9 +1,8 @@
 package io.acko.domain.reconcile;
 
 import io.acko.domain.breaker.BreakerClosedState;
-import io.acko.domain.state.topology.PodFailures;
-import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.breaker.CircuitBreakerDecision;
 import io.acko.domain.breaker.CircuitBreakerTransition;
@@ -27,6 +26,7 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.reconcile.PipelineStage.Mode;
 import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.state.dynamicconfig.GetConfigQuery;
+import io.acko.domain.state.topology.PodFailures;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
 import java.util.List;
@@ -204,9 +204,13 @@ public final class ReconcilePlanner {
   }
 
   /** The kubelet keeps restarting a server that opened the breaker, and it may yet start. */
-  private static CircuitBreakerDecision withTrialAfterRecovery(CircuitBreakerDecision permit, ObservedCluster observed) {
+  private static CircuitBreakerDecision withTrialAfterRecovery(
+      CircuitBreakerDecision permit, ObservedCluster observed) {
     CircuitBreaker breaker = permit.transition().next();
-    return breaker.state() instanceof BreakerOpenState open && PodFailures.hasRecovered(observed, open.message()) ? open.trial(breaker) : permit;
+    return breaker.state() instanceof BreakerOpenState open
+            && PodFailures.hasRecovered(observed, open.message())
+        ? open.trial(breaker)
+        : permit;
   }
 
   /** Identifies the referenced template, so that a template change resets the circuit breaker. */

@@ -11,9 +11,13 @@ import io.acko.domain.failure.FailureKind;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.safety.SpecValidationPolicy;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
@@ -133,6 +137,76 @@ class ReconcileValidationParityTest {
 
     assertThat(reported).isEqualTo(rejected);
     assertThat(rejected.isEmpty()).isEqualTo(example.valid());
+  }
+
+  /** Covers every rule: each denied example is applied as an update of a running cluster. */
+  @ParameterizedTest
+  @MethodSource("deniedUpdates")
+  void rejectsEveryUpdateThatTheWebhookDenies(RuleExample example) {
+    ClusterResource updated =
+        templated(example)
+            .withStatus(
+                ClusterStatus.NONE.toBuilder()
+                    .observedGeneration(templated(example).generation() - 1)
+                    .acceptedSpec(Optional.of(stored(example).map("spec")))
+                    .build());
+
+    ReconcileContext context = new ReconcileContext(Clusters.bare(updated), Clusters.NOON);
+    assertThat(
+            Stream.concat(
+                context.validation().errors(/* running= */ true).stream(),
+                context.validation().singleUpdateErrors().stream()))
+        .extracting(ValidationFinding::rule)
+        .contains(example.rule());
+    PolicyResult result = new SpecValidationPolicy().evaluate(context);
+
+    assertThat(result)
+        .isInstanceOfSatisfying(
+            PolicyResult.Fail.class,
+            fail ->
+                assertThat(((Failure.InvalidSpec) fail.failure()).violations())
+                    .extracting(ValidationFinding::rule)
+                    .contains(example.rule()));
+  }
+
+  private static JsonObject stored(RuleExample example) {
+    return example
+        .request()
+        .before()
+        .orElseGet(() -> RuleExample.of("", true, "{}").request().after());
+  }
+
+  /**
+   * Hibernation waits at a safety check instead, which an annotation can lift without an update.
+   */
+  private static List<RuleExample> deniedUpdates() {
+    return clusters().stream()
+        .filter(example -> !example.rule().equals("hibernation-loses-data"))
+        .filter(
+            example ->
+                SpecValidator.validate(
+                            new AdmissionRequest(
+                                AdmissionOperation.UPDATE,
+                                ValidatedResourceKind.CLUSTER,
+                                Optional.of(stored(example)),
+                                example.request().after(),
+                                templates(example)))
+                        instanceof AdmissionResult.Denied(var errors, _)
+                    && errors.stream().anyMatch(one -> one.rule().equals(example.rule())))
+        .toList();
+  }
+
+  @Test
+  void runningClusterKeepsAnErrorThatItAlreadyHad() {
+    RuleExample example =
+        deniedUpdates().stream()
+            .filter(one -> one.rule().equals("rack-namespace-mismatch"))
+            .findFirst()
+            .orElseThrow();
+    JsonObject after = example.request().after();
+    JsonObject before = after.map("spec").with("paused", JsonValue.of(true));
+
+    assertThat(ValidatedSpec.of(resource(after, Optional.of(before))).errors(true)).isEmpty();
   }
 
   private static List<RuleExample> changesOfWhatRuns() {

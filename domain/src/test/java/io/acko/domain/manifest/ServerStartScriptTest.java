@@ -37,7 +37,11 @@ class ServerStartScriptTest {
 
     assertThat(server.inputReader(UTF_8).lines()).hasSize(503);
     assertThat(server.waitFor()).isEqualTo(134);
-    assertThat(message()).containsExactly(PodProblem.NEVER_STARTED, "WARNING (socket): cannot bind", "CRITICAL (service): no socket");
+    assertThat(message())
+        .containsExactly(
+            PodProblem.NEVER_STARTED,
+            "WARNING (socket): cannot bind",
+            "CRITICAL (service): no socket");
   }
 
   @Test
@@ -45,12 +49,14 @@ class ServerStartScriptTest {
     assertThat(start("echo 'INFO (as): service ready'").waitFor()).isZero();
     start(ABORT).waitFor();
 
-    assertThat(message()).containsExactly("WARNING (socket): cannot bind", "CRITICAL (service): no socket");
+    assertThat(message())
+        .containsExactly("WARNING (socket): cannot bind", "CRITICAL (service): no socket");
   }
 
   @Test
   void forwardsSigtermAndWaitsForTheServer() throws Exception {
-    Process server = start("trap 'echo flushed; exit 7' TERM; echo up; while :; do sleep 0.1; done");
+    Process server =
+        start("trap 'echo flushed; exit 7' TERM; echo up; while :; do sleep 0.1; done");
     BufferedReader log = server.inputReader(UTF_8);
     assertThat(log.readLine()).isEqualTo("up");
 
@@ -62,7 +68,8 @@ class ServerStartScriptTest {
 
   @Test
   void raisesSoftLimitOfOpenFiles() throws Exception {
-    assertThat(Long.parseLong(start("ulimit -Sn").inputReader(UTF_8).readLine())).isGreaterThan(256);
+    assertThat(Long.parseLong(start("ulimit -Sn").inputReader(UTF_8).readLine()))
+        .isGreaterThan(256);
   }
 
   @Test
@@ -71,8 +78,14 @@ class ServerStartScriptTest {
   }
 
   private Process start(String server) throws IOException {
-    String script = SCRIPT.replace("/etc/aerospike", directory.toString()).replace("/dev/termination-log", directory + "/message");
-    return new ProcessBuilder("bash", "-c", "ulimit -Sn 256\n" + script, "start", "bash", "-c", server).redirectErrorStream(true).start();
+    String script =
+        SCRIPT
+            .replace("/etc/aerospike", directory.toString())
+            .replace("/dev/termination-log", directory + "/message");
+    return new ProcessBuilder(
+            "bash", "-c", "ulimit -Sn 256\n" + script, "start", "bash", "-c", server)
+        .redirectErrorStream(true)
+        .start();
   }
 
   private List<String> message() throws IOException {

@@ -13,10 +13,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The log lines are those of server 8.1.2. */
 class PodProblemTest {
-  private static final String UNKNOWN = "CRITICAL (config): (cfg.c:1658) line 5 :: unknown config parameter name 'x'";
+  private static final String UNKNOWN =
+      "CRITICAL (config): (cfg.c:1658) line 5 :: unknown config parameter name 'x'";
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
       | CRITICAL (config): (cfg.c:1658) line 5 :: unknown config parameter name 'x' | REJECTED_BY_AEROSPIKE
       WARNING (socket): (socket.c:778) 99 (Cannot assign requested address) | CRITICAL (service): no socket | REJECTED_BY_AEROSPIKE
       WARNING (socket): (socket.c:778) 98 (Address already in use) | CRITICAL (service): no socket | CONTAINER_CRASHED
@@ -40,30 +45,39 @@ class PodProblemTest {
 
   @Test
   void isTheSameForEachAttempt() {
-    assertThat(server("Dec 26 2026 05:22:12 GMT: " + UNKNOWN)).isEqualTo(server("Dec 26 2026 05:22:42 GMT: " + UNKNOWN));
+    assertThat(server("Dec 26 2026 05:22:12 GMT: " + UNKNOWN))
+        .isEqualTo(server("Dec 26 2026 05:22:42 GMT: " + UNKNOWN));
   }
 
   @Test
   void omitsMemoryDump() {
-    assertThat(server("00 00\nWARNING (as): (signal.c:439) stacktrace: memory r15 0x55d2 00 00").text())
+    assertThat(
+            server("00 00\nWARNING (as): (signal.c:439) stacktrace: memory r15 0x55d2 00 00")
+                .text())
         .endsWith("the server aborted; see kubectl logs --previous");
   }
 
   @Test
   void omitsOutputOfUserContainers() {
-    assertThat(PodProblem.terminated("agent", "Error", 1, "password=x").text()).isEqualTo("CrashLoopBackOff: agent, exit code 1");
+    assertThat(PodProblem.terminated("agent", "Error", 1, "password=x").text())
+        .isEqualTo("CrashLoopBackOff: agent, exit code 1");
   }
 
   @Test
   void podWithoutSandboxBecomesFailedMount() {
     Optional<String> none = Optional.empty();
-    ObservedPod pod = TestPod.named("p").ready(false)
-        .network(new ObservedPod.Network(Optional.of("node"), none, none, 3000, false, none))
-        .containers(new ObservedPod.Containers(ServerContainerState.ABSENT, Optional.empty(), none, none))
-        .build();
+    ObservedPod pod =
+        TestPod.named("p")
+            .ready(false)
+            .network(new ObservedPod.Network(Optional.of("node"), none, none, 3000, false, none))
+            .containers(
+                new ObservedPod.Containers(
+                    ServerContainerState.ABSENT, Optional.empty(), none, none))
+            .build();
 
     assertThat(pod.problemAt(Clusters.NOON.plusSeconds(60))).isEmpty();
-    assertThat(pod.problemAt(Clusters.NOON.plusSeconds(200)).map(PodProblem::reason)).hasValue(FailureReason.MOUNT_FAILED);
+    assertThat(pod.problemAt(Clusters.NOON.plusSeconds(200)).map(PodProblem::reason))
+        .hasValue(FailureReason.MOUNT_FAILED);
   }
 
   private static PodProblem server(String message) {

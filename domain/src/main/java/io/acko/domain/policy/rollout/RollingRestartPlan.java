@@ -79,13 +79,17 @@ record RollingRestartPlan(
 
   /**
    * Returns the next batch. Pods that will be scaled down are skipped. Pods that lack a namespace
-   * go first, because another pod may hold its only replica so far. Pods with an unready sidecar follow, so that a change that does not fix it affects no further pod.
+   * go first, because another pod may hold its only replica so far. Pods with an unready sidecar
+   * follow, so that a change that does not fix it affects no further pod.
    */
   List<ObservedPod> next() {
     List<ObservedPod> staying =
         outdated.stream()
             .filter(pod -> !isSurplus(pod) || wouldFallBelowMinClusterSize())
-            .sorted(Comparator.comparing((ObservedPod pod) -> !NamespacePresence.lacksAny(observed, pod.name())).thenComparing(ObservedPod::ready))
+            .sorted(
+                Comparator.comparing(
+                        (ObservedPod pod) -> !NamespacePresence.lacksAny(observed, pod.name()))
+                    .thenComparing(ObservedPod::ready))
             .toList();
     if (staying.isEmpty()) {
       return List.of();

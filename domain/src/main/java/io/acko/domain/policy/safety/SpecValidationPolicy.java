@@ -4,7 +4,11 @@ import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Fails the reconcile permanently if the spec violates a validation rule. It uses the admission
@@ -15,8 +19,27 @@ public final class SpecValidationPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
     List<ValidationFinding> violations =
-        context.validation().errors(isRunning(context)).stream().distinct().toList();
+        Stream.concat(
+                context.validation().errors(isRunning(context)).stream(),
+                context.validation().singleUpdateErrors().stream()
+                    .filter(_ -> hasSeenEveryUpdate(context)))
+            .distinct()
+            .toList();
     return violations.isEmpty() ? new PolicyResult.InSync() : PolicyResult.reject(violations);
+  }
+
+  /** Otherwise a valid spec may have come and gone between two reconciles, or during a pause. */
+  private static boolean hasSeenEveryUpdate(ReconcileContext context) {
+    ClusterStatus status = context.resource().status();
+    boolean wasRejected =
+        status
+            .condition(ConditionType.RECONCILE_HEALTHY)
+            .filter(healthy -> healthy.status() == Condition.Status.FALSE)
+            .isPresent();
+    long updates = context.resource().generation() - status.observedGeneration();
+    return wasRejected
+        ? updates <= 1
+        : updates == 1 && status.trueCondition(ConditionType.RECONCILIATION_PAUSED).isEmpty();
   }
 
   private static boolean isRunning(ReconcileContext context) {

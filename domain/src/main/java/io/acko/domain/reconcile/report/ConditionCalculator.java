@@ -1,8 +1,5 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.state.topology.PodFailures;
-import io.acko.domain.failure.FailureReason;
-import io.acko.domain.failure.Failure;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenCause;
@@ -10,12 +7,15 @@ import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.DisruptionProgress;
 import io.acko.domain.disruption.NodeFailureTolerance;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.state.topology.PodFailures;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
@@ -242,7 +242,11 @@ final class ConditionCalculator {
     if (!failures.isEmpty()) {
       FailureReason reason = failures.getFirst().reason();
       String all = failures.stream().map(Failure::message).collect(Collectors.joining(" | "));
-      put(ConditionType.POD_FAILED, Status.TRUE, reason.text(), all + ". " + RemediationHints.forReason(reason));
+      put(
+          ConditionType.POD_FAILED,
+          Status.TRUE,
+          reason.text(),
+          all + ". " + RemediationHints.forReason(reason));
     }
   }
 

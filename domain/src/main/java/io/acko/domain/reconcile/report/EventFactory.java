@@ -1,10 +1,10 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.failure.FailureKind;
-import io.acko.domain.failure.FailureReason;
 import io.acko.domain.breaker.BreakerCloseCause;
 import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.CircuitBreakerEvent;
+import io.acko.domain.failure.FailureKind;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
@@ -86,7 +86,8 @@ public final class EventFactory {
     };
   }
 
-  private static ClusterEvent opened(CircuitBreakerEvent.Opened opened, ClusterKey key, String input) {
+  private static ClusterEvent opened(
+      CircuitBreakerEvent.Opened opened, ClusterKey key, String input) {
     String message =
         RemediationHints.breakerOpen(opened.message(), opened.reason(), opened.nextTrial(), key);
     String reason =
@@ -95,7 +96,10 @@ public final class EventFactory {
           case CONSECUTIVE_FAILURES -> "CircuitBreakerActive";
         };
     // A pod needs some time to fail again, so a retry may close the breaker in between.
-    String state = opened.reason().concernsPod() ? opened.reason() + "/" + input : String.valueOf(opened.openCount());
+    String state =
+        opened.reason().concernsPod()
+            ? opened.reason() + "/" + input
+            : String.valueOf(opened.openCount());
     return new ClusterEvent(Severity.WARNING, reason, message, "opened/" + state);
   }
 
@@ -235,17 +239,30 @@ public final class EventFactory {
     if (reason.filter(text -> FailureReason.of(text).kind() == FailureKind.PERMANENT).isPresent()) {
       return Optional.empty();
     }
-    Optional<Condition> restart = after.trueCondition(ConditionType.DISRUPTION_BLOCKED).filter(condition -> condition.reason().equals("RestartFailed"));
+    Optional<Condition> restart =
+        after
+            .trueCondition(ConditionType.DISRUPTION_BLOCKED)
+            .filter(condition -> condition.reason().equals("RestartFailed"));
     if (failed.isEmpty()) {
-      return restart.filter(_ -> before.trueCondition(ConditionType.DISRUPTION_BLOCKED).isEmpty()).map(condition -> warning("RestartFailed", condition, before));
+      return restart
+          .filter(_ -> before.trueCondition(ConditionType.DISRUPTION_BLOCKED).isEmpty())
+          .map(condition -> warning("RestartFailed", condition, before));
     }
     // The key also covers a container that runs for a while between its crashes.
     return failed
-        .filter(_ -> !before.trueCondition(ConditionType.POD_FAILED).map(Condition::reason).equals(reason))
-        .map(condition -> new ClusterEvent(Severity.WARNING,
-            restart.isPresent() ? "RestartFailed" : "PodFailed",
-            condition.reason() + ": " + restart.orElse(condition).message(),
-            "pod-failed/" + resource.generation() + "/" + condition.reason()));
+        .filter(
+            _ ->
+                !before
+                    .trueCondition(ConditionType.POD_FAILED)
+                    .map(Condition::reason)
+                    .equals(reason))
+        .map(
+            condition ->
+                new ClusterEvent(
+                    Severity.WARNING,
+                    restart.isPresent() ? "RestartFailed" : "PodFailed",
+                    condition.reason() + ": " + restart.orElse(condition).message(),
+                    "pod-failed/" + resource.generation() + "/" + condition.reason()));
   }
 
   /** Returns the condition if it is true in {@code to} but not in {@code from}. */

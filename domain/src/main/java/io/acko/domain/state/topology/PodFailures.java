@@ -11,7 +11,6 @@ import io.acko.domain.spec.ClusterSpec;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Classifies the failures of the containers of database pods.
@@ -26,7 +25,13 @@ public final class PodFailures {
   public static List<Failure> of(ObservedCluster observed, Instant now) {
     return observed.pods().stream()
         .filter(pod -> !pod.terminating())
-        .flatMap(pod -> pod.problemAt(now).filter(PodFailures::isFailure).map(one -> failure(observed, pod, one)).stream())
+        .flatMap(
+            pod ->
+                pod
+                    .problemAt(now)
+                    .filter(PodFailures::isFailure)
+                    .map(one -> failure(observed, pod, one))
+                    .stream())
         .sorted(Comparator.comparing(failure -> failure.kind() != FailureKind.PERMANENT))
         .toList();
   }

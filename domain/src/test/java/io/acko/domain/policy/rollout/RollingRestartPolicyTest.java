@@ -73,13 +73,21 @@ class RollingRestartPolicyTest {
     TestCluster cluster = changed(3);
     String updated = cluster.podNames().getFirst();
     cluster.addPod(updated, 0, TestCluster.KEY).withUnreadySidecar();
+    cluster.joined("B0B");
 
     assertThat(takenWithin(cluster, Duration.ofMinutes(5))).isEmpty();
-    assertThat(cluster.status().trueCondition(ConditionType.DISRUPTION_BLOCKED).orElseThrow().message())
+    assertThat(
+            cluster
+                .status()
+                .trueCondition(ConditionType.DISRUPTION_BLOCKED)
+                .orElseThrow()
+                .message())
         .contains(updated, "fix or remove the container");
 
-    cluster.withSpec(ClusterSpec.read(cluster.spec().document().with("image", JsonValue.of("aerospike:ce-8.1.2.9"))));
-    assertThat(takenWithin(cluster, Duration.ofMinutes(1))).as("%s", cluster.status().conditions()).containsExactly(updated);
+    cluster.withSpec(
+        ClusterSpec.read(
+            cluster.spec().document().with("image", JsonValue.of("aerospike:ce-8.1.2.9"))));
+    assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly(updated);
   }
 
   @Test

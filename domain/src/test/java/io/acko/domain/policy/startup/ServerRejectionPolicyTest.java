@@ -22,30 +22,37 @@ class ServerRejectionPolicyTest {
   private static final String WARNING = "WARNING (socket): (socket.c:778) Error while binding";
   private static final String CRITICAL = "CRITICAL (service): (service.c:238) no service socket";
   private static final PodProblem REJECTED =
-      PodProblem.terminated(ObjectNames.SERVER_CONTAINER, "Error", 134,
+      PodProblem.terminated(
+          ObjectNames.SERVER_CONTAINER,
+          "Error",
+          134,
           String.join("\n", PodProblem.NEVER_STARTED, WARNING, CRITICAL));
 
   private final TestCluster cluster = TestCluster.fresh(TestCluster.spec(3));
   private final String first = cluster.podNames().getFirst();
   private final List<ClusterEvent> warnings = new ArrayList<>();
-  private final List<WriteStep> disruptions = new ArrayList<>();
+  private final List<WriteStep> deletions = new ArrayList<>();
 
   @Test
   void opensAtOnceWithOneEventEvenAfterTrials() {
     rejectAll();
     reconcile(1);
 
-    assertThat(condition(ConditionType.STALLED).orElseThrow().message()).contains(first, WARNING, CRITICAL);
+    assertThat(condition(ConditionType.STALLED).orElseThrow().message())
+        .contains(first, WARNING, CRITICAL);
     cluster.later(Duration.ofHours(2));
     reconcile(2);
     cluster.annotate(ForceRetryAnnotation.ANNOTATION, "true");
     reconcile(2);
 
     assertThat(condition(ConditionType.STALLED).map(Condition::reason)).hasValue("PermanentError");
-    assertThat(warnings).singleElement().satisfies(event -> {
-      assertThat(event.reason()).isEqualTo("PermanentError");
-      assertThat(event.message()).contains(WARNING, CRITICAL);
-    });
+    assertThat(warnings)
+        .singleElement()
+        .satisfies(
+            event -> {
+              assertThat(event.reason()).isEqualTo("PermanentError");
+              assertThat(event.message()).contains(WARNING, CRITICAL);
+            });
   }
 
   @Test
@@ -57,7 +64,7 @@ class ServerRejectionPolicyTest {
     reconcile(8);
 
     assertThat(condition(ConditionType.STALLED)).isEmpty();
-    assertThat(disruptions).as("%s", cluster.status().conditions()).isNotEmpty();
+    assertThat(deletions).isNotEmpty();
   }
 
   @Test
@@ -77,12 +84,15 @@ class ServerRejectionPolicyTest {
     reconcile(3);
 
     assertThat(condition(ConditionType.STALLED)).isEmpty();
-    assertThat(condition(ConditionType.POD_FAILED).map(Condition::reason)).hasValue("ContainerCrashed");
+    assertThat(condition(ConditionType.POD_FAILED).map(Condition::reason))
+        .hasValue("ContainerCrashed");
   }
 
   @Test
   void transientFailureIsNamedOnceAndNotCounted() {
-    cluster.pod(first).failing(PodProblem.terminated(ObjectNames.SERVER_CONTAINER, "OOMKilled", 137, ""));
+    cluster
+        .pod(first)
+        .failing(PodProblem.terminated(ObjectNames.SERVER_CONTAINER, "OOMKilled", 137, ""));
     for (int crash = 0; crash < 12; crash++) {
       cluster.pod(first).restartContainer().server(ServerContainerState.ENDED);
       reconcile(1);
@@ -91,8 +101,13 @@ class ServerRejectionPolicyTest {
     }
 
     assertThat(cluster.status().breaker().isClean()).isTrue();
-    assertThat(warnings).singleElement().satisfies(event ->
-        assertThat(event.message()).startsWith("OOMKilled").contains(first, ObjectNames.SERVER_CONTAINER));
+    assertThat(warnings)
+        .singleElement()
+        .satisfies(
+            event ->
+                assertThat(event.message())
+                    .startsWith("OOMKilled")
+                    .contains(first, ObjectNames.SERVER_CONTAINER));
   }
 
   private void rejectAll() {
@@ -105,7 +120,9 @@ class ServerRejectionPolicyTest {
 
   private void reconcile(int times) {
     for (int i = 0; i < times; i++) {
-      cluster.reconcile().plan().steps().stream().filter(WriteStep::disrupts).forEach(disruptions::add);
+      cluster.reconcile().plan().steps().stream()
+          .filter(WriteStep.Delete.class::isInstance)
+          .forEach(deletions::add);
       cluster.lastResult().events().stream()
           .filter(event -> event.severity() == ClusterEvent.Severity.WARNING)
           .forEach(warnings::add);

@@ -2,7 +2,6 @@ package io.acko.domain.reconcile.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.observation.PodProblem;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
@@ -14,6 +13,7 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.plan.ReconcileMode;
@@ -95,10 +95,17 @@ class AllConditionsTest {
           return cluster;
         };
     return List.of(
-        whenTrue(ConditionType.POD_FAILED, "OOMKilled", "Pod demo-0-1: OOMKilled: agent", cluster -> {
-          cluster.pod("demo-0-1").withUnreadySidecar().failing(PodProblem.terminated("agent", "OOMKilled", 137, ""));
-          return cluster;
-        }),
+        whenTrue(
+            ConditionType.POD_FAILED,
+            "OOMKilled",
+            "Pod demo-0-1: OOMKilled: agent",
+            cluster -> {
+              cluster
+                  .pod("demo-0-1")
+                  .withUnreadySidecar()
+                  .failing(PodProblem.terminated("agent", "OOMKilled", 137, ""));
+              return cluster;
+            }),
         whenTrue(ConditionType.AVAILABLE, "ClusterAvailable", "3/3 pods ready", lastStable),
         whenFalse(ConditionType.AVAILABLE, "NoPodReady", "0/3 pods ready", down),
         whenTrue(ConditionType.READY, "AllPodsReady", "3/3 pods ready", lastStable),

@@ -46,7 +46,8 @@ final class RulePrinter {
         switch (rule.severity()) {
           case ERROR ->
               "error: the webhook rejects the change; without the webhook, reconciliation stops";
-          case ERROR_UNLESS_RUNNING -> "error for a new cluster, warning for a running one";
+          case ERROR_UNLESS_RUNNING ->
+              "error, but a warning for a running cluster that already has it";
           case WARNING -> "warning: the change is accepted";
         });
   }

@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.aerospike;
 
-import io.acko.domain.observation.PodProblem;
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.adapters.simulation.aerospike.conf.StartupError;
@@ -94,7 +93,10 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     Optional<StartupError> rejection = parseConf(pod).rejected();
     rejection.ifPresent(
         output -> world.addTrace("server", "refused", pod.key().name() + " " + output.text()));
-    return rejection.map(output -> new ContainerExit(StartupError.IN_A_CONTAINER, StartupError.terminationMessage(output.text())));
+    return rejection.map(
+        output ->
+            new ContainerExit(
+                StartupError.IN_A_CONTAINER, StartupError.terminationMessage(output.text())));
   }
 
   private ServerConf.ParseResult parseConf(StoredObject pod) {

@@ -223,7 +223,13 @@ final class Kubelet implements StoreChange.Listener {
   private void update(StoredObject pod, UnaryOperator<PodState> change) {
     PodState next = change.apply(pod.pod());
     WriteCondition same = new WriteCondition(Optional.of(pod.uid()), Optional.empty());
-    store.updateStatus(StoreWriter.KUBELET, pod.key(), same, next.ready() && pod.unpullableSidecar().isPresent() ? next.unreadySince(pod.pod().notReadySince()) : next);
+    store.updateStatus(
+        StoreWriter.KUBELET,
+        pod.key(),
+        same,
+        next.ready() && pod.unpullableSidecar().isPresent()
+            ? next.unreadySince(pod.pod().notReadySince())
+            : next);
   }
 
   private static boolean isGated(StoredObject pod) {

@@ -130,7 +130,19 @@ public record PodState(
   }
 
   PodState unreadySince(Optional<Instant> since) {
-    return new PodState(node, address, running, containersReady, gateOpen, false, since, waitingReason, lastTermination, nodeUnreachable, volumesInitialized, configFiles);
+    return new PodState(
+        node,
+        address,
+        running,
+        containersReady,
+        gateOpen,
+        false,
+        since,
+        waitingReason,
+        lastTermination,
+        nodeUnreachable,
+        volumesInitialized,
+        configFiles);
   }
 
   PodState initialised(JsonObject files) {

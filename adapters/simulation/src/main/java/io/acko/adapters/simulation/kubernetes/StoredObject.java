@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
@@ -212,7 +212,9 @@ public final class StoredObject {
         .toList();
   }
 
-  /** Returns a sidecar of this pod from the registry {@code absent.example}, which has no images. */
+  /**
+   * Returns a sidecar of this pod from the registry {@code absent.example}, which has no images.
+   */
   public Optional<JsonObject> unpullableSidecar() {
     return spec().list("containers").maps().stream()
         .filter(one -> one.text("image").orElse("").startsWith("absent.example/"))

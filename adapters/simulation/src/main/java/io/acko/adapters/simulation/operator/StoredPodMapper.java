@@ -66,12 +66,24 @@ final class StoredPodMapper {
   private static Optional<PodProblem> problem(StoredObject pod) {
     PodState state = pod.pod();
     if (state.waitingReason().isEmpty()) {
-      return pod.unpullableSidecar().filter(_ -> state.running()).flatMap(sidecar -> PodProblem.waiting(
-          sidecar.text("name").orElse(""), sidecar.text("image").orElse(""), "ImagePullBackOff", ""));
+      return pod.unpullableSidecar()
+          .filter(_ -> state.running())
+          .flatMap(
+              sidecar ->
+                  PodProblem.waiting(
+                      sidecar.text("name").orElse(""),
+                      sidecar.text("image").orElse(""),
+                      "ImagePullBackOff",
+                      ""));
     }
-    return Optional.of(state.lastTermination()
-        .map(end -> PodProblem.terminated(ObjectNames.SERVER_CONTAINER, "Error", end.exitCode(), end.message()))
-        .orElseGet(() -> PodProblem.ofPod(state.waitingReason(), "")));
+    return Optional.of(
+        state
+            .lastTermination()
+            .map(
+                end ->
+                    PodProblem.terminated(
+                        ObjectNames.SERVER_CONTAINER, "Error", end.exitCode(), end.message()))
+            .orElseGet(() -> PodProblem.ofPod(state.waitingReason(), "")));
   }
 
   private static Optional<String> nonEmpty(String text) {

@@ -183,7 +183,11 @@ final class PodLifecycle {
     Optional<String> rejection =
         file.flatMap(hooks.rejection()).or(() -> parsed.rejected().map(StartupError::text));
     if (rejection.isPresent()) {
-      crash(now, StartupError.IN_A_CONTAINER, "Error", StartupError.terminationMessage(rejection.get()));
+      crash(
+          now,
+          StartupError.IN_A_CONTAINER,
+          "Error",
+          StartupError.terminationMessage(rejection.get()));
       return;
     }
     ServerLaunchSettings profile =

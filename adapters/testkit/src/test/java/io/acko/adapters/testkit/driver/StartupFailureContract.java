@@ -2,9 +2,9 @@ package io.acko.adapters.testkit.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.aerospike.conf.StartupError;
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.conf.HostWithMissingResource;
+import io.acko.adapters.simulation.aerospike.conf.StartupError;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -65,7 +65,8 @@ public abstract class StartupFailureContract {
       String lacking, String what, String instead, String log) {
     String conf = GOOD.replace(what.replace("%n", "\n"), instead.replace("%n", "\n"));
 
-    assertThat(run(new HostWithMissingResource(lacking), conf)).contains(new End(1, StartupError.terminationMessage(log)));
+    assertThat(run(new HostWithMissingResource(lacking), conf))
+        .contains(new End(1, StartupError.terminationMessage(log)));
   }
 
   @Test
@@ -74,8 +75,9 @@ public abstract class StartupFailureContract {
         .contains(
             new End(
                 1,
-                StartupError.terminationMessage("couldn't open configuration file /etc/aerospike/aerospike.conf: No such file or"
-                    + " directory")));
+                StartupError.terminationMessage(
+                    "couldn't open configuration file /etc/aerospike/aerospike.conf: No such file or"
+                        + " directory")));
   }
 
   @Test
