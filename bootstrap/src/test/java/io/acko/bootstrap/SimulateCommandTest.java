@@ -30,6 +30,9 @@ class SimulateCommandTest {
             "event CircuitBreakerReset",
             "repairs the API server",
             "event CircuitBreakerHalfOpen",
+            "phase Completed",
+            "sets a service address",
+            "event PermanentError",
             "phase Completed");
     String html = Files.readString(report);
     assertThat(html).contains("<svg").contains("PermanentError");

@@ -5,6 +5,16 @@ public interface HostEnvironment {
   /** A healthy host. */
   HostEnvironment GOOD = new HostEnvironment() {};
 
+  /** Returns a healthy host that does not have the given IP address. */
+  static HostEnvironment without(String missing) {
+    return new HostEnvironment() {
+      @Override
+      public boolean canBind(String address) {
+        return !address.equals(missing);
+      }
+    };
+  }
+
   /** Returns the open-file limit. */
   default long fileDescriptors() {
     return 1_048_576;

@@ -16,7 +16,10 @@ public record StartupError(String text, int exitCode) {
 
   /** Returns what the start script of a pod reports for the error. */
   public static String terminationMessage(String text) {
-    return PodProblem.NEVER_STARTED + "\nCRITICAL (config): " + text;
+    String lines = text.startsWith("Error while binding")
+        ? "WARNING (socket): " + text + "\nCRITICAL (service): couldn't initialize service socket"
+        : "CRITICAL (config): " + text;
+    return PodProblem.NEVER_STARTED + "\n" + lines;
   }
 
   static StartupError of(String text) {

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.scenario.demo;
 
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.SimulationEngine;
@@ -31,11 +32,11 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * The default demo of {@code acko simulate}: a cluster becomes ready, then a permanent error and
- * ten transient failures each open the circuit breaker, which recovers both times.
+ * The default demo of {@code acko simulate}: a cluster becomes ready, then an invalid spec, ten transient failures and a configuration that only the server rejects each open the circuit breaker, which recovers every time.
  */
 public final class DemoScenario {
   private static final ClusterKey CLUSTER = new ClusterKey("data", "demo");
+  private static final String FOREIGN_ADDRESS = "10.255.255.1";
   private static final int TRACE_KEPT = 1;
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
@@ -52,6 +53,7 @@ public final class DemoScenario {
   public DemoScenario(long seed, OperatorWiring wiring) {
     SimulationEnvironment env =
         new SimulationEnvironment(new Seed(seed), TRACE_KEPT, CLUSTER, MeshSettings.fast());
+    env.aerospike().setHosts(_ -> HostEnvironment.without(FOREIGN_ADDRESS));
     world = env.engine();
     kubernetes = env.kubernetes();
     operator = env.operator();
@@ -73,6 +75,7 @@ public final class DemoScenario {
         status -> status.phase().equals(Optional.of(ClusterPhase.COMPLETED)));
     breakPermanently();
     breakTransiently();
+    breakAtRunTime();
     return recorder.finish("Circuit breaker demo", List.of());
   }
 
@@ -115,6 +118,19 @@ public final class DemoScenario {
         "the cluster is ready",
         status -> status.phase().equals(Optional.of(ClusterPhase.COMPLETED)));
     expect("four pods are ready", status().size() == 4);
+  }
+
+  private void breakAtRunTime() {
+    world.run(Duration.ofMinutes(1));
+    recorder.add(EventLog.Actor.USER, "sets a service address that passes validation but that no pod has");
+    editConfig(config -> config.overlaidBy(JsonObject.of("network", JsonObject.of("service", JsonObject.of("address", FOREIGN_ADDRESS)))));
+    await("the breaker opens", DemoScenario::isOpen);
+    expect("the status quotes the server", status().phaseReason().contains(FOREIGN_ADDRESS));
+    world.run(Duration.ofMinutes(5));
+    recorder.add(EventLog.Actor.USER, "removes the address");
+    editConfig(_ -> spec().map("aerospikeConfig"));
+    await("the breaker closes", status -> status.breaker().isClean());
+    await("the cluster is ready", status -> status.phase().equals(Optional.of(ClusterPhase.COMPLETED)));
   }
 
   private Optional<ApiFault> rejection(FaultInjectingApi.Verb verb, ObjectKey key) {

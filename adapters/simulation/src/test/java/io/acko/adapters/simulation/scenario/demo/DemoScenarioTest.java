@@ -27,14 +27,15 @@ class DemoScenarioTest {
   @Test
   @Tag("B088")
   @Tag("F004")
-  void emitsOnePermanentErrorWithForceReconcileHint() {
+  void emitsOneEventPerPermanentErrorWithForceReconcileHint() {
     List<String> reported =
         new DemoScenario(7)
             .run().timeline().entries().stream()
                 .map(EventLog.Entry::text)
                 .filter(text -> text.startsWith("event PermanentError"))
                 .toList();
-    assertThat(reported).hasSize(1);
+    assertThat(reported).hasSize(2);
+    assertThat(reported.getLast()).contains("10.255.255.1", "CRITICAL");
     assertThat(reported.getFirst())
         .contains("aerospikeConfig.xdr")
         .contains("acko.io/force-reconcile");
