@@ -286,6 +286,15 @@ class PodMapperTest {
                 + " :: 'rack-id' is enterprise-only");
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, 'OOMKilled: aerospike-server, exit code 137'", "true,"})
+  void failureLastsUntilTheNextRunHasStarted(boolean started, String problem) {
+    String status =
+        "status: {containerStatuses: [{name: aerospike-server, started: %s, state: {running: {}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled}}}]}";
+
+    assertThat(read(status.formatted(started)).problem()).isEqualTo(Optional.ofNullable(problem));
+  }
+
   @Test
   void fallsBackToLastLogLine() {
     assertThat(

@@ -102,7 +102,8 @@ public record PodState(
         false,
         gateOpen,
         false,
-        Optional.of(now),
+        // The kubelet changes the transition time only when the condition changes.
+        notReadySince.or(() -> Optional.of(now)),
         why,
         Optional.of(end),
         false,

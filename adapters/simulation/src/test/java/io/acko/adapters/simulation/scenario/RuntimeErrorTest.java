@@ -47,13 +47,16 @@ class RuntimeErrorTest {
     awaitCompleted();
     List<Uid> before = pods();
 
-    JsonObject sidecar = JsonObject.build().put("name", "x").put("image", "absent.example/x:1").build();
-    edit(JsonObject.of("lifecycle", JsonObject.build().put("preflight", false).build())
-        .with("podSpec", JsonObject.of("sidecars", JsonArray.of(sidecar))));
+    JsonObject sidecar =
+        JsonObject.build().put("name", "x").put("image", "absent.example/x:1").build();
+    edit(
+        JsonObject.of("lifecycle", JsonObject.build().put("preflight", false).build())
+            .with("podSpec", JsonObject.of("sidecars", JsonArray.of(sidecar))));
     env.engine().run(Duration.ofMinutes(20));
 
     assertThat(pods()).filteredOn(before::contains).hasSize(2);
-    assertThat(status().trueCondition(ConditionType.POD_FAILED).orElseThrow().message()).contains("absent.example/x:1");
+    assertThat(status().trueCondition(ConditionType.POD_FAILED).orElseThrow().message())
+        .contains("absent.example/x:1");
 
     env.user().applySpec();
     awaitCompleted();
@@ -61,18 +64,31 @@ class RuntimeErrorTest {
   }
 
   private static JsonObject address(String address) {
-    return JsonObject.of("aerospikeConfig", JsonObject.of("network", JsonObject.of("service", JsonObject.of("address", address))));
+    return JsonObject.of(
+        "aerospikeConfig",
+        JsonObject.of("network", JsonObject.of("service", JsonObject.of("address", address))));
   }
 
   private void edit(JsonObject spec) {
-    var _ = env.kubernetes().store().edit(StoreWriter.USER, env.user().cluster().orElseThrow().key(), WriteCondition.ANY,
-        whole -> whole.with("spec", whole.map("spec").overlaidBy(spec)));
+    var _ =
+        env.kubernetes()
+            .store()
+            .edit(
+                StoreWriter.USER,
+                env.user().cluster().orElseThrow().key(),
+                WriteCondition.ANY,
+                whole -> whole.with("spec", whole.map("spec").overlaidBy(spec)));
   }
 
   private void awaitCompleted() {
     env.engine().run(Duration.ofSeconds(10));
-    assertThat(env.engine().runUntil(() -> status().phase().equals(Optional.of(ClusterPhase.COMPLETED)), Duration.ofMinutes(10)))
-        .as(status().phaseReason()).isTrue();
+    assertThat(
+            env.engine()
+                .runUntil(
+                    () -> status().phase().equals(Optional.of(ClusterPhase.COMPLETED)),
+                    Duration.ofMinutes(10)))
+        .as(status().phaseReason())
+        .isTrue();
   }
 
   private List<Uid> pods() {

@@ -16,9 +16,12 @@ public record StartupError(String text, int exitCode) {
 
   /** Returns what the start script of a pod reports for the error. */
   public static String terminationMessage(String text) {
-    String lines = text.startsWith("Error while binding")
-        ? "WARNING (socket): " + text + "\nCRITICAL (service): couldn't initialize service socket"
-        : "CRITICAL (config): " + text;
+    String lines =
+        text.startsWith("Error while binding")
+            ? "WARNING (socket): "
+                + text
+                + "\nCRITICAL (service): couldn't initialize service socket"
+            : "CRITICAL (config): " + text;
     return PodProblem.NEVER_STARTED + "\n" + lines;
   }
 

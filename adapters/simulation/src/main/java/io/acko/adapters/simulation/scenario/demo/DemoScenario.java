@@ -32,7 +32,9 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * The default demo of {@code acko simulate}: a cluster becomes ready, then an invalid spec, ten transient failures and a configuration that only the server rejects each open the circuit breaker, which recovers every time.
+ * The default demo of {@code acko simulate}: a cluster becomes ready, then an invalid spec, ten
+ * transient failures and a configuration that only the server rejects each open the circuit
+ * breaker, which recovers every time.
  */
 public final class DemoScenario {
   private static final ClusterKey CLUSTER = new ClusterKey("data", "demo");
@@ -122,15 +124,23 @@ public final class DemoScenario {
 
   private void breakAtRunTime() {
     world.run(Duration.ofMinutes(1));
-    recorder.add(EventLog.Actor.USER, "sets a service address that passes validation but that no pod has");
-    editConfig(config -> config.overlaidBy(JsonObject.of("network", JsonObject.of("service", JsonObject.of("address", FOREIGN_ADDRESS)))));
+    recorder.add(
+        EventLog.Actor.USER, "sets a service address that passes validation but that no pod has");
+    editConfig(
+        config ->
+            config.overlaidBy(
+                JsonObject.of(
+                    "network",
+                    JsonObject.of("service", JsonObject.of("address", FOREIGN_ADDRESS)))));
     await("the breaker opens", DemoScenario::isOpen);
     expect("the status quotes the server", status().phaseReason().contains(FOREIGN_ADDRESS));
     world.run(Duration.ofMinutes(5));
     recorder.add(EventLog.Actor.USER, "removes the address");
     editConfig(_ -> spec().map("aerospikeConfig"));
     await("the breaker closes", status -> status.breaker().isClean());
-    await("the cluster is ready", status -> status.phase().equals(Optional.of(ClusterPhase.COMPLETED)));
+    await(
+        "the cluster is ready",
+        status -> status.phase().equals(Optional.of(ClusterPhase.COMPLETED)));
   }
 
   private Optional<ApiFault> rejection(FaultInjectingApi.Verb verb, ObjectKey key) {
