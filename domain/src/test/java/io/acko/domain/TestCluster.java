@@ -104,6 +104,11 @@ public final class TestCluster {
       return this;
     }
 
+    /** The server responds, but its readiness probe has not succeeded yet. */
+    public Pod joining() {
+      return server(ServerContainerState.JOINING);
+    }
+
     public Pod down(String why) {
       return failing(PodProblem.ofPod(why, "")).server(ServerContainerState.ENDED);
     }
@@ -584,7 +589,7 @@ public final class TestCluster {
     List<ObservedPod> seen = new ArrayList<>();
     pods.values().forEach(pod -> seen.add(pod.observed()));
     Duration up = Duration.between(Clusters.NOON.minus(Duration.ofHours(2)), now);
-    long asked = seen.stream().filter(ObservedPod::isServerReady).count();
+    long asked = seen.stream().filter(ObservedPod::isServerStarted).count();
     TreeMap<String, Reading<AerospikeNodeInfo>> nodes = new TreeMap<>();
     for (ObservedPod pod : seen) {
       if (pod.isServerReady()) {

@@ -191,14 +191,14 @@ final class MembershipChecks {
       ClusterStableResponse stability, SafetyContext context, Optional<String> key) {
     return switch (stability) {
       case ClusterStableResponse.Stable(int size, String stable) ->
-          size == context.members().size() && key.equals(Optional.of(stable));
+          context.sizes().contains(size) && key.equals(Optional.of(stable));
       case ClusterStableResponse.Unstable(String why) ->
           context.targetIsDown() && why.contains(OTHER_SIZE) && wasQueriedWithOtherSize(context);
     };
   }
 
   private static boolean wasQueriedWithOtherSize(SafetyContext context) {
-    int queried = context.observed().servers().size();
+    int queried = context.observed().startedServers().size();
     return context.sizes().stream()
         .anyMatch(size -> size != queried && areAllOfSize(context, size));
   }

@@ -118,6 +118,11 @@ final class PodChecks {
         failures.add(name + " does not exist yet");
       } else if (pod.get().terminating()) {
         failures.add(name + " is terminating");
+      } else if (pod.get().isJoining()) {
+        // A broken target can be what keeps the first migration from ending.
+        if (!context.targetIsDown() && !context.targets().contains(name)) {
+          failures.add(name + " is still joining the cluster or receiving data");
+        }
       } else if (pod.get().server() != ServerContainerState.READY) {
         String desired = context.revisions().isCurrent(name) ? " is up to date but " : " is ";
         failures.add(name + desired + "not ready" + problemSuffix(pod.get()));

@@ -70,7 +70,7 @@ record SafetyContext(
   }
 
   private static boolean isReady(ObservedCluster observed, String name) {
-    return observed.pod(name).filter(pod -> pod.server() == ServerContainerState.READY).isPresent();
+    return observed.pod(name).filter(pod -> pod.server().isServing()).isPresent();
   }
 
   private static SafetyContext of(

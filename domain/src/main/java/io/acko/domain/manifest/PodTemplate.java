@@ -4,7 +4,6 @@ import static io.acko.domain.manifest.ManifestFragments.container;
 import static io.acko.domain.manifest.ManifestFragments.containerPort;
 import static io.acko.domain.manifest.ManifestFragments.envFromField;
 import static io.acko.domain.manifest.ManifestFragments.exec;
-import static io.acko.domain.manifest.ManifestFragments.probe;
 import static io.acko.domain.manifest.ManifestFragments.strings;
 
 import io.acko.domain.aerospike.config.ServerConfig;
@@ -158,12 +157,10 @@ public record PodTemplate(
         .put("ports", JsonArray.of(ports))
         // Gives clients time to notice that the node is leaving.
         .put("lifecycle", JsonObject.of("preStop", JsonObject.of("exec", exec("sleep", "15"))))
-        // Allows an hour, because rebuilding the index at a cold start can take that long.
-        .put("startupProbe", infoProbe(port, "build", 2, 1_800))
-        // The generation is -1 until the node has a partition map. "status" would answer "ok" two
-        // seconds before clients can use the node, and also when it is alone (server 8.1.2).
-        .put("readinessProbe", infoProbe(port, "partition-generation | grep -q '^[0-9]'", 2, 5))
-        .put("livenessProbe", infoProbe(port, "build", 30, 5))
+        .put("startupProbe", ServerProbes.startup(port))
+        .put("readinessProbe", ServerProbes.readiness(names, port))
+        .put("livenessProbe", ServerProbes.liveness(port))
+        .put("env", JsonArray.of(envFromField("POD_NAME", "metadata.name")))
         .put("volumeMounts", layout.serverMounts())
         .putUnlessEmpty("volumeDevices", layout.serverDevices())
         .putUnlessEmpty("resources", spec.pod().serverResources())
@@ -179,10 +176,5 @@ public record PodTemplate(
         .putUnlessEmpty(
             "securityContext",
             DefaultSecurityContext.of(spec.pod(), spec.pod().serverSecurityContext()));
-  }
-
-  private static JsonObject infoProbe(int port, String request, int periodSeconds, int failures) {
-    String command = "asinfo -h 127.0.0.1 -p " + port + " -v " + request;
-    return probe(periodSeconds, 5, failures).put("exec", exec("sh", "-c", command)).build();
   }
 }

@@ -16,6 +16,8 @@ final class ServerStartScript {
       ulimit -Sn 1048576 2>/dev/null || ulimit -Sn hard
       # The server dumps no core as PID 1, and must not as a child either.
       ulimit -Sc 0
+      # The readiness probe waits for the first migration of each server process.
+      rm -f JOINED_FILE
       # Outlives a restart of the container, but not the pod.
       started=/etc/aerospike/started
 
@@ -64,6 +66,7 @@ final class ServerStartScript {
       wait "$reporter"
       exit "$code"
       """
+          .replace("JOINED_FILE", ServerProbes.JOINED_FILE)
           .replace("NEVER_STARTED", PodProblem.NEVER_STARTED);
 
   /** The command, with the server and its options as the arguments of the script. */

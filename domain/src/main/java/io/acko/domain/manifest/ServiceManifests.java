@@ -7,6 +7,7 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.config.ServerPort;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.ClusterSpec;
@@ -42,7 +43,7 @@ public final class ServiceManifests {
             .put("ports", JsonArray.of(ports)));
   }
 
-  /** The Service of one pod. */
+  /** The Service of one pod. A node serves clients before its pod is ready. */
   public static Manifest forPod(
       ClusterResource owner, NetworkSettings.PodService service, String pod, int port) {
     CustomMetadata user = service.metadata();
@@ -54,6 +55,7 @@ public final class ServiceManifests {
         new CustomMetadata(labels, user.annotations()),
         JsonObject.build()
             .put("type", service.type().text())
+            .put("publishNotReadyAddresses", true)
             .put("selector", JsonObject.of(ObjectNames.POD_NAME_LABEL, pod))
             .put("ports", clientPort(port, port)));
   }
@@ -61,14 +63,20 @@ public final class ServiceManifests {
   /**
    * The LoadBalancer Service for external clients. It is only a seed: clients then connect to the
    * addresses that the nodes advertise, so those must be reachable too.
+   *
+   * @param includeUnready whether it also selects pods that are not ready
    */
-  public static Manifest seed(ClusterResource owner, NetworkSettings.SeedLoadBalancer service) {
+  public static Manifest seed(
+      ClusterResource owner, NetworkSettings.SeedLoadBalancer service, boolean includeUnready) {
+    JsonObjectBuilder spec = JsonObject.build();
+    if (includeUnready) {
+      spec.put("publishNotReadyAddresses", true);
+    }
     return owned(
         owner,
         owner.names().seedService(),
         service.metadata(),
-        JsonObject.build()
-            .put("type", "LoadBalancer")
+        spec.put("type", "LoadBalancer")
             .put("selector", JsonObject.ofTexts(owner.names().selector()))
             .put("ports", clientPort(service.port(), service.targetPort()))
             // Always set, because the API server would otherwise keep the previous value.

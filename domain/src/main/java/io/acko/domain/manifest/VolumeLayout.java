@@ -75,6 +75,7 @@ record VolumeLayout(
   JsonArray serverMounts() {
     List<JsonValue> mounts = mounts(Volume::aerospike);
     mounts.add(CONFIG_MOUNT);
+    mounts.add(CONFIG_MAP_MOUNT);
     return JsonArray.of(mounts);
   }
 

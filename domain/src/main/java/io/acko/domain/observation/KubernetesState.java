@@ -38,6 +38,10 @@ public record KubernetesState(
     hosts = ImmutableSortedMap.copyOf(hosts);
   }
 
+  KubernetesState withPods(List<ObservedPod> others) {
+    return new KubernetesState(objects, others, seenUpTo, unserved, hosts, unwatched);
+  }
+
   KubernetesState withUnserved(Set<ObjectKind> kinds) {
     return new KubernetesState(objects, pods, seenUpTo, kinds, hosts, unwatched);
   }

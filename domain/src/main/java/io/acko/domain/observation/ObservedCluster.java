@@ -68,8 +68,16 @@ public record ObservedCluster(
     return aerospike.nodes().getOrDefault(pod, new Reading.Unknown<>("not queried"));
   }
 
-  /** Returns the endpoints of the ready servers. */
+  /** Returns the endpoints of the servers that serve requests. */
   public List<AerospikeEndpoint> servers() {
+    return pods().stream()
+        .filter(ObservedPod::isServerReady)
+        .flatMap(pod -> pod.node().stream())
+        .toList();
+  }
+
+  /** Returns the endpoints to query: a server can serve requests long before it is ready. */
+  public List<AerospikeEndpoint> startedServers() {
     return pods().stream().flatMap(pod -> pod.node().stream()).toList();
   }
 
@@ -100,9 +108,23 @@ public record ObservedCluster(
     return new ObservedCluster(resource, kubernetes.withUnwatched(read), aerospike);
   }
 
+  /** Adds the info responses, which also show which unready servers are joining. */
   public ObservedCluster withNodes(SortedMap<String, Reading<AerospikeNodeInfo>> responses) {
+    List<ObservedPod> pods =
+        pods().stream()
+            .map(pod -> pod.withPartitionMap(hasPartitionMap(responses, pod.name())))
+            .toList();
     return new ObservedCluster(
-        resource, kubernetes, new AerospikeState(responses, aerospike.settings()));
+        resource, kubernetes.withPods(pods), new AerospikeState(responses, aerospike.settings()));
+  }
+
+  private static boolean hasPartitionMap(
+      Map<String, Reading<AerospikeNodeInfo>> responses, String pod) {
+    return Optional.ofNullable(responses.get(pod))
+        .flatMap(Reading::known)
+        .flatMap(node -> node.migrations().partitionGeneration().known())
+        .filter(generation -> generation >= 0)
+        .isPresent();
   }
 
   public ObservedCluster withSettings(ObservedRuntimeConfig settings) {

@@ -125,9 +125,36 @@ public record ObservedPod(
     return readiness.ready();
   }
 
-  /** Returns whether the server container is ready and the pod is not terminating. */
+  /** Returns whether the server is ready for requests and the pod is not terminating. */
   public boolean isServerReady() {
-    return server() == ServerContainerState.READY && !terminating;
+    return server().isServing() && !terminating;
+  }
+
+  /** Returns whether the server serves requests but has not passed its readiness probe yet. */
+  public boolean isJoining() {
+    return server() == ServerContainerState.JOINING && !terminating;
+  }
+
+  /** Returns whether the server container is running and the pod is not terminating. */
+  public boolean isServerStarted() {
+    return (server() == ServerContainerState.RUNNING || server().isServing()) && !terminating;
+  }
+
+  /** Returns this pod with an unready server classified by whether it has a partition map. */
+  ObservedPod withPartitionMap(boolean reported) {
+    ServerContainerState state =
+        reported ? ServerContainerState.JOINING : ServerContainerState.RUNNING;
+    if (!isServerStarted() || server() == ServerContainerState.READY || server() == state) {
+      return this;
+    }
+    Containers updated =
+        new Containers(
+            state,
+            containers.problem(),
+            containers.containerRunId(),
+            containers.dynamicConfigRunId());
+    return new ObservedPod(
+        name, uid, version, rack, terminating, revision, network, updated, readiness, volumes);
   }
 
   /** Returns whether the server is ready but the readiness gate is not yet satisfied. */
@@ -162,11 +189,11 @@ public record ObservedPod(
     return hash.substring(hash.lastIndexOf(ConfigHash.AND) + 1);
   }
 
-  /** Returns the endpoint for info commands; absent unless the server is ready. */
+  /** Returns the endpoint for info commands; absent unless the server has started. */
   public Optional<AerospikeEndpoint> node() {
     return network
         .podIp()
-        .filter(_ -> isServerReady())
+        .filter(_ -> isServerStarted())
         .map(ip -> new AerospikeEndpoint(name, ip, network.servicePort()));
   }
 }

@@ -13,10 +13,20 @@ public enum ServerContainerState {
   ENDED,
   /** Running but not ready: it is starting, loading its index or hanging. */
   RUNNING,
+  /**
+   * Running and not ready, but the server has reported a partition map, so it serves requests. It
+   * is usually receiving its first migration. Only an info response shows this state.
+   */
+  JOINING,
   /** Running and ready. */
   READY,
   /** Unknown, for example because the kubelet is unreachable. The process may be running. */
   UNKNOWN;
+
+  /** Returns whether the server serves requests. */
+  public boolean isServing() {
+    return this == JOINING || this == READY;
+  }
 
   /** Returns whether it is certain that no server process runs in the pod. */
   public boolean isKnownToBeDown() {

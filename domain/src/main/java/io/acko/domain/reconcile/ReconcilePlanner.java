@@ -66,7 +66,7 @@ public final class ReconcilePlanner {
 
   /** Returns the Aerospike nodes to query before planning. There are none during deletion. */
   public List<AerospikeEndpoint> nodesToQuery(ObservedCluster observed) {
-    return observed.resource().deleting() ? List.of() : observed.servers();
+    return observed.resource().deleting() ? List.of() : observed.startedServers();
   }
 
   /** Returns the runtime configuration to read before planning; empty without a dynamic change. */

@@ -172,7 +172,7 @@ final class RequeueCalculator {
 
   /** No watch event reports a change of an Aerospike node or of a Kubernetes node's addresses. */
   private static boolean needsPolling(ObservedPod pod) {
-    return pod.ready() || pod.isServerReady() || pod.awaitsAddresses();
+    return pod.ready() || pod.isServerStarted() || pod.awaitsAddresses();
   }
 
   /** Batches reconciles, because a CPU wake-up costs several times more than one reconcile. */

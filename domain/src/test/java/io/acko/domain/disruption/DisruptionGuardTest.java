@@ -268,6 +268,10 @@ class DisruptionGuardTest {
     TestCluster cluster = TestCluster.stable(3);
     cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
     cluster.withSpec(TestCluster.changed(cluster.spec()));
+    assertThat(examine(cluster, repair("demo-0-2"))).isInstanceOf(SafetyResult.Safe.class);
+
+    // It was queried but is no longer a member.
+    cluster.joined("5EEE");
     for (String pod : List.of("demo-0-0", "demo-0-1")) {
       cluster.pod(pod).responses().set("cluster-stable", "ERROR:7:cluster not specified size");
     }

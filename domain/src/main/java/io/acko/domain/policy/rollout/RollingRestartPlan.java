@@ -6,7 +6,6 @@ import io.acko.domain.disruption.NodeFailureTolerance;
 import io.acko.domain.disruption.SplitBrainNodes;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -52,7 +51,7 @@ record RollingRestartPlan(
    */
   Optional<ObservedPod> nextRepair() {
     return first(pod -> pod.server().isKnownToBeDown())
-        .or(() -> first(pod -> pod.server() != ServerContainerState.READY))
+        .or(() -> first(pod -> !pod.server().isServing()))
         .or(() -> first(this::isStray))
         .or(this::withLostVolume);
   }
@@ -79,8 +78,8 @@ record RollingRestartPlan(
 
   /**
    * Returns the next batch. Pods that will be scaled down are skipped. Pods that lack a namespace
-   * go first, because another pod may hold its only replica so far. Pods with an unready sidecar
-   * follow, so that a change that does not fix it affects no further pod.
+   * go first, because another pod may hold its only replica so far. Pods that are not ready follow,
+   * so that a change that does not fix it affects no further pod.
    */
   List<ObservedPod> next() {
     List<ObservedPod> staying =

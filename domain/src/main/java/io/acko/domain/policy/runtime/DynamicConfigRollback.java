@@ -1,6 +1,5 @@
 package io.acko.domain.policy.runtime;
 
-import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
@@ -36,9 +35,7 @@ record DynamicConfigRollback(ReconcileContext context, DynamicConfigRollout roll
    * unhealthy, the rolling restart may proceed to repair it.
    */
   PolicyResult blockRestarts() {
-    boolean broken =
-        context.observed().pods().stream()
-            .anyMatch(pod -> pod.server() != ServerContainerState.READY);
+    boolean broken = context.observed().pods().stream().anyMatch(pod -> !pod.server().isServing());
     return broken
         ? new PolicyResult.InSync()
         : new PolicyResult.Wait(

@@ -68,7 +68,7 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
         case RUNNING -> unknown.add(hanging(pod.name()));
         case UNKNOWN ->
             unknown.add("the state of the Aerospike container in " + pod.name() + " is unknown");
-        case READY -> {
+        case JOINING, READY -> {
           if (pod.terminating()) {
             unknown.add(pod.name() + " is terminating");
           } else {

@@ -35,10 +35,10 @@ import java.util.stream.Collectors;
  * @param surplus the number of pods to remove
  * @param removedRackResources leftover objects of removed racks
  * @param configPending pods that do not have the desired configuration hash
- * @param size the cluster size, if the Aerospike nodes of all ready pods agree on it
+ * @param size the cluster size, if the Aerospike nodes of all ready or joining pods agree on it
  * @param membershipProblem why the Aerospike nodes do not form one cluster; empty if they do
  * @param migrations the total of partitions left to migrate; empty unless the Aerospike nodes of
- *     all ready pods responded
+ *     all ready or joining pods responded
  */
 record ClusterHealth(
     int desired,
@@ -59,15 +59,17 @@ record ClusterHealth(
   /** Only {@code configPending} refers to {@code requested}, which may not be in effect. */
   static ClusterHealth of(ObservedCluster observed, ClusterSpec requested) {
     ClusterSpec spec = observed.resource().spec();
-    List<ObservedPod> ready =
-        observed.pods().stream().filter(pod -> pod.ready() && !pod.terminating()).toList();
+    List<ObservedPod> serving =
+        observed.pods().stream()
+            .filter(pod -> (pod.ready() || pod.isJoining()) && !pod.terminating())
+            .toList();
     List<AerospikeNodeInfo> nodes =
-        ready.stream().flatMap(pod -> observed.node(pod.name()).known().stream()).toList();
-    boolean all = nodes.size() == ready.size() && !nodes.isEmpty();
+        serving.stream().flatMap(pod -> observed.node(pod.name()).known().stream()).toList();
+    boolean all = nodes.size() == serving.size() && !nodes.isEmpty();
     PodRevisionComparison revisions = PodRevisionComparison.of(observed);
     return new ClusterHealth(
         isHibernated(observed) ? 0 : spec.size(),
-        ready.size(),
+        (int) serving.stream().filter(ObservedPod::ready).count(),
         podProblems(observed),
         List.copyOf(revisions.outdated().keySet()),
         revisions.pending(),
@@ -76,7 +78,7 @@ record ClusterHealth(
         removedRackResources(observed),
         configPending(observed, requested),
         all ? agreedSize(nodes) : Optional.empty(),
-        membershipProblem(observed, ready, nodes),
+        membershipProblem(observed, serving, nodes),
         all ? migrations(nodes) : Optional.empty());
   }
 
@@ -140,9 +142,9 @@ record ClusterHealth(
   }
 
   private static Optional<String> membershipProblem(
-      ObservedCluster observed, List<ObservedPod> ready, List<AerospikeNodeInfo> nodes) {
+      ObservedCluster observed, List<ObservedPod> serving, List<AerospikeNodeInfo> nodes) {
     List<String> unreachable = new ArrayList<>();
-    for (ObservedPod pod : ready) {
+    for (ObservedPod pod : serving) {
       unknown(observed.node(pod.name())).ifPresent(why -> unreachable.add(pod.name() + ": " + why));
     }
     if (!unreachable.isEmpty()) {
@@ -151,9 +153,9 @@ record ClusterHealth(
     if (nodes.stream().map(node -> node.membership().key()).distinct().count() > 1) {
       return Optional.of("Aerospike nodes report different cluster keys");
     }
-    return nodes.stream().allMatch(node -> isMemberOf(ready.size(), node))
+    return nodes.stream().allMatch(node -> isMemberOf(serving.size(), node))
         ? Optional.empty()
-        : Optional.of("Aerospike nodes have not formed a cluster of " + ready.size() + " yet");
+        : Optional.of("Aerospike nodes have not formed a cluster of " + serving.size() + " yet");
   }
 
   private static Optional<String> unknown(Reading<AerospikeNodeInfo> reading) {

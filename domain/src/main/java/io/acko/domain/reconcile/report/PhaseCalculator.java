@@ -77,8 +77,12 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
       return new PhaseCalculator(busy, String.join("; ", health.podProblems()));
     }
     if (!health.allPodsReady()) {
+      boolean onlyMigrating =
+          health.size().equals(Optional.of(health.desired()))
+              && health.migrations().filter(left -> left > 0).isPresent();
       return new PhaseCalculator(
-          busy, "Waiting for all pods to become ready" + gatedPods(input.observed()));
+          onlyMigrating ? ClusterPhase.WAITING_FOR_MIGRATION : busy,
+          "Waiting for all pods to become ready" + joiningPods(input.observed()));
     }
     if (health.unobservedStatefulSet().isPresent()) {
       return new PhaseCalculator(
@@ -168,13 +172,11 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
     return before.filter(size -> size < health.desired()).isPresent();
   }
 
-  /**
-   * Names the pods that only wait for their readiness gate, because they look healthy otherwise.
-   */
-  private static String gatedPods(ObservedCluster observed) {
+  /** Names the pods that serve requests but are not ready, because they look healthy otherwise. */
+  private static String joiningPods(ObservedCluster observed) {
     String waiting =
         observed.pods().stream()
-            .filter(ObservedPod::waitsForGate)
+            .filter(pod -> pod.isJoining() || pod.waitsForGate())
             .map(ObservedPod::name)
             .collect(Collectors.joining(", "));
     return waiting.isEmpty() ? "" : "; still joining the cluster or receiving data: " + waiting;

@@ -10,7 +10,6 @@ import io.acko.domain.json.JsonDigest;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.topology.PodRevisionComparison;
@@ -135,7 +134,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
       List<String> started = List.of(from, ConfigHash.of(from, to), ConfigHash.of(to, from));
       return observed.pods().stream()
           .filter(pod -> set.pods().contains(pod.name()))
-          .filter(pod -> pod.server() == ServerContainerState.READY && !pod.terminating())
+          .filter(ObservedPod::isServerReady)
           .filter(pod -> started.contains(pod.revision().configHash()) && !pod.hasLostSettings())
           .toList();
     }

@@ -127,9 +127,7 @@ class StatefulSetPolicyTest {
     JsonObject server =
         set.map("spec").map("template").map("spec").list("containers").maps().getFirst();
     for (String probe : List.of("startupProbe", "readinessProbe", "livenessProbe")) {
-      assertThat(server.map(probe).map("exec").list("command").texts().getLast())
-          .as(probe)
-          .contains("-p 4000");
+      assertThat(server.map(probe).map("exec").list("command").texts()).as(probe).contains("4000");
     }
   }
 

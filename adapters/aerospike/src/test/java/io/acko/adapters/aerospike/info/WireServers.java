@@ -1,6 +1,7 @@
 package io.acko.adapters.aerospike.info;
 
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
+import io.acko.adapters.testkit.aerospike.AerospikeNodeHandle;
 import io.acko.adapters.testkit.aerospike.ClusterTiming;
 import io.acko.adapters.testkit.aerospike.ConnectionCounters;
 import io.acko.adapters.testkit.aerospike.InfoResponder;
@@ -32,6 +33,7 @@ final class WireServers implements ThreeNodeCluster {
       new SharedClusterModel(ClusterTiming.immediate(), InstantSource.system(), 1);
   private final Map<String, SimulatedServer> servers = new LinkedHashMap<>();
   private final Map<String, InfoResponder> answers = new LinkedHashMap<>();
+  private final Map<String, AerospikeNodeHandle> handles = new LinkedHashMap<>();
   private final List<AerospikeEndpoint> addresses = new ArrayList<>();
 
   static WireServers three() {
@@ -53,7 +55,8 @@ final class WireServers implements ThreeNodeCluster {
         new ServerLaunchSettings(
             nodeId, ServerLaunchSettings.MEASURED_BUILD, address, "mesh", CONF);
     ConnectionCounters traffic = new ConnectionCounters();
-    answers.put(nodeId, new ModelInfoResponder(fabric.join(profile), traffic));
+    handles.put(nodeId, fabric.join(profile));
+    answers.put(nodeId, new ModelInfoResponder(handles.get(nodeId), traffic));
     servers.put(nodeId, SimulatedServer.start(address, answers.get(nodeId), traffic));
     addresses.add(
         new AerospikeEndpoint(
@@ -64,6 +67,11 @@ final class WireServers implements ThreeNodeCluster {
     InetSocketAddress address = Loopback.next();
     servers.put(name, SimulatedServer.start(address, given));
     return new AerospikeEndpoint(name, address.getAddress().getHostAddress(), address.getPort());
+  }
+
+  /** Removes a node from the cluster. */
+  void kill(String nodeId) {
+    handles.get(nodeId).kill();
   }
 
   InfoResponder answers(String nodeId) {

@@ -19,6 +19,7 @@ import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
@@ -97,6 +98,18 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         output ->
             new ContainerExit(
                 StartupError.IN_A_CONTAINER, StartupError.terminationMessage(output.text())));
+  }
+
+  /**
+   * Returns whether a newly started server passes its readiness probe. The probes of pods from ACKO
+   * or from an older pod template do not wait for the cluster.
+   */
+  public boolean passesReadinessProbe(StoredObject pod) {
+    boolean waitsForCluster =
+        pod.spec().list("containers").maps().stream()
+            .flatMap(one -> one.map("readinessProbe").map("exec").list("command").texts().stream())
+            .anyMatch(ServerProbes.JOINED_FILE::equals);
+    return !waitsForCluster || server(pod.key()).filter(mesh::hasJoined).isPresent();
   }
 
   private ServerConf.ParseResult parseConf(StoredObject pod) {

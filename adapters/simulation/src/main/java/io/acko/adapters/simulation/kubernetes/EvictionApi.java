@@ -63,8 +63,21 @@ public final class EvictionApi {
     return Math.max(0, expected(budget) - most);
   }
 
+  /** Counts the replicas of the selected pods' StatefulSets, so a missing pod counts as well. */
   private long expected(StoredObject budget) {
-    return store.list(Kinds.POD).stream().filter(one -> selects(budget, one)).count();
+    List<StoredObject> pods =
+        store.list(Kinds.POD).stream().filter(one -> selects(budget, one)).toList();
+    long replicas =
+        pods.stream()
+            .map(
+                pod ->
+                    pod.key()
+                        .sibling(Kinds.STATEFUL_SET, pod.key().name().replaceFirst("-[0-9]+$", "")))
+            .distinct()
+            .flatMap(set -> store.get(set).stream())
+            .mapToLong(set -> set.spec().get("replicas").flatMap(JsonValue::asInteger).orElse(0))
+            .sum();
+    return Math.max(replicas, pods.size());
   }
 
   private long healthy(StoredObject budget) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Simulates the kubelet: starts, probes and terminates the containers of pods. */
@@ -16,6 +17,7 @@ final class Kubelet implements StoreChange.Listener {
   private static final Duration FIRST_CRASH_WAIT = Duration.ofSeconds(10);
   private static final Duration LONGEST_CRASH_WAIT = Duration.ofMinutes(5);
   private static final Duration PROBE_PERIOD = Duration.ofSeconds(10);
+  private static final Duration JOIN_PROBE_PERIOD = Duration.ofSeconds(2);
   private static final Duration NODE_GRACE_PERIOD = Duration.ofSeconds(40);
   private static final Duration INIT_POLL_INTERVAL = Duration.ofSeconds(2);
   private static final int DEFAULT_GRACE = 30;
@@ -27,6 +29,7 @@ final class Kubelet implements StoreChange.Listener {
   private final Set<String> ending = new TreeSet<>();
   private PodBehavior behavior = PodBehavior.HEALTHY;
   private Function<StoredObject, Optional<ContainerExit>> startupCheck = _ -> Optional.empty();
+  private Predicate<StoredObject> joinCheck = _ -> true;
   private int addresses;
 
   Kubelet(SimulationEngine world, ObjectStore store) {
@@ -41,6 +44,10 @@ final class Kubelet implements StoreChange.Listener {
 
   void setStartupCheck(Function<StoredObject, Optional<ContainerExit>> server) {
     startupCheck = server;
+  }
+
+  void setJoinCheck(Predicate<StoredObject> server) {
+    joinCheck = server;
   }
 
   @Override
@@ -88,7 +95,7 @@ final class Kubelet implements StoreChange.Listener {
                   pod,
                   state -> state.initialised(PodFiles.of(store, pod)).started(ip, world.now()));
               Duration warming = random.between(Duration.ofSeconds(1), Duration.ofSeconds(20));
-              world.after(warming, () -> probe(pod));
+              world.after(warming, () -> probe(pod, ip));
             });
   }
 
@@ -127,15 +134,18 @@ final class Kubelet implements StoreChange.Listener {
     world.after(wait, () -> start(pod, next));
   }
 
-  private void probe(StoredObject seen) {
+  /** Probes one run of the server, which its IP identifies, until the probe first succeeds. */
+  private void probe(StoredObject seen, String ip) {
     living(seen)
-        .filter(pod -> pod.pod().running())
+        .filter(pod -> pod.pod().running() && pod.pod().address().equals(ip))
         .ifPresent(
             pod -> {
-              if (behavior.passesProbes(pod)) {
+              if (!joinCheck.test(pod)) {
+                world.after(JOIN_PROBE_PERIOD, () -> probe(pod, ip));
+              } else if (behavior.passesProbes(pod)) {
                 update(pod, state -> state.probed(true, isGated(pod), world.now()));
               } else {
-                world.after(PROBE_PERIOD, () -> probe(pod));
+                world.after(PROBE_PERIOD, () -> probe(pod, ip));
               }
             });
   }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** A simulated Kubernetes cluster: API server, watches, controllers, scheduler and kubelet. */
 public final class SimulatedKubernetes {
@@ -78,6 +79,11 @@ public final class SimulatedKubernetes {
   /** Sets a check that can make a server exit at startup, as with an invalid configuration. */
   public void setStartupCheck(Function<StoredObject, Optional<ContainerExit>> server) {
     kubelet.setStartupCheck(server);
+  }
+
+  /** Sets what the readiness probe requires of a newly started server. */
+  public void setJoinCheck(Predicate<StoredObject> server) {
+    kubelet.setJoinCheck(server);
   }
 
   /** Kills a pod's server container. The kubelet restarts it. */

@@ -85,11 +85,18 @@ public final class SimulatedOperator {
   /** Kills the process and starts a new one after a delay. */
   public void crash() {
     if (instance.isPresent()) {
+      stop();
+      world.after(downtime, this::start);
+    }
+  }
+
+  /** Kills the process without starting a new one. */
+  public void stop() {
+    if (instance.isPresent()) {
       world.addTrace("operator", "died", "");
       instance.get().end();
       instance = Optional.empty();
       listeners.forEach(OperatorListener::onCrash);
-      world.after(downtime, this::start);
     }
   }
 

@@ -26,7 +26,8 @@ final class NodeDrains {
     BREAKER_OPEN,
     WRITE_FAILING,
     CHANGE_BLOCKED,
-    TEMPLATE_UNAVAILABLE
+    TEMPLATE_UNAVAILABLE,
+    OPERATOR_STOPPED
   }
 
   private final SimulationEnvironment env;
@@ -59,6 +60,7 @@ final class NodeDrains {
       env.engine().run(RETRY_DELAY);
     }
     env.writeRejections().stop();
+    env.operator().start();
     env.user().applySpec();
     return evicted.size();
   }
@@ -89,6 +91,10 @@ final class NodeDrains {
                               .getFirst()
                               .with("name", JsonValue.of("renamed")))));
           case TEMPLATE_UNAVAILABLE -> spec.with("templateRef", JsonObject.of("name", "absent"));
+          case OPERATOR_STOPPED -> {
+            env.operator().stop();
+            yield spec;
+          }
         };
     env.user().edit(whole -> whole.with("spec", edited));
   }

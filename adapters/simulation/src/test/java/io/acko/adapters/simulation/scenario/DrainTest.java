@@ -50,7 +50,7 @@ class DrainTest {
   @Tag("B001")
   void blocksSecondEvictionUntilMigrationsFinish() {
     assertThat(evicted("demo-0-4")).as("a stable cluster can be drained").isTrue();
-    await("ready again", () -> env.user().pods().stream().filter(DrainTest::ready).count() == 5);
+    awaitReadyWithOldProbe();
     assertThat(truth(ConditionType.MIGRATION_COMPLETE)).isNotEqualTo(Status.TRUE);
 
     assertThat(evicted("demo-0-3")).as("all pods are ready but still migrating").isFalse();
@@ -70,7 +70,7 @@ class DrainTest {
   @Test
   void reportsPossibleDataLossAfterDeletion() {
     assertThat(evicted("demo-0-4")).isTrue();
-    await("ready again", () -> env.user().pods().stream().filter(DrainTest::ready).count() == 5);
+    awaitReadyWithOldProbe();
 
     env.kubernetes().store().delete(StoreWriter.USER, key("demo-0-3"), WriteCondition.ANY);
     await(
@@ -143,6 +143,12 @@ class DrainTest {
     assertThat(oracles.violations().all())
         .extracting(OracleViolation::oracle)
         .contains("PdbOracle", "EvictionOracle");
+  }
+
+  /** The PDB alone must protect pods whose probe does not wait for migrations, such as ACKO's. */
+  private void awaitReadyWithOldProbe() {
+    env.kubernetes().setJoinCheck(_ -> true);
+    await("ready again", () -> env.user().pods().stream().filter(DrainTest::ready).count() == 5);
   }
 
   private boolean evicted(String pod) {

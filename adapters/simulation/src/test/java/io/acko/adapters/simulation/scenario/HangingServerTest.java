@@ -49,6 +49,7 @@ class HangingServerTest {
   private static void hang(SimulationEnvironment env) {
     String uid = env.kubernetes().store().get(HANGING).orElseThrow().uid().text();
     env.kubernetes().setPodBehavior(PodBehavior.readyIf(pod -> !pod.uid().text().equals(uid)));
+    env.aerospike().mute(pod -> pod.uid().text().equals(uid));
     env.aerospike().kill(HANGING);
     env.kubernetes().crash(HANGING);
     env.engine().run(Duration.ofMinutes(1));

@@ -102,6 +102,7 @@ class NamespaceChangeTest {
     begin("test");
     AtomicBoolean answers = new AtomicBoolean();
     env.kubernetes().setPodBehavior(PodBehavior.readyIf(_ -> answers.get()));
+    env.aerospike().mute(pod -> !pod.pod().containersReady() && !answers.get());
     want("test", "more");
     env.engine().run(SETTLE_TIME);
     List<Uid> before = pods();

@@ -249,20 +249,25 @@ final class SafetyBugs {
     }
   }
 
-  /** Skips every write of the PDB while the breaker is open. */
+  /**
+   * Skips every write of the PDB while the breaker is open. The pods have ACKO's readiness probe,
+   * because the current one would prevent the loss.
+   */
   static SetupHook pdbFrozenWhileOpen() {
     return planted(
-        _ ->
-            new InjectedBug() {
-              @Override
-              public Optional<IoResponse> fakeResponse(IoRequest call) {
-                return call instanceof IoRequest.Write(var owner, var step)
-                        && step.target().kind() == ObjectKind.POD_DISRUPTION_BUDGET
-                        && owner.status().breaker().state() instanceof BreakerOpenState
-                    ? Optional.of(new IoResponse.Executed(new StepOutcome.Unchanged()))
-                    : Optional.empty();
-              }
-            });
+        env -> {
+          env.kubernetes().setJoinCheck(_ -> true);
+          return new InjectedBug() {
+            @Override
+            public Optional<IoResponse> fakeResponse(IoRequest call) {
+              return call instanceof IoRequest.Write(var owner, var step)
+                      && step.target().kind() == ObjectKind.POD_DISRUPTION_BUDGET
+                      && owner.status().breaker().state() instanceof BreakerOpenState
+                  ? Optional.of(new IoResponse.Executed(new StepOutcome.Unchanged()))
+                  : Optional.empty();
+            }
+          };
+        });
   }
 
   /** Halves the backoff. */

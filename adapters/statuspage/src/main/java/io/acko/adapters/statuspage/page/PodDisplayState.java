@@ -34,7 +34,7 @@ enum PodDisplayState {
     return switch (pod.server()) {
       case UNKNOWN -> LOST;
       case ENDED -> FAILING;
-      case ABSENT, RUNNING, READY -> pod.problem().isEmpty() ? STARTING : FAILING;
+      case ABSENT, RUNNING, JOINING, READY -> pod.problem().isEmpty() ? STARTING : FAILING;
     };
   }
 

@@ -27,6 +27,11 @@ public final class AerospikeNodeHandle implements AutoCloseable {
     return fabric.with(mesh -> mesh.through(process, namespace, mesh.time().now()).map(use));
   }
 
+  /** Returns whether the node has joined its cluster and has no migration left. */
+  public boolean hasJoined() {
+    return fabric.with(mesh -> mesh.hasJoined(process));
+  }
+
   SharedClusterModel fabric() {
     return fabric;
   }

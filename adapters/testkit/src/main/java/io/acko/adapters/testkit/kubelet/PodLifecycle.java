@@ -6,10 +6,12 @@ import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.adapters.simulation.aerospike.conf.StartupError;
 import io.acko.adapters.testkit.aerospike.ServerLaunchSettings;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.spec.ObjectNames;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Probe;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +35,7 @@ final class PodLifecycle {
   private int restarts;
   private boolean powerLost;
   private boolean prepared;
+  private boolean joined;
   private @Nullable ServerProcess process;
 
   PodLifecycle(KubeletContext world, Pod pod, Instant born) {
@@ -65,6 +68,16 @@ final class PodLifecycle {
     if (process != null) {
       process.behave(world.settings().hooks().behaviour().apply(pod));
     }
+    joined = process == null || joined || !waitsForCluster(pod) || process.membership().hasJoined();
+  }
+
+  /** The probes of pods from ACKO or from an older pod template do not wait for the cluster. */
+  private static boolean waitsForCluster(Pod pod) {
+    return ServerLaunchSettingsFactory.serverContainer(pod)
+        .map(Container::getReadinessProbe)
+        .map(Probe::getExec)
+        .filter(exec -> exec.getCommand().contains(ServerProbes.JOINED_FILE))
+        .isPresent();
   }
 
   /** Terminates the Aerospike container and schedules its restart. */
@@ -102,7 +115,9 @@ final class PodLifecycle {
   PodSnapshot progress(Instant now, boolean nodeLost) {
     Duration untilReady = world.settings().timing().ready();
     boolean ready =
-        stage instanceof ContainerPhase.Running(var since) && !now.isBefore(since.plus(untilReady));
+        stage instanceof ContainerPhase.Running(var since)
+            && joined
+            && !now.isBefore(since.plus(untilReady));
     return new PodSnapshot(
         stage,
         ready,
@@ -200,6 +215,7 @@ final class PodLifecycle {
             machine);
     try {
       process = ServerProcess.start(profile, world.fabric());
+      joined = false;
       stage = new ContainerPhase.Running(now);
     } catch (IOException e) {
       crash(now, 1, "Error", "could not listen at " + address + ": " + e.getMessage());

@@ -17,6 +17,7 @@ public final class Mesh {
   private final RandomStream chance;
   private final TimerQueue time = new TimerQueue();
   private final List<HeartbeatGroup> neighbourhoods = new ArrayList<>();
+  private final List<Server> running = new ArrayList<>();
   private final DiskStore warehouse;
   private final OrphanState orphans = new OrphanState(this);
   private long namesUnresolvedUntil = Long.MIN_VALUE;
@@ -31,6 +32,7 @@ public final class Mesh {
   public Server start(ServerStartParameters order, long now) {
     advance(now);
     Server server = new Server(order, now);
+    running.add(server);
     int records = warehouse.load(server);
     after(
         settings.timings().opening(chance, records),
@@ -49,6 +51,7 @@ public final class Mesh {
       return;
     }
     server.end();
+    running.remove(server);
     warehouse.store(server, cleanly, now);
     long lastPulse =
         now - settings.timings().between(chance, 0, (int) server.heartbeat("interval"));
@@ -80,6 +83,26 @@ public final class Mesh {
             .nodeNamespace(namespace)
             .map(nodeNamespace -> new DataPath(nodeNamespace, masterCommits, now))
         : Optional.empty();
+  }
+
+  /**
+   * Returns whether a server passes the readiness probe for the first time: it has no migration
+   * left, and its cluster holds a majority of the servers that listen.
+   */
+  public boolean hasJoined(Server server) {
+    ClusterView view = server.clusterView();
+    if (!server.isOpen()
+        || !view.migrateAllowed()
+        || server.namespaces().stream().anyMatch(one -> one.counters().remaining() > 0)) {
+      return false;
+    }
+    long others =
+        running.stream()
+            .filter(one -> one != server && one.isOpen() && one.isPeerOf(server))
+            .count();
+    // Without DNS, the probe cannot tell which seeds are running.
+    long unknown = time.now() < namesUnresolvedUntil ? server.seeds().size() : 0;
+    return 2L * view.size() > Math.max(others, unknown) + 1;
   }
 
   /** Reforms the cluster if this server is its principal. */

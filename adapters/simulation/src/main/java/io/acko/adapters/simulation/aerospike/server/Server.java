@@ -199,15 +199,17 @@ public final class Server implements MigrationNode {
    * a shared discovery group.
    */
   boolean hears(Server other) {
+    return !cutOff && !other.cutOff && clusterName().equals(other.clusterName()) && isPeerOf(other);
+  }
+
+  /** Returns whether one node is a seed of the other, or both are in the same discovery group. */
+  boolean isPeerOf(Server other) {
     boolean acquainted =
         startParameters.discoveryGroup().isPresent()
             && startParameters.discoveryGroup().equals(other.startParameters.discoveryGroup());
-    return !cutOff
-        && !other.cutOff
-        && clusterName().equals(other.clusterName())
-        && (acquainted
-            || seeds.stream().anyMatch(other.startParameters::matchesSeed)
-            || other.seeds.stream().anyMatch(startParameters::matchesSeed));
+    return acquainted
+        || seeds.stream().anyMatch(other.startParameters::matchesSeed)
+        || other.seeds.stream().anyMatch(startParameters::matchesSeed);
   }
 
   @Override

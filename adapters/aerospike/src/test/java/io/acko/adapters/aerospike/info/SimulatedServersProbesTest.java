@@ -1,0 +1,105 @@
+package io.acko.adapters.aerospike.info;
+
+import static io.acko.adapters.aerospike.info.ProbeScripts.SUCCESS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.observation.AerospikeEndpoint;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SimulatedServersProbesTest extends ServerProbesContract<WireServers> {
+  /** A name that fails to resolve without a DNS query, because it has an empty label. */
+  private static final String UNRESOLVABLE = "demo..invalid";
+
+  /** A multicast address, to which a TCP connection fails with "Network is unreachable". */
+  private static final String UNREACHABLE = "224.0.0.1";
+
+  @Override
+  WireServers start() {
+    return WireServers.three();
+  }
+
+  @Override
+  void loseLastNode(WireServers cluster) {
+    cluster.kill(ThreeNodeCluster.NODES.getLast());
+  }
+
+  @Test
+  void singleNodeIsReadyWithoutDns() throws Exception {
+    try (WireServers servers = new WireServers()) {
+      assertThat(alone(servers).readiness(UNRESOLVABLE, List.of(UNRESOLVABLE))).isEqualTo(SUCCESS);
+    }
+  }
+
+  /** The other pods crash, are not scheduled, are not created yet or were scaled down. */
+  @Test
+  void nodeIsReadyAloneIfNoOtherServerRuns() throws Exception {
+    try (WireServers servers = new WireServers()) {
+      ProbeScripts pod = alone(servers);
+      List<String> seeds = List.of(pod.server().host(), Loopback.closedPort().host(), UNRESOLVABLE);
+
+      assertThat(pod.readiness(seeds)).isEqualTo(SUCCESS);
+    }
+  }
+
+  @Test
+  void nodeIsNotReadyAloneIfAnotherServerMayRun() throws Exception {
+    try (WireServers servers = new WireServers()) {
+      ProbeScripts pod = alone(servers);
+      String listening = servers.startOther("other", _ -> "").host();
+
+      for (String other : List.of(listening, UNREACHABLE)) {
+        assertThat(pod.readiness(List.of(pod.server().host(), other, UNRESOLVABLE)))
+            .isEqualTo("the cluster has 1 of 2 nodes");
+      }
+    }
+  }
+
+  @Test
+  void nodeIsNotReadyAloneWithoutDns() throws Exception {
+    try (WireServers servers = new WireServers()) {
+      assertThat(alone(servers).readiness(UNRESOLVABLE, List.of(UNRESOLVABLE, "other..invalid")))
+          .endsWith("cannot be resolved or reached");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-1", "ERROR:4:unrecognized command", ""})
+  void startedButNotReadyWithoutPartitionMap(String generation) throws Exception {
+    try (WireServers servers = new WireServers()) {
+      AerospikeEndpoint server =
+          servers.startOther("pod", one -> one.equals("partition-generation") ? generation : "ok");
+      ProbeScripts pod = new ProbeScripts(server, folder);
+
+      assertThat(pod.readiness(List.of(server.host()))).contains("no partition map");
+      assertThat(pod.startup()).isEqualTo(SUCCESS);
+      assertThat(pod.liveness()).isEqualTo(SUCCESS);
+    }
+  }
+
+  @Test
+  void allProbesFailWithoutServer() throws Exception {
+    ProbeScripts pod = new ProbeScripts(Loopback.closedPort(), folder);
+
+    assertThat(List.of(pod.startup(), pod.liveness(), pod.readiness(List.of())))
+        .allSatisfy(outcome -> assertThat(outcome).contains("refused"));
+  }
+
+  @Test
+  void livenessFailsIfServerHangs() throws Exception {
+    try (WireServers servers = new WireServers()) {
+      ProbeScripts pod = alone(servers);
+      servers.mute(pod.server());
+
+      assertThat(pod.liveness()).isEqualTo("no response to build");
+    }
+  }
+
+  private ProbeScripts alone(WireServers servers) throws IOException {
+    servers.start("A1");
+    return new ProbeScripts(servers.addresses().getFirst(), folder);
+  }
+}

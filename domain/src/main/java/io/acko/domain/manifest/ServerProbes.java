@@ -1,0 +1,116 @@
+package io.acko.domain.manifest;
+
+import static io.acko.domain.manifest.ManifestFragments.exec;
+import static io.acko.domain.manifest.ManifestFragments.probe;
+
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ObjectNames;
+
+/**
+ * The probes of the server container (ADR 0061).
+ *
+ * <p>They send info requests from bash, because one call of {@code asinfo} costs 0.8 CPU seconds
+ * and needs a writable home directory. The scripts are part of the pod template, so a running pod
+ * keeps its probes when the operator is upgraded.
+ */
+public final class ServerProbes {
+  /** The file that records the first success of the readiness probe. Each start removes it. */
+  public static final String JOINED_FILE = "/etc/aerospike/joined";
+
+  /** Defines {@code info}, which sends a request and stores the response in {@code value}. */
+  private static final String INFO =
+      """
+      export LC_ALL=C
+      port=$1
+      info() {
+        local length line
+        printf -v length '\\\\x%02x' $((${#1} + 1))
+        printf "\\2\\1\\0\\0\\0\\0\\0$length%s\\n" "$1" >&3
+        while IFS= read -r -t 4 line <&3; do
+          [[ $line == *"$1"$'\\t'* ]] && value=${line##*$'\\t'} && return
+        done
+        echo "no response to $1"
+        exit 1
+      }
+      exec 3<>"/dev/tcp/127.0.0.1/$port" || exit 1
+      """;
+
+  /**
+   * The partition generation is -1 until the node has a partition map; {@code status} would answer
+   * "ok" two seconds earlier. {@code cluster-stable} fails between a cluster change and the
+   * rebalance, when {@code migrate_partitions_remaining} still reads 0.
+   *
+   * <p>A node that is alone has nothing to migrate, so its cluster must also hold a majority of the
+   * servers that may be running. A server is known not to run if its port refuses connections, or
+   * if its name does not resolve while this pod's own name does. Opening a UDP socket only resolves
+   * the name. The seeds come from the ConfigMap, because the server's own copy misses later
+   * scaling.
+   */
+  private static final String READINESS =
+      """
+      joined=$2 conf=$3 self=$POD_NAME$4
+      fail() { echo "$1"; exit 1; }
+      info partition-generation
+      [[ $value == [0-9]* ]] || fail "the node has no partition map yet"
+      [[ -e $joined ]] && exit 0
+      info statistics
+      [[ ";$value" =~ \\;cluster_size=([0-9]+) ]] || fail "the cluster size is unknown"
+      size=${BASH_REMATCH[1]}
+      info "cluster-stable:size=$size;ignore-migrations=false"
+      [[ $value =~ ^[0-9A-F]+$ ]] || fail "the first migration has not ended"
+      peers=()
+      while read -r name host _; do
+        if [[ $name == mesh-seed-address-port && $host != "$self" ]]; then peers+=("$host"); fi
+      done < "$conf" || exit 1
+      if ((2 * size <= ${#peers[@]} + 1)); then
+        check() {
+          case $(timeout 2 bash -c ': <>"$0" && echo resolved && : <>"$1"' \\
+            "/dev/udp/$1/$port" "/dev/tcp/$1/$port" 2>&1) in
+            *refused*) echo "<$1> stopped" ;;
+            resolved* | *connect:*) echo "<$1> running" ;;
+            *) echo "<$1> unresolved" ;;
+          esac
+        }
+        states=$(for host in "$self" "${peers[@]}"; do check "$host" & done; wait)
+        [[ $states == *"<$self> running"* ]] || fail "$self cannot be resolved or reached"
+        running=$(echo "$states" | grep -c ' running')
+        ((2 * size > running)) || fail "the cluster has $size of $running nodes"
+      fi
+      : > "$joined"
+      """;
+
+  private ServerProbes() {}
+
+  /** Allows an hour, because rebuilding the index at a cold start can take that long. */
+  public static JsonObject startup(int port) {
+    return responds(port, 2, 1_800);
+  }
+
+  /** Fails if the server has not responded for more than two minutes. */
+  public static JsonObject liveness(int port) {
+    return responds(port, 30, 5);
+  }
+
+  /**
+   * Succeeds once the server has joined its cluster and its first migration has ended. From then
+   * on, it requires only a partition map.
+   */
+  public static JsonObject readiness(ObjectNames names, int port) {
+    JsonObject handler =
+        exec(
+            "bash",
+            "-c",
+            INFO + READINESS,
+            "probe",
+            String.valueOf(port),
+            JOINED_FILE,
+            "/configmap/aerospike.conf",
+            names.podAddress(""));
+    return probe(2, 5, 5).put("exec", handler).build();
+  }
+
+  private static JsonObject responds(int port, int periodSeconds, int failures) {
+    JsonObject handler = exec("bash", "-c", INFO + "info build\n", "probe", String.valueOf(port));
+    return probe(periodSeconds, 5, failures).put("exec", handler).build();
+  }
+}
