@@ -51,9 +51,9 @@ class InterruptedRollingRestartTest {
       Thread.sleep(A_WHILE_MILLIS);
 
       assertThat(rig.writes(paused))
-          .describedAs("status updates while paused")
+          .describedAs("status and PDB updates while paused")
           .extracting(AuditEntry::resource)
-          .isSubsetOf("aerospikeclusters", "events");
+          .isSubsetOf("aerospikeclusters", "events", "poddisruptionbudgets");
       assertThat(cluster.pods.recreations())
           .isEqualTo(Map.of("memory-3-0-0", 0, "memory-3-0-1", 0, "memory-3-0-2", 1));
       assertThat(rig.condition(NAME, "ReconciliationPaused"))
