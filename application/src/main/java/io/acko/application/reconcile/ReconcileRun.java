@@ -1,5 +1,6 @@
 package io.acko.application.reconcile;
 
+import io.acko.domain.manifest.PdbManifest;
 import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
 import io.acko.application.port.kubernetes.LiveVersionReader.Read;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
@@ -282,11 +283,16 @@ public final class ReconcileRun {
 
   private void verifyStatus(ReconcileDecision decision) {
     if (guard.requiresStatusConfirmation(decision.observed())) {
-      writeStatus(resource(decision), storedStatus, () -> execute(decision));
-    } else {
-      execute(decision);
-    }
-  }
+      writeStatus(resource(decision), storedStatus, () -> execute(decision), outcome -> closePdb(decision, () -> statusWriteFailed(resource(decision), outcome)));
+} else { execute(decision); } }
+
+/** Closing the PDB is safe with any status, so it does not depend on the status being writable. */
+private void closePdb(ReconcileDecision decision, Runnable then) {
+ decision.plan().steps().stream()
+   .filter(step -> step instanceof WriteStep.Apply apply && PdbManifest.blocksEvictions(apply.manifest()))
+   .findFirst()
+   .ifPresentOrElse(step -> runStep(resource(decision), step, outcome -> { backoff = backoff.withRetryAfter(List.of(outcome), withoutUsedTokens(resource(decision)), now); then.run(); }), then);
+}
 
   // Phase 4: execute.
 
@@ -351,8 +357,7 @@ public final class ReconcileRun {
         .status()
         .filter(status -> !status.equals(storedStatus))
         .ifPresentOrElse(
-            status -> writeStatus(resource, status, () -> cleanUp(resource, result)),
-            () -> cleanUp(resource, result));
+            status -> writeStatus(resource, status, () -> cleanUp(resource, result), outcome -> statusWriteFailed(resource, outcome)), () -> cleanUp(resource, result));
   }
 
   private void cleanUp(ClusterResource resource, ReconcileResult result) {
@@ -410,8 +415,8 @@ public final class ReconcileRun {
 
   // Used by several phases.
 
-  /** Writes the status conditionally. Ends the reconcile if the write does not succeed. */
-  private void writeStatus(ClusterResource resource, ClusterStatus status, Runnable onSuccess) {
+  /** Writes the status conditionally. */
+  private void writeStatus(ClusterResource resource, ClusterStatus status, Runnable onSuccess, Consumer<StepOutcome> onFailure) {
     send(
         new IoRequest.UpdateStatus(resource, writtenVersion.orElse(resource.version()), status),
         IoResponse.Executed.class,
@@ -424,8 +429,7 @@ public final class ReconcileRun {
             guard = guard.afterWrite(resource.names().self(), version);
             writtenVersion = Optional.of(version);
           } else if (!(outcome instanceof StepOutcome.Unchanged)) {
-            rememberTrial(resource, status);
-            statusWriteFailed(resource, outcome);
+            rememberTrial(resource, status); onFailure.accept(outcome);
             return;
           }
           guard = guard.withStatusUncertain(false);
