@@ -21,7 +21,6 @@ class TypedSpecTest {
           "ClusterResource", "merges the template into the spec",
           "AdmissionRequest", "passes the spec to validation, which reports malformed values",
           "ValidatedSpec", "passes the spec to validation",
-          "ValidationInputFactory", "passes the spec to validation",
           "PodSpecHash", "hashes the fields as they are written",
           "StatusCalculator", "stores the spec as status.appliedSpec",
           "RestartHistory", "names the fields that differ from status.appliedSpec",

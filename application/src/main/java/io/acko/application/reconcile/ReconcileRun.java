@@ -1,6 +1,5 @@
 package io.acko.application.reconcile;
 
-import io.acko.domain.manifest.PdbManifest;
 import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
 import io.acko.application.port.kubernetes.LiveVersionReader.Read;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
@@ -10,6 +9,7 @@ import io.acko.application.reconcile.RetryBackoff.Cause;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
@@ -283,16 +283,39 @@ public final class ReconcileRun {
 
   private void verifyStatus(ReconcileDecision decision) {
     if (guard.requiresStatusConfirmation(decision.observed())) {
-      writeStatus(resource(decision), storedStatus, () -> execute(decision), outcome -> closePdb(decision, () -> statusWriteFailed(resource(decision), outcome)));
-} else { execute(decision); } }
+      writeStatus(
+          resource(decision),
+          storedStatus,
+          () -> execute(decision),
+          outcome -> closePdb(decision, () -> statusWriteFailed(resource(decision), outcome)));
+    } else {
+      execute(decision);
+    }
+  }
 
-/** Closing the PDB is safe with any status, so it does not depend on the status being writable. */
-private void closePdb(ReconcileDecision decision, Runnable then) {
- decision.plan().steps().stream()
-   .filter(step -> step instanceof WriteStep.Apply apply && PdbManifest.blocksEvictions(apply.manifest()))
-   .findFirst()
-   .ifPresentOrElse(step -> runStep(resource(decision), step, outcome -> { backoff = backoff.withRetryAfter(List.of(outcome), withoutUsedTokens(resource(decision)), now); then.run(); }), then);
-}
+  /**
+   * Closing the PDB is safe with any status, so it does not depend on the status being writable.
+   */
+  private void closePdb(ReconcileDecision decision, Runnable then) {
+    decision.plan().steps().stream()
+        .filter(
+            step ->
+                step instanceof WriteStep.Apply apply
+                    && PdbManifest.blocksEvictions(apply.manifest()))
+        .findFirst()
+        .ifPresentOrElse(
+            step ->
+                runStep(
+                    resource(decision),
+                    step,
+                    outcome -> {
+                      backoff =
+                          backoff.withRetryAfter(
+                              List.of(outcome), withoutUsedTokens(resource(decision)), now);
+                      then.run();
+                    }),
+            then);
+  }
 
   // Phase 4: execute.
 
@@ -357,7 +380,13 @@ private void closePdb(ReconcileDecision decision, Runnable then) {
         .status()
         .filter(status -> !status.equals(storedStatus))
         .ifPresentOrElse(
-            status -> writeStatus(resource, status, () -> cleanUp(resource, result), outcome -> statusWriteFailed(resource, outcome)), () -> cleanUp(resource, result));
+            status ->
+                writeStatus(
+                    resource,
+                    status,
+                    () -> cleanUp(resource, result),
+                    outcome -> statusWriteFailed(resource, outcome)),
+            () -> cleanUp(resource, result));
   }
 
   private void cleanUp(ClusterResource resource, ReconcileResult result) {
@@ -416,7 +445,11 @@ private void closePdb(ReconcileDecision decision, Runnable then) {
   // Used by several phases.
 
   /** Writes the status conditionally. */
-  private void writeStatus(ClusterResource resource, ClusterStatus status, Runnable onSuccess, Consumer<StepOutcome> onFailure) {
+  private void writeStatus(
+      ClusterResource resource,
+      ClusterStatus status,
+      Runnable onSuccess,
+      Consumer<StepOutcome> onFailure) {
     send(
         new IoRequest.UpdateStatus(resource, writtenVersion.orElse(resource.version()), status),
         IoResponse.Executed.class,
@@ -429,7 +462,8 @@ private void closePdb(ReconcileDecision decision, Runnable then) {
             guard = guard.afterWrite(resource.names().self(), version);
             writtenVersion = Optional.of(version);
           } else if (!(outcome instanceof StepOutcome.Unchanged)) {
-            rememberTrial(resource, status); onFailure.accept(outcome);
+            rememberTrial(resource, status);
+            onFailure.accept(outcome);
             return;
           }
           guard = guard.withStatusUncertain(false);

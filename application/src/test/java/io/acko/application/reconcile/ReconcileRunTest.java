@@ -190,21 +190,24 @@ class ReconcileRunTest {
 
   /** A client that resends an applied write after a broken connection gets a conflict. */
   @Test
-void closesThePdbEvenIfTheStatusCannotBeConfirmed() {
-  TestCluster world = TestCluster.stable(3);
-  world.reconcile();
-  world.withUnappliedSpec(TestCluster.changed(world.spec()));
-  world.pod("demo-0-1").responses().set("statistics/migrate_partitions_remaining", "7");
-  nodes = world.observed().aerospike().nodes();
-  memory = withGuard(StaleCacheGuard.NONE.withStatusUncertain(true));
+  void closesThePdbEvenIfTheStatusCannotBeConfirmed() {
+    TestCluster world = TestCluster.stable(3);
+    world.reconcile();
+    world.withUnappliedSpec(TestCluster.changed(world.spec()));
+    world.pod("demo-0-1").responses().set("statistics/migrate_partitions_remaining", "7");
+    nodes = world.observed().aerospike().nodes();
+    memory = withGuard(StaleCacheGuard.NONE.withStatusUncertain(true));
 
-  run(world.observed(), _ -> superseded());
+    run(world.observed(), _ -> superseded());
 
-  assertThat(requestTypes()).endsWith(IoRequest.UpdateStatus.class, IoRequest.Write.class, IoRequest.Finish.class);
-  assertThat(((IoRequest.Write) asked.get(asked.size() - 2)).step().target().name()).isEqualTo("demo-pdb");
-}
+    assertThat(requestTypes())
+        .endsWith(IoRequest.UpdateStatus.class, IoRequest.Write.class, IoRequest.Finish.class);
+    assertThat(((IoRequest.Write) asked.get(asked.size() - 2)).step().target().name())
+        .isEqualTo("demo-pdb");
+  }
 
-@Test void statusConflictMakesStatusUncertain() {
+  @Test
+  void statusConflictMakesStatusUncertain() {
     run(fresh(), step -> step instanceof WriteStep.Delete ? superseded() : done());
     assertThat(memory.guard().statusUncertain()).isTrue();
     run(fresh(), _ -> new StepOutcome.Unchanged());

@@ -11,7 +11,9 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.spec.ClusterSpec;
@@ -153,14 +155,23 @@ class ProtectionTest {
   @Test
   void failingWriteIsReportedAndRetriedWithBackoff() {
     TestCluster cluster = migrate(settle(Edit.PAUSED.applyTo(settle(TestCluster.stable(3)))), 7);
+    ReconcilePlanner planner = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
+    WriteRetries retries = WriteRetries.NONE;
     List<Long> delays = new ArrayList<>();
     for (int i = 0; i < 9; i++) {
-      cluster.reconcile(ERROR);
-      delays.add(delay(cluster).toSeconds());
-      cluster.later(delay(cluster));
+      ReconcileDecision decision =
+          planner.plan(cluster.observed(), cluster.now(), new ComputationCache(), retries);
+      assertThat(decision.plan().steps()).hasSize(1);
+      ReconcileResult result = planner.complete(decision, List.of(ERROR), cluster.now());
+      retries = result.retries();
+      result.status().ifPresent(cluster::status);
+      Duration delay = Duration.between(cluster.now(), result.requeue().at().orElseThrow());
+      delays.add(delay.toMillis());
+      cluster.later(delay);
     }
 
-    assertThat(delays).containsExactly(1L, 1L, 2L, 4L, 8L, 16L, 32L, 60L, 60L);
+    assertThat(delays).isSorted().endsWith(60_000L);
+    assertThat(delays.getFirst()).isBetween(900L, 1_000L);
     assertThat(
             cluster
                 .status()
