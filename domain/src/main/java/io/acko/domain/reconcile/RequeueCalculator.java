@@ -205,6 +205,7 @@ final class RequeueCalculator {
   static Requeue ofRetries(WriteRetries retries, Instant now) {
     return new Requeue(
         retries.all().stream()
+            .filter(retry -> retry.isWaiting(now))
             .flatMap(retry -> Stream.of(retry.until(), retry.retryAfterDeadline()))
             .filter(now::isBefore)
             .min(Instant::compareTo));
