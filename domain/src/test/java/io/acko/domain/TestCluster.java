@@ -23,6 +23,7 @@ import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
@@ -449,7 +450,7 @@ public final class TestCluster {
         ObservedCluster.of(resource(), new TreeMap<>(objects), List.of(), Map.of());
     List<WriteStep> steps =
         new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT)
-            .plan(bare, Clusters.NOON).plan().steps().stream()
+            .plan(withPassedPreflights(bare), Clusters.NOON).plan().steps().stream()
                 .filter(step -> !isBudgetThatIsThere(step))
                 .toList();
     objects = Clusters.after(bare, steps).objects();
@@ -610,7 +611,14 @@ public final class TestCluster {
             .withUnserved(unserved)
             .withHosts(hosts)
             .withUnwatched(withUnwatched);
-    return GetConfigQuery.of(view).map(some -> view.withSettings(reported(some))).orElse(view);
+    return withPassedPreflights(
+        GetConfigQuery.of(view).map(some -> view.withSettings(reported(some))).orElse(view));
+  }
+
+  /** Every preflight passes at once, unless a test replaces these pods. */
+  private static ObservedCluster withPassedPreflights(ObservedCluster view) {
+    return view.withPreflightPods(
+        Preflight.of(view).stream().map(one -> TestPod.named(one.name()).build()).toList());
   }
 
   /** Returns the runtime configuration values that the test has set. */

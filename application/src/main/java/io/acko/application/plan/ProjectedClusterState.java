@@ -4,13 +4,18 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -20,7 +25,8 @@ import java.util.TreeSet;
 /**
  * Predicts the observed state right after the API server has accepted a plan.
  *
- * <p>The reactions of controllers, pods and Aerospike nodes are not predicted.
+ * <p>The reactions of controllers, pods and Aerospike nodes are not predicted, except that a
+ * preflight is assumed to pass.
  */
 public final class ProjectedClusterState {
   private ProjectedClusterState() {}
@@ -30,6 +36,8 @@ public final class ProjectedClusterState {
     ObservedCluster cluster = before;
     for (WriteStep step : plan.steps()) {
       switch (step) {
+        case WriteStep.Apply apply when ObjectNames.isPreflightPod(apply.target()) ->
+            cluster = withReadyPreflightPod(cluster, apply.target().name());
         case WriteStep.Apply(Manifest manifest, Optional<Uid> uid, var _) ->
             cluster = applied(cluster, manifest, uid);
         case WriteStep.PatchMetadata(_, MetadataPatch patch, _) ->
@@ -67,6 +75,24 @@ public final class ProjectedClusterState {
     return with(cluster, objects);
   }
 
+  private static ObservedCluster withReadyPreflightPod(ObservedCluster cluster, String name) {
+    Optional<String> none = Optional.empty();
+    List<ObservedPod> pods = new ArrayList<>(cluster.preflight().pods());
+    pods.add(
+        new ObservedPod(
+            name,
+            RenderedManifests.NOT_CREATED_YET,
+            ResourceVersion.ZERO,
+            0,
+            /* terminating= */ false,
+            new ObservedPod.Revision(none, "", "", "", ""),
+            new ObservedPod.Network(none, none, none, 0, false, none),
+            new ObservedPod.Containers(ServerContainerState.READY, Optional.empty(), none, none),
+            new ObservedPod.Readiness(/* ready= */ true, Optional.empty(), false, false),
+            Optional.empty()));
+    return cluster.withPreflightPods(pods);
+  }
+
   private static ObservedCluster without(ObservedCluster cluster, ObjectRef target) {
     TreeMap<ObjectRef, ObservedObject> objects = new TreeMap<>(cluster.objects());
     objects.remove(target);
@@ -77,6 +103,7 @@ public final class ProjectedClusterState {
       ObservedCluster cluster, TreeMap<ObjectRef, ObservedObject> objects) {
     return ObservedCluster.of(
             cluster.resource(), objects, cluster.pods(), cluster.kubernetes().seenUpTo())
+        .withPreflightPods(cluster.preflight().pods())
         .withNodes(cluster.aerospike().nodes())
         .withUnserved(cluster.kubernetes().unserved());
   }

@@ -2,11 +2,13 @@ package io.acko.application.reconcile;
 
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.plan.PlannedStep;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +22,10 @@ import java.util.stream.Collectors;
 final class DryRun {
   private DryRun() {}
 
-  /** Returns the steps to check. A single object needs no dry run, because its write is atomic. */
+  /**
+   * Returns the steps to check. A single object needs no dry run, because its write is atomic,
+   * unless it is a preflight pod: see {@link #preflightQuotaRejection}.
+   */
   static List<WriteStep.Apply> of(ReconcilePlan plan) {
     List<WriteStep.Apply> objects =
         plan.planned().stream()
@@ -29,7 +34,10 @@ final class DryRun {
             .filter(WriteStep.Apply.class::isInstance)
             .map(WriteStep.Apply.class::cast)
             .toList();
-    return objects.size() > 1 ? objects : List.of();
+    return objects.size() > 1
+            || objects.stream().map(WriteStep::target).anyMatch(ObjectNames::isPreflightPod)
+        ? objects
+        : List.of();
   }
 
   /**
@@ -88,5 +96,15 @@ final class DryRun {
     return permanent.stream()
         .findFirst()
         .map(first -> new Failure.Rejected(first.failure().reason(), all));
+  }
+
+  /** Returns why a quota has no room for a preflight pod. The change then proceeds without it. */
+  static Optional<String> preflightQuotaRejection(List<IoResponse.Rejection> rejections) {
+    return rejections.stream()
+        .filter(rejection -> ObjectNames.isPreflightPod(rejection.object()))
+        .map(IoResponse.Rejection::failure)
+        .filter(failure -> failure.reason() == FailureReason.QUOTA_EXCEEDED)
+        .map(Failure::message)
+        .findFirst();
   }
 }

@@ -209,13 +209,13 @@ public final class ReconcileRun {
     if (StaleCacheGuard.isTooSlow(Duration.between(requested, answered), decision.plan().steps())) {
       finish(after(ReconcileTimeouts.OUTDATED_PLAN), "the Aerospike nodes responded too slowly");
     } else {
-      verify(decision);
+      verify(decision, other -> plan(other, requested, answered));
     }
   }
 
   // Phase 3: verify.
 
-  private void verify(ReconcileDecision decision) {
+  private void verify(ReconcileDecision decision, Consumer<ObservedCluster> replan) {
     List<WriteStep.Apply> objects = DryRun.of(decision.plan());
     if (objects.isEmpty()) {
       verifyVersions(decision);
@@ -225,10 +225,15 @@ public final class ReconcileRun {
         new IoRequest.DryRunApply(resource(decision), objects),
         IoResponse.DryRunCompleted.class,
         response ->
-            DryRun.permanent(response.rejections())
+            DryRun.preflightQuotaRejection(response.rejections())
                 .ifPresentOrElse(
-                    failure -> exclude(decision, response.rejections(), failure),
-                    () -> verifyVersions(decision)));
+                    message ->
+                        replan.accept(decision.observed().withPreflightQuotaRejection(message)),
+                    () ->
+                        DryRun.permanent(response.rejections())
+                            .ifPresentOrElse(
+                                failure -> exclude(decision, response.rejections(), failure),
+                                () -> verifyVersions(decision))));
   }
 
   private void exclude(

@@ -81,8 +81,7 @@ public record StaleCacheGuard(
 
   /** Returns whether reading the nodes took too long for these steps to rely on the answers. */
   static boolean isTooSlow(Duration readTime, List<WriteStep> steps) {
-    return readTime.compareTo(MAX_READ_TIME) > 0
-        && steps.stream().anyMatch(StaleCacheGuard::removesPod);
+    return readTime.compareTo(MAX_READ_TIME) > 0 && steps.stream().anyMatch(WriteStep::removesPod);
   }
 
   boolean requiresLiveRead(ObservedCluster cluster, List<WriteStep> steps) {
@@ -107,12 +106,6 @@ public record StaleCacheGuard(
    */
   private boolean hasRegressed(ObservedCluster cluster) {
     return !cluster.resource().version().isAtLeast(newest);
-  }
-
-  /** Includes a pod whose server is not running, because the server may start at any moment. */
-  private static boolean removesPod(WriteStep step) {
-    return step.disrupts()
-        || (step instanceof WriteStep.Delete && step.target().kind() == ObjectKind.POD);
   }
 
   private static boolean shows(

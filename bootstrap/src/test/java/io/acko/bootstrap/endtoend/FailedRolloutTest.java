@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A change that prevents pods from starting affects one pod, loses no data and can be reverted. */
+/**
+ * A change that prevents pods from starting affects no pod, or one without the preflight. It loses
+ * no data and can be reverted.
+ */
 @WithControlPlane
 class FailedRolloutTest {
   private static final String LAST_WORDS =
@@ -42,13 +45,33 @@ class FailedRolloutTest {
     stopsAndHeals(controlPlane, ClusterUnderLoad.yaml(GOOD_IMAGE, NO_IMAGE), NO_IMAGE);
   }
 
+  @Test
+  void preflightKeepsInvalidValueFromEveryPod(ControlPlane controlPlane)
+      throws InterruptedException {
+    try (OperatorFixture rig = OperatorFixture.withAcceleratedTiming(controlPlane, HOOKS);
+        ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml())) {
+      cluster.change(
+          ClusterUnderLoad.yaml("    service:\n", "    service:\n      proto-fd-max: 424242\n"));
+
+      rig.awaitStatus(
+          ClusterUnderLoad.NAME,
+          "a failed preflight whose pod is deleted",
+          r ->
+              r.condition(ClusterUnderLoad.NAME, "Stalled").equals("True/PermanentError")
+                  && r.podNames().size() == 3);
+
+      assertThat(rig.message(ClusterUnderLoad.NAME, "Stalled")).contains("Preflight", LAST_WORDS);
+      assertThat(cluster.pods.recreations().values()).containsExactly(0, 0, 0);
+    }
+  }
+
   private static void stopsAndHeals(ControlPlane controlPlane, String bad, String why)
       throws InterruptedException {
     try (OperatorFixture rig = OperatorFixture.withAcceleratedTiming(controlPlane, HOOKS);
         ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml())) {
       long written = cluster.writes.acknowledged();
 
-      cluster.change(bad);
+      cluster.change(bad.replace("\nspec:\n", "\nspec:\n  lifecycle: {preflight: false}\n"));
 
       rig.awaitStatus(
           ClusterUnderLoad.NAME,

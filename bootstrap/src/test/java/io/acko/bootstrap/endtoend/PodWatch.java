@@ -1,5 +1,6 @@
 package io.acko.bootstrap.endtoend;
 
+import io.acko.domain.spec.ObjectNames;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
@@ -10,7 +11,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Watches the pods of a namespace and records their availability. */
+/** Watches the database pods of a namespace and records their availability. */
 final class PodWatch implements ResourceEventHandler<Pod>, AutoCloseable {
   private final SortedMap<String, Pod> pods = new TreeMap<>();
   private final SortedMap<String, Set<String>> uids = new TreeMap<>();
@@ -21,7 +22,12 @@ final class PodWatch implements ResourceEventHandler<Pod>, AutoCloseable {
   private int maxTerminating;
 
   PodWatch(OperatorFixture rig) {
-    informer = rig.client.pods().inNamespace(rig.namespace.name()).inform(this);
+    informer =
+        rig.client
+            .pods()
+            .inNamespace(rig.namespace.name())
+            .withLabel(ObjectNames.INSTANCE_LABEL)
+            .inform(this);
     reset();
   }
 

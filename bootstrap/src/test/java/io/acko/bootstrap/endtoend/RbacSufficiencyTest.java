@@ -59,7 +59,7 @@ class RbacSufficiencyTest {
                 reach(rig, two("", "aerospike:ce-8.1.1.1", 16_000));
                 reach(rig, two("", "aerospike:ce-8.1.1.1", 20_000));
                 reach(rig, two("  disablePDB: true\n", OTHER_IMAGE, 20_000));
-                rig.applyText(two("", NO_IMAGE, 20_000));
+                rig.applyText(two("  lifecycle: {preflight: false}\n", NO_IMAGE, 20_000));
                 rig.awaitStatus(
                     NAME,
                     "a stopped rolling restart",
@@ -73,6 +73,7 @@ class RbacSufficiencyTest {
           .filteredOn(entry -> entry.isWrite() && entry.responseCode() < 300)
           .extracting(RbacSufficiencyTest::what)
           .contains(
+              "create pods",
               "patch pods",
               "delete pods",
               "create pods/eviction",

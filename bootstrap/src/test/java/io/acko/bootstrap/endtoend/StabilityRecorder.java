@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.acko.adapters.testkit.aerospike.AerospikeNodeHandle;
 import io.acko.adapters.testkit.aerospike.ConnectionCounters;
 import io.acko.adapters.testkit.aerospike.ModelInfoResponder;
+import io.acko.domain.spec.ObjectNames;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,7 +53,13 @@ final class StabilityRecorder implements AutoCloseable {
 
   /** Returns the cluster key if all expected nodes are ready and stable. */
   private Optional<String> stableKey() {
-    List<Pod> pods = rig.client.pods().inNamespace(rig.namespace.name()).list().getItems();
+    List<Pod> pods =
+        rig.client
+            .pods()
+            .inNamespace(rig.namespace.name())
+            .withLabel(ObjectNames.INSTANCE_LABEL)
+            .list()
+            .getItems();
     SortedMap<String, AerospikeNodeHandle> servers =
         rig.machines.kubelet().memberships(rig.namespace.name());
     List<String> keys =

@@ -109,6 +109,14 @@ public final class ServerProbes {
     return probe(2, 5, 5).put("exec", handler).build();
   }
 
+  /** Succeeds once the server of a preflight pod, which has no cluster to join, serves. */
+  static JsonObject serving(int port) {
+    String script = INFO + "info partition-generation\n[[ $value == [0-9]* ]]\n";
+    return probe(1, 5, 1)
+        .put("exec", exec("bash", "-c", script, "probe", String.valueOf(port)))
+        .build();
+  }
+
   private static JsonObject responds(int port, int periodSeconds, int failures) {
     JsonObject handler = exec("bash", "-c", INFO + "info build\n", "probe", String.valueOf(port));
     return probe(periodSeconds, 5, failures).put("exec", handler).build();

@@ -36,7 +36,7 @@ record VolumeLayout(
     boolean needsAddresses,
     Optional<VolumeInitMarker> mark) {
 
-  private static final String CONFIG_MAP_VOLUME = "aerospike-config-map";
+  static final String CONFIG_MAP_VOLUME = "aerospike-config-map";
   private static final String CONFIG_VOLUME = "aerospike-config";
   private static final String COMMAND_VOLUME = "aerospike-order";
   private static final String PREPARE_DIRECTORY = "/volumes/";

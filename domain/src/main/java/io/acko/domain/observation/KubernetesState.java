@@ -28,7 +28,8 @@ public record KubernetesState(
     Map<ObjectKind, ResourceVersion> seenUpTo,
     Set<ObjectKind> unserved,
     SortedMap<String, Reading<KubernetesNodeAddresses>> hosts,
-    UnwatchedResources unwatched) {
+    UnwatchedResources unwatched,
+    ObservedPreflight preflight) {
 
   public KubernetesState {
     objects = ImmutableSortedMap.copyOf(objects);
@@ -39,15 +40,15 @@ public record KubernetesState(
   }
 
   KubernetesState withPods(List<ObservedPod> others) {
-    return new KubernetesState(objects, others, seenUpTo, unserved, hosts, unwatched);
+    return new KubernetesState(objects, others, seenUpTo, unserved, hosts, unwatched, preflight);
   }
 
   KubernetesState withUnserved(Set<ObjectKind> kinds) {
-    return new KubernetesState(objects, pods, seenUpTo, kinds, hosts, unwatched);
+    return new KubernetesState(objects, pods, seenUpTo, kinds, hosts, unwatched, preflight);
   }
 
   KubernetesState withHosts(SortedMap<String, Reading<KubernetesNodeAddresses>> addresses) {
-    return new KubernetesState(objects, pods, seenUpTo, unserved, addresses, unwatched);
+    return new KubernetesState(objects, pods, seenUpTo, unserved, addresses, unwatched, preflight);
   }
 
   KubernetesState withUnwatched(UnwatchedResources read) {
@@ -59,6 +60,10 @@ public record KubernetesState(
                 all.put(ref, object);
               }
             });
-    return new KubernetesState(all, pods, seenUpTo, unserved, hosts, read);
+    return new KubernetesState(all, pods, seenUpTo, unserved, hosts, read, preflight);
+  }
+
+  KubernetesState withPreflight(ObservedPreflight other) {
+    return new KubernetesState(objects, pods, seenUpTo, unserved, hosts, unwatched, other);
   }
 }

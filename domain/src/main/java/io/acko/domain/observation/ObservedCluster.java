@@ -29,7 +29,8 @@ public record ObservedCluster(
             seenUpTo,
             Set.of(),
             Collections.emptySortedMap(),
-            UnwatchedResources.NOT_QUERIED),
+            UnwatchedResources.NOT_QUERIED,
+            ObservedPreflight.NONE),
         AerospikeState.NOT_QUERIED);
   }
 
@@ -42,7 +43,7 @@ public record ObservedCluster(
     return Optional.ofNullable(objects().get(ref));
   }
 
-  /** Returns the pods, sorted by name. */
+  /** Returns the database pods, sorted by name. */
   public List<ObservedPod> pods() {
     return kubernetes.pods();
   }
@@ -79,6 +80,25 @@ public record ObservedCluster(
   /** Returns the endpoints to query: a server can serve requests long before it is ready. */
   public List<AerospikeEndpoint> startedServers() {
     return pods().stream().flatMap(pod -> pod.node().stream()).toList();
+  }
+
+  public ObservedPreflight preflight() {
+    return kubernetes.preflight();
+  }
+
+  public ObservedCluster withPreflightPods(List<ObservedPod> pods) {
+    return new ObservedCluster(
+        resource,
+        kubernetes.withPreflight(new ObservedPreflight(pods, preflight().quotaRejection())),
+        aerospike);
+  }
+
+  /** Records that a ResourceQuota has no room for a preflight pod. */
+  public ObservedCluster withPreflightQuotaRejection(String message) {
+    return new ObservedCluster(
+        resource,
+        kubernetes.withPreflight(new ObservedPreflight(preflight().pods(), Optional.of(message))),
+        aerospike);
   }
 
   public ObservedCluster withResource(ClusterResource other) {

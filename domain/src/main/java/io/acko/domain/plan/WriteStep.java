@@ -23,6 +23,11 @@ public sealed interface WriteStep {
     return false;
   }
 
+  /** Returns whether the step removes a database pod, even one whose server is down. */
+  default boolean removesPod() {
+    return disrupts();
+  }
+
   /**
    * Returns whether an uncached read must confirm the observation before the step runs (ADR 0036).
    * This applies to steps that disrupt a pod, delete an object, change {@code aerospike.conf} or
@@ -97,7 +102,18 @@ public sealed interface WriteStep {
       implements ApiWrite {
     @Override
     public boolean requiresFreshRead() {
-      return true;
+      return !ObjectNames.isPreflightPod(target);
+    }
+
+    @Override
+    public boolean removesPod() {
+      return target.kind() == ObjectKind.POD && !ObjectNames.isPreflightPod(target);
+    }
+
+    /** A leftover preflight pod holds no data and delays nothing. */
+    @Override
+    public boolean isBestEffort() {
+      return ApiWrite.super.isBestEffort() || ObjectNames.isPreflightPod(target);
     }
   }
 

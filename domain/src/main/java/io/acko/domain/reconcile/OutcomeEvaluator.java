@@ -26,6 +26,7 @@ import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.plan.WriteRetry;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.reconcile.report.EventFactory;
 import io.acko.domain.reconcile.report.StatusCalculator;
 import io.acko.domain.reconcile.report.StatusInput;
@@ -252,12 +253,13 @@ final class OutcomeEvaluator {
           yield unchanged(breaker);
         }
         // A trial that ends in a wait has not failed. Otherwise the breaker would be reported as
-        // open for as long as the wait lasts.
+        // open for as long as the wait lasts. A preflight is short, and decides the trial.
         boolean succeeded =
             (waits.isEmpty()
                     && decision.plan().succeeded(outcomes)
                     && decision.plan().postponed().stream().allMatch(WriteRetry::isMonitoring))
-                || breaker.state() instanceof BreakerHalfOpenState;
+                || (breaker.state() instanceof BreakerHalfOpenState
+                    && waits.stream().noneMatch(wait -> wait.reason().equals(Preflight.RUNNING)));
         yield succeeded && !StepOutcomes.hasConflict(counted)
             ? breaker.succeeded()
             : unchanged(breaker);
@@ -301,6 +303,10 @@ final class OutcomeEvaluator {
     for (int i = 0; i < outcomes.size(); i++) {
       if (outcomes.get(i) instanceof StepOutcome.Done(var version)) {
         EventFactory.of(decision.plan().inRunOrder(outcomes).get(i), version, decision.observed())
+            .ifPresent(events::add);
+        EventFactory.preflightSkipped(
+                decision.plan().inRunOrder(outcomes).get(i), decision.observed())
+            .filter(event -> !events.contains(event))
             .ifPresent(events::add);
       }
     }

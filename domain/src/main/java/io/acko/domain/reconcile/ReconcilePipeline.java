@@ -25,6 +25,9 @@ import io.acko.domain.policy.lifecycle.DeletionProtectionPolicy;
 import io.acko.domain.policy.lifecycle.HibernationPolicy;
 import io.acko.domain.policy.lifecycle.HibernationRecoveryPolicy;
 import io.acko.domain.policy.lifecycle.TemplateSnapshotPolicy;
+import io.acko.domain.policy.preflight.PreflightCleanupPolicy;
+import io.acko.domain.policy.preflight.PreflightPodPolicy;
+import io.acko.domain.policy.preflight.PreflightResultPolicy;
 import io.acko.domain.policy.resources.ConfigMapPolicy;
 import io.acko.domain.policy.resources.MonitoringPolicy;
 import io.acko.domain.policy.resources.NetworkIsolationPolicy;
@@ -68,6 +71,11 @@ final class ReconcilePipeline {
       List.of(
           new PipelineStage(
               "Validation", Set.of(ACTIVE, HIBERNATED), Set.of(), new SpecValidationPolicy()),
+          new PipelineStage(
+              "PreflightCleanup",
+              Set.of(ACTIVE, HIBERNATED, BREAKER_OPEN, PAUSED, DELETING),
+              Set.of(),
+              new PreflightCleanupPolicy()),
           // Without the webhook, only the finalizer enforces deletion protection.
           new PipelineStage(
               "DeletionProtection",
@@ -108,6 +116,13 @@ final class ReconcilePipeline {
               Set.of(INVALID_SPEC, WAIT),
               new TemplateSnapshotPolicy(),
               new DataLossGuardPolicy()),
+          // Before anything changes on the running nodes or for a pod that is recreated.
+          new PipelineStage(
+              "Preflight",
+              Set.of(ACTIVE),
+              Set.of(INVALID_SPEC, WAIT),
+              new PreflightPodPolicy(),
+              new PreflightResultPolicy()),
           // Running nodes must have a new replication factor before any node starts with it.
           new PipelineStage(
                   "ReplicationFactor",

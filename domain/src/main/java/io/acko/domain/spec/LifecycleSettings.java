@@ -1,6 +1,7 @@
 package io.acko.domain.spec;
 
 import io.acko.domain.json.JsonObject;
+import java.util.Optional;
 
 /**
  * {@code spec.lifecycle}.
@@ -8,8 +9,10 @@ import io.acko.domain.json.JsonObject;
  * @param isProtected whether the cluster and its data are kept when the resource is deleted
  * @param hasCanary whether a rolling restart waits for the user's approval after the first pod
  * @param isHibernated whether all pods are stopped while the PVCs are kept
+ * @param hasPreflight whether a change is tested in a preflight pod before any pod is restarted
  */
-public record LifecycleSettings(boolean isProtected, boolean hasCanary, boolean isHibernated) {
+public record LifecycleSettings(
+    boolean isProtected, boolean hasCanary, boolean isHibernated, boolean hasPreflight) {
 
   /** Parses the section of a spec, merged or not: a template cannot set it. */
   public static LifecycleSettings in(JsonObject spec) {
@@ -17,6 +20,7 @@ public record LifecycleSettings(boolean isProtected, boolean hasCanary, boolean 
     return new LifecycleSettings(
         lifecycle.isTrue("deletionProtection"),
         lifecycle.isTrue("canary"),
-        lifecycle.isTrue("hibernated"));
+        lifecycle.isTrue("hibernated"),
+        !lifecycle.text("preflight").equals(Optional.of("false")));
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The names, labels and annotations of a cluster's objects. They must not change, because existing
@@ -69,6 +70,11 @@ public record ObjectNames(ClusterKey cluster) {
   /** The former name, still read: ignoring it would make a hibernated cluster's PVCs look stale. */
   public static final String FORMER_HIBERNATED_REPLICAS = "acko.io/sleeping-pods";
 
+  /**
+   * Prefix of the annotations that hold the configuration files of a preflight pod, by file name.
+   */
+  public static final String PREFLIGHT_FILE = "preflight.acko.io/";
+
   public static final String POD_SPEC_HASH = "acko.io/podspec-hash";
   public static final String FINALIZER = "acko.io/storage-finalizer";
   public static final String READINESS_GATE = "acko.io/aerospike-ready";
@@ -90,6 +96,9 @@ public record ObjectNames(ClusterKey cluster) {
   public static final String APPLICATION = "aerospike-cluster";
 
   private static final String CONFIG_SUFFIX = "-config";
+
+  /** The name of a database pod ends with its rack and ordinal, so it never matches. */
+  private static final Pattern PREFLIGHT_POD = Pattern.compile(".+-preflight-[0-9a-f]{16}");
 
   public ObjectRef headlessService() {
     return new ObjectRef(ObjectKind.SERVICE, cluster.name());
@@ -133,6 +142,15 @@ public record ObjectNames(ClusterKey cluster) {
 
   public ObjectRef prometheusRule() {
     return new ObjectRef(ObjectKind.PROMETHEUS_RULE, cluster.name() + "-alerts");
+  }
+
+  /** Returns the preflight pod with the given digest of its content. */
+  public ObjectRef preflightPod(String digest) {
+    return new ObjectRef(ObjectKind.POD, cluster.name() + "-preflight-" + digest);
+  }
+
+  public static boolean isPreflightPod(ObjectRef ref) {
+    return ref.kind() == ObjectKind.POD && PREFLIGHT_POD.matcher(ref.name()).matches();
   }
 
   public ObjectRef self() {
@@ -196,6 +214,18 @@ public record ObjectNames(ClusterKey cluster) {
     SortedMap<String, String> labels = selector();
     labels.put("app.kubernetes.io/component", "database");
     labels.put("app.kubernetes.io/managed-by", "aerospike-ce-kubernetes-operator");
+    return labels;
+  }
+
+  /**
+   * Returns the labels of a preflight pod. The informers select them, but {@link #selector} does
+   * not.
+   */
+  public SortedMap<String, String> preflightLabels() {
+    SortedMap<String, String> labels = labels();
+    labels.remove(INSTANCE_LABEL);
+    labels.put("app.kubernetes.io/component", "preflight");
+    labels.put("acko.io/preflight-of", cluster.name());
     return labels;
   }
 

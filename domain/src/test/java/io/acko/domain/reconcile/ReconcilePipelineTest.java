@@ -25,6 +25,7 @@ class ReconcilePipelineTest {
         .containsExactlyElementsOf(
             """
             Validation           | ACTIVE HIBERNATED                     |                   | SpecValidationPolicy
+            PreflightCleanup     | ACTIVE HIBERNATED BREAKER_OPEN PAUSED DELETING |          | PreflightCleanupPolicy
             DeletionProtection   | ACTIVE HIBERNATED BREAKER_OPEN PAUSED | INVALID_SPEC WAIT | DeletionProtectionPolicy
             Finalizer            | ACTIVE HIBERNATED DELETING            | INVALID_SPEC WAIT | DeletionPolicy
             StatusRecovery       | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | HibernationRecoveryPolicy
@@ -32,6 +33,7 @@ class ReconcilePipelineTest {
             PodDisruptionBudget  | ACTIVE HIBERNATED BREAKER_OPEN PAUSED | protective        | PdbPolicy
             Fencing              | ACTIVE BREAKER_OPEN PAUSED            | protective        | LateWriteFencingPolicy
             SpecGuards           | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | TemplateSnapshotPolicy DataLossGuardPolicy
+            Preflight            | ACTIVE                                | INVALID_SPEC WAIT | PreflightPodPolicy PreflightResultPolicy
             ReplicationFactor    | ACTIVE                                | INVALID_SPEC WAIT | ReplicationFactorPolicy
             Resources            | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | ConfigMapPolicy ServicePolicy NetworkIsolationPolicy PvcPolicy
             StatefulSets         | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | StatefulSetPolicy

@@ -125,13 +125,20 @@ public record ServerConfig(Optional<JsonObject> document) {
    * @param quorum the {@code min-cluster-size} to set; 0 for none
    */
   public String render(ObjectNames names, ClusterSpec spec, List<String> leaving, int quorum) {
-    ConfFile conf = conf(names, spec, config -> withAddresses(config, spec));
+    ConfFile conf = withoutSeeds(names, spec);
     List<ConfSetting> seeds = seeds(names, spec, leaving);
-    return withConsoleLog(conf)
-        .change(heartbeat -> heartbeat.with(seeds), "network", "heartbeat")
+    return conf.change(heartbeat -> heartbeat.with(seeds), "network", "heartbeat")
         .change(ServerConfig::withNodeId, "service")
         .change(service -> withQuorum(service, quorum), "service")
         .text();
+  }
+
+  /**
+   * Returns the configuration with the access addresses and a console log, but without added seeds
+   * or node id.
+   */
+  public ConfFile withoutSeeds(ObjectNames names, ClusterSpec spec) {
+    return withConsoleLog(conf(names, spec, config -> withAddresses(config, spec)));
   }
 
   private ConfFile conf(ObjectNames names, ClusterSpec spec, UnaryOperator<JsonObject> added) {

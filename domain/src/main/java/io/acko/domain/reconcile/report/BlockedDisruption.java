@@ -5,6 +5,7 @@ import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WaitReason;
+import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
@@ -31,7 +32,8 @@ record BlockedDisruption(String reason, String message) {
 
   /** Waits that are part of normal progress and are not reported as blocked. */
   private static final Set<String> NORMAL_PROGRESS =
-      Set.of("ConfirmingStability", "ApplyingDynamicConfig", "OperationInProgress");
+      Set.of(
+          "ConfirmingStability", "ApplyingDynamicConfig", "OperationInProgress", Preflight.RUNNING);
 
   static Optional<BlockedDisruption> of(StatusInput input) {
     Optional<CurrentDisruption> started =

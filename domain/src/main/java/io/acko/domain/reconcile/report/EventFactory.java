@@ -11,6 +11,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ClusterEvent.Severity;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -123,7 +124,7 @@ public final class EventFactory {
                   set.name() + " from " + from + " to " + replicas + " replicas: " + why,
                   "applied/" + set + "/" + version.text()));
       case WriteStep.Delete(ObjectRef target, var seen, String why) ->
-          target.kind() == ObjectKind.POD
+          step.removesPod()
               ? Optional.of(
                   new ClusterEvent(
                       Severity.NORMAL,
@@ -154,6 +155,26 @@ public final class EventFactory {
                 step.target().name() + " is not ready; the cluster resumes without it",
                 "woken/" + step.precondition().uid().text()))
         : Optional.empty();
+  }
+
+  /**
+   * Creates the event for a step that gives a StatefulSet a revision whose preflight was skipped.
+   */
+  public static Optional<ClusterEvent> preflightSkipped(WriteStep step, ObservedCluster observed) {
+    if (!(step instanceof WriteStep.Apply) || step.target().kind() != ObjectKind.STATEFUL_SET) {
+      return Optional.empty();
+    }
+    return Preflight.of(observed).stream()
+        .flatMap(preflight -> preflight.skipReason().stream())
+        .findFirst()
+        .map(
+            why ->
+                new ClusterEvent(
+                    Severity.WARNING,
+                    "PreflightSkipped",
+                    "The change is applied without a preflight; the rolling restart stops if its first pod does not become ready. The preflight pod could not run: "
+                        + why,
+                    "preflight/" + observed.resource().generation()));
   }
 
   private static ClusterEvent readinessGate(WriteStep.SetReadinessGate gate) {

@@ -34,9 +34,15 @@ public record AckoPodSpecHashAlias(String foreign, String own) {
   /** Returns the desired annotations of a rack's StatefulSet, given the existing one. */
   public static JsonObject annotations(
       ClusterResource resource, Rack rack, Optional<ObservedObject> set) {
-    return set.flatMap(there -> on(there.body()).or(() -> takenOver(resource, rack, there)))
+    return set.flatMap(there -> of(resource, rack, there))
         .map(adoption -> JsonObject.build().put(ANNOTATION, adoption.text()).build())
         .orElse(JsonObject.EMPTY);
+  }
+
+  /** Returns the alias that a StatefulSet has, or that it gets when it is taken over. */
+  static Optional<AckoPodSpecHashAlias> of(
+      ClusterResource resource, Rack rack, ObservedObject set) {
+    return on(set.body()).or(() -> takenOver(resource, rack, set));
   }
 
   private static Optional<AckoPodSpecHashAlias> takenOver(

@@ -1,9 +1,13 @@
 package io.acko.domain.state.topology;
 
+import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
 import io.acko.domain.status.RestartReason;
 import java.util.Optional;
 
@@ -40,6 +44,25 @@ public record DesiredRevision(
         annotation(set, ObjectNames.BLOCKED_NODES).orElse(""));
   }
 
+  /** Returns the revision that the spec will give the existing StatefulSet of a rack. */
+  public static DesiredRevision of(ClusterResource resource, Rack rack, ObservedObject set) {
+    ClusterSpec spec = resource.spec();
+    return new DesiredRevision(
+        spec.image(),
+        ServerConfig.of(spec, rack).hash(),
+        PodSpecHash.digest(spec, rack),
+        Optional.empty(),
+        AckoPodSpecHashAlias.of(resource, rack, set),
+        String.join(",", spec.blockedNodes()));
+  }
+
+  /**
+   * Returns whether pods of the other revision differ from this one at most in their configuration.
+   */
+  public boolean hasPodSpecOf(DesiredRevision other) {
+    return image.equals(other.image) && isOfSameInputs(other.podSpecHash);
+  }
+
   static Optional<String> annotation(JsonObject set, String name) {
     return set.map("spec")
         .map("template")
@@ -59,7 +82,9 @@ public record DesiredRevision(
     if (!pod.revision().configHash().equals(configHash) || pod.hasLostSettings()) {
       return Optional.of(RestartReason.CONFIG_CHANGED);
     }
-    return isOfSameInputs(pod) ? Optional.empty() : Optional.of(RestartReason.POD_SPEC_CHANGED);
+    return isOfSameInputs(pod.revision().podSpecHash())
+        ? Optional.empty()
+        : Optional.of(RestartReason.POD_SPEC_CHANGED);
   }
 
   /**
@@ -73,10 +98,8 @@ public record DesiredRevision(
         && !revision.equals(pod.revision().name());
   }
 
-  private boolean isOfSameInputs(ObservedPod pod) {
-    return pod.revision().podSpecHash().equals(podSpecHash)
-        || adopted
-            .filter(one -> one.makesEqual(pod.revision().podSpecHash(), podSpecHash))
-            .isPresent();
+  private boolean isOfSameInputs(String hash) {
+    return hash.equals(podSpecHash)
+        || adopted.filter(one -> one.makesEqual(hash, podSpecHash)).isPresent();
   }
 }

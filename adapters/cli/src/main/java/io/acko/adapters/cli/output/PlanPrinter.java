@@ -19,6 +19,7 @@ import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ObjectNames;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -211,7 +212,11 @@ public final class PlanPrinter {
             .flatMap(cluster -> cluster.object(manifest.ref()))
             .map(ObservedObject::body);
     if (there.isEmpty()) {
-      return "create " + manifest.ref();
+      return "create "
+          + manifest.ref()
+          + (ObjectNames.isPreflightPod(manifest.ref())
+              ? ": the preflight; the change is applied only if this pod starts"
+              : "");
     }
     List<String> paths = SpecDiffPrinter.changedPaths(there.get(), manifest.body());
     return "update "

@@ -40,10 +40,10 @@ rules:
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, patch, delete]
   # Deletes crashed pods, and annotates pods after a dynamic configuration change or when
-  # their volumes are ready.
+  # their volumes are ready. Creates and deletes preflight pods.
   - apiGroups: [""]
     resources: [pods]
-    verbs: [get, list, watch, patch, delete]
+    verbs: [get, list, watch, create, patch, delete]
   # Sets the readiness gate condition.
   - apiGroups: [""]
     resources: [pods/status]

@@ -82,6 +82,12 @@ public final class InformerClusterObserver implements ClusterObserver {
       Map<ObjectKind, ResourceVersion> seenUpTo) {
     List<ObservedPod> pods = pods(resource.uid(), caches, conversions);
     return ObservedCluster.of(resource, objects(resource, caches), pods, seenUpTo)
+        .withPreflightPods(
+            caches
+                .preflightPodsOf(resource.uid())
+                .map(conversions::pod)
+                .sorted(Comparator.comparing(ObservedPod::name))
+                .toList())
         .withUnserved(caches.unserved())
         .withHosts(nodeAddresses.nodeAddresses(pods));
   }
@@ -90,6 +96,9 @@ public final class InformerClusterObserver implements ClusterObserver {
       ClusterResource cluster, NamespaceInformers caches) {
     SortedMap<ObjectRef, ObservedObject> objects = new TreeMap<>();
     for (ObjectKind kind : ObjectKind.watched()) {
+      if (kind == ObjectKind.POD) {
+        continue;
+      }
       for (HasMetadata object : caches.ownedBy(cluster.uid(), kind)) {
         ObservedObject observed = conversions.read(kind, object);
         objects.put(observed.ref(), observed);

@@ -316,6 +316,11 @@ final class NamespaceInformers {
         .toList();
   }
 
+  /** Returns the pods that a cluster controls directly. */
+  Stream<Pod> preflightPodsOf(Uid cluster) {
+    return pods.getIndexer().byIndex(BY_OWNER, cluster.text()).stream();
+  }
+
   /** Returns the pods that a cluster's StatefulSets control. */
   Stream<Pod> podsOf(Uid cluster) {
     return statefulSets.getIndexer().byIndex(BY_OWNER, cluster.text()).stream()

@@ -79,7 +79,7 @@ public final class ListingClusterObserver implements ClusterObserver {
     for (ObjectKind kind : ObjectKind.watched()) {
       seenUpTo.put(kind, version(lists.getOrDefault(kind, JsonObject.EMPTY)));
       for (JsonObject item : items(lists, kind)) {
-        if (belongs(kind, item, resource)) {
+        if (kind != ObjectKind.POD && belongs(kind, item, resource)) {
           ObservedObject object = object(kind, item);
           objects.put(object.ref(), object);
         }
@@ -90,6 +90,7 @@ public final class ListingClusterObserver implements ClusterObserver {
             .filter(kind -> !lists.containsKey(kind))
             .collect(Collectors.toSet());
     return ObservedCluster.of(resource, objects, pods(objects, lists), seenUpTo)
+        .withPreflightPods(podsOwnedBy(List.of(Optional.of(resource.uid())), lists))
         .withUnserved(unserved);
   }
 
@@ -107,8 +108,13 @@ public final class ListingClusterObserver implements ClusterObserver {
             .filter(object -> object.ref().kind() == ObjectKind.STATEFUL_SET)
             .map(object -> Optional.of(object.uid()))
             .toList();
+    return podsOwnedBy(sets, lists);
+  }
+
+  private static List<ObservedPod> podsOwnedBy(
+      List<Optional<Uid>> owners, Map<ObjectKind, JsonObject> lists) {
     return items(lists, ObjectKind.POD).stream()
-        .filter(pod -> sets.contains(ControllingOwner.uid(pod)))
+        .filter(pod -> owners.contains(ControllingOwner.uid(pod)))
         .map(pod -> JsonConverter.toModel(pod, Pod.class))
         .map(PodMapper::of)
         .sorted(Comparator.comparing(ObservedPod::name))

@@ -154,7 +154,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     if (change.isOf(Kinds.PVC) && change.kind() == StoreChange.Kind.DELETED) {
       mesh.wipe(change.after().uid().text());
     }
-    if (!change.isOf(Kinds.POD)) {
+    if (!change.isOfDatabasePod()) {
       return;
     }
     StoredObject pod = change.after();

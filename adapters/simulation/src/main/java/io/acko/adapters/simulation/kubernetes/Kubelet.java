@@ -94,7 +94,11 @@ final class Kubelet implements StoreChange.Listener {
               update(
                   pod,
                   state -> state.initialised(PodFiles.of(store, pod)).started(ip, world.now()));
-              Duration warming = random.between(Duration.ofSeconds(1), Duration.ofSeconds(20));
+              // A preflight pod has no data to load.
+              Duration warming =
+                  pod.isPreflightPod()
+                      ? Duration.ofSeconds(3)
+                      : random.between(Duration.ofSeconds(1), Duration.ofSeconds(20));
               world.after(warming, () -> probe(pod, ip));
             });
   }
@@ -131,7 +135,9 @@ final class Kubelet implements StoreChange.Listener {
     update(pod, state -> state.initialised(PodFiles.of(store, pod)).failing(why, end, world.now()));
     Duration doubled = wait.multipliedBy(2);
     Duration next = doubled.compareTo(LONGEST_CRASH_WAIT) > 0 ? LONGEST_CRASH_WAIT : doubled;
-    world.after(wait, () -> start(pod, next));
+    if (!pod.isPreflightPod()) {
+      world.after(wait, () -> start(pod, next));
+    }
   }
 
   /** Probes one run of the server, which its IP identifies, until the probe first succeeds. */

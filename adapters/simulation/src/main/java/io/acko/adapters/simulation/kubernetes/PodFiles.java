@@ -2,6 +2,9 @@ package io.acko.adapters.simulation.kubernetes;
 
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The configuration files that a pod's server starts with. */
 public final class PodFiles {
@@ -12,6 +15,10 @@ public final class PodFiles {
     if (!pod.pod().configFiles().isEmpty()) {
       return pod.pod().configFiles();
     }
+    JsonObject annotated = annotated(pod.metadata().map("annotations").texts());
+    if (!annotated.isEmpty()) {
+      return annotated;
+    }
     return pod.spec().list("volumes").maps().stream()
         .flatMap(volume -> volume.text("configMap", "name").stream())
         .flatMap(name -> store.get(pod.key().sibling(ObjectKind.CONFIG_MAP.kind(), name)).stream())
@@ -19,5 +26,17 @@ public final class PodFiles {
         .filter(data -> data.get("aerospike.conf").isPresent())
         .findFirst()
         .orElse(JsonObject.EMPTY);
+  }
+
+  /** Returns the files that a preflight pod gets from its annotations; empty for other pods. */
+  public static JsonObject annotated(Map<String, String> annotations) {
+    Map<String, String> files = new TreeMap<>();
+    annotations.forEach(
+        (name, text) -> {
+          if (name.startsWith(ObjectNames.PREFLIGHT_FILE)) {
+            files.put(name.substring(ObjectNames.PREFLIGHT_FILE.length()), text);
+          }
+        });
+    return JsonObject.ofTexts(files);
   }
 }

@@ -38,6 +38,10 @@ public record PodState(
   public static final PodState PENDING =
       new PodState("", "", false, false, false, false, Optional.empty(), "");
 
+  /** A pod for which no Kubernetes node has room. */
+  static final PodState UNSCHEDULABLE =
+      new PodState("", "", false, false, false, false, Optional.empty(), "Unschedulable");
+
   public PodState(
       String node,
       String address,

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Binds pods to the least loaded eligible Kubernetes node once their PVCs are bound. */
 final class Scheduler implements StoreChange.Listener {
@@ -75,19 +76,33 @@ final class Scheduler implements StoreChange.Listener {
     store
         .get(key)
         .filter(pod -> pod.pod().node().isEmpty() && !pod.terminating() && claimsBound(pod))
-        .ifPresent(pod -> choose(pod).ifPresent(host -> bind(pod, host)));
+        .ifPresent(
+            pod ->
+                choose(pod)
+                    .ifPresentOrElse(host -> bind(pod, host), () -> reportUnschedulable(pod)));
+  }
+
+  private void reportUnschedulable(StoredObject pod) {
+    if (pod.isPreflightPod() && pod.pod().waitingReason().isEmpty()) {
+      WriteCondition same = new WriteCondition(Optional.of(pod.uid()), Optional.empty());
+      store.updateStatus(StoreWriter.SCHEDULER, pod.key(), same, PodState.UNSCHEDULABLE);
+    }
   }
 
   private void bind(StoredObject pod, String host) {
     WriteCondition same = new WriteCondition(Optional.of(pod.uid()), Optional.empty());
-    store.updateStatus(StoreWriter.SCHEDULER, pod.key(), same, pod.pod().boundTo(host));
+    store.updateStatus(
+        StoreWriter.SCHEDULER,
+        pod.key(),
+        same,
+        (pod.isPreflightPod() ? PodState.PENDING : pod.pod()).boundTo(host));
   }
 
   private Optional<String> choose(StoredObject pod) {
     boolean alone = isAloneOnItsHost(pod.spec());
     return nodes.stream()
         .filter(host -> !closed.contains(host) && mayRunOn(pod.spec(), host))
-        .filter(host -> !alone || load(host) == 0)
+        .filter(host -> !alone || podsOn(host).allMatch(StoredObject::isPreflightPod))
         .filter(host -> rooms.getOrDefault(host, NodeCapacity.DEFAULT).fits(pod.spec(), load(host)))
         .min(Comparator.comparingLong(this::load));
   }
@@ -110,7 +125,11 @@ final class Scheduler implements StoreChange.Listener {
   }
 
   private long load(String host) {
-    return store.list(Kinds.POD).stream().filter(pod -> pod.pod().node().equals(host)).count();
+    return podsOn(host).count();
+  }
+
+  private Stream<StoredObject> podsOn(String host) {
+    return store.list(Kinds.POD).stream().filter(pod -> pod.pod().node().equals(host));
   }
 
   private boolean claimsBound(StoredObject pod) {

@@ -221,4 +221,11 @@ public final class StoredObject {
         .filter(one -> !one.text("name").equals(Optional.of(ObjectNames.SERVER_CONTAINER)))
         .findFirst();
   }
+
+  /** Returns whether this is a preflight pod, which holds no data and belongs to no StatefulSet. */
+  public boolean isPreflightPod() {
+    return key.kind().equals(Kinds.POD)
+        && spec().text("restartPolicy").equals(Optional.of("Never"))
+        && label(ObjectNames.INSTANCE_LABEL).isEmpty();
+  }
 }

@@ -56,9 +56,12 @@ final class CachedClusterObserver implements ClusterObserver {
       }
     }
     List<ObservedPod> pods = new ArrayList<>();
+    List<ObservedPod> preflight = new ArrayList<>();
     for (StoredObject pod : caches.list(Kinds.POD)) {
       if (isOfOneOf(objects, pod)) {
         pods.add(StoredPodMapper.of(pod));
+      } else if (belongs(pod, stored)) {
+        preflight.add(StoredPodMapper.of(pod));
       }
     }
     TreeMap<String, Reading<KubernetesNodeAddresses>> hosts = new TreeMap<>();
@@ -66,6 +69,7 @@ final class CachedClusterObserver implements ClusterObserver {
         .filter(ObservedPod::awaitsAddresses)
         .forEach(pod -> hosts.put(pod.name(), host(pod.network().hostIp().orElse(""))));
     return ObservedCluster.of(stored.as(RESOURCE), objects, pods, caches.seenUpTo())
+        .withPreflightPods(preflight)
         .withHosts(hosts);
   }
 

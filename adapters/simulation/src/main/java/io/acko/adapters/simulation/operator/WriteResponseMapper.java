@@ -32,7 +32,12 @@ final class WriteResponseMapper {
     return switch (rejected.code()) {
       case 422 -> new Failure.Rejected(FailureReason.REJECTED_BY_API_SERVER, message);
       case 401 -> new Failure.Rejected(FailureReason.UNAUTHORIZED, message);
-      case 403 -> new Failure.Rejected(FailureReason.FORBIDDEN, message);
+      case 403 ->
+          new Failure.Rejected(
+              message.contains("exceeded quota")
+                  ? FailureReason.QUOTA_EXCEEDED
+                  : FailureReason.FORBIDDEN,
+              message);
       case 404 -> new Failure.Rejected(FailureReason.NOT_FOUND, message);
       case 429 -> new Failure.Throttled(message, rejected.retryAfter());
       default -> new Failure.Rejected(FailureReason.API_SERVER_ERROR, message);

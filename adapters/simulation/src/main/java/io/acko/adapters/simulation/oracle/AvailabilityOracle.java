@@ -58,7 +58,7 @@ public final class AvailabilityOracle implements Oracle {
     if (change.by() != StoreWriter.OPERATOR || change.kind() == StoreChange.Kind.ADDED) {
       return;
     }
-    if (change.isOf(Kinds.POD)) {
+    if (change.isOfDatabasePod()) {
       boolean goes = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;
       if (goes && !change.before().terminating() && change.before().pod().ready()) {
         disrupted(change.before());

@@ -76,7 +76,7 @@ public final class ConfirmationOracle implements Oracle {
     if (change.isOf(Kinds.CLUSTER) && change.kind() != StoreChange.Kind.ADDED) {
       recorded(change.after().clusterStatus().operatorState());
     } else if (change.by() == StoreWriter.OPERATOR && change.kind() != StoreChange.Kind.ADDED) {
-      if (change.isOf(Kinds.POD)) {
+      if (change.isOfDatabasePod()) {
         boolean goes = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;
         if (goes && !change.before().terminating()) {
           disrupted(change.after());

@@ -64,7 +64,7 @@ public final class LastReplicaOracle implements Oracle {
         || change.kind() == StoreChange.Kind.ADDED) {
       return;
     }
-    if (change.isOf(Kinds.POD)) {
+    if (change.isOfDatabasePod()) {
       boolean goes = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;
       boolean comesBack = concurrentFailures && !change.before().pvcNames().isEmpty();
       if (goes && !change.before().terminating() && !comesBack) {

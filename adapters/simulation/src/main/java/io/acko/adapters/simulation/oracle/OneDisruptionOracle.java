@@ -36,7 +36,7 @@ public final class OneDisruptionOracle implements Oracle {
     hibernation.changed(change);
     if (change.isOf(Kinds.CLUSTER)) {
       maxBatch = Math.max(maxBatch, batch(change.after().spec()));
-    } else if (change.isOf(Kinds.POD)) {
+    } else if (change.isOfDatabasePod()) {
       pod(change);
     } else if (change.isOf(Kinds.STATEFUL_SET)
         && !hibernation.isAllowed()

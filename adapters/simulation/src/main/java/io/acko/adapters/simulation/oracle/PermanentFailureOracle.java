@@ -20,7 +20,8 @@ import java.util.TreeMap;
 
 /**
  * Checks that an invalid spec opens the breaker on the first attempt, and that an open breaker
- * allows only the writes that protect the pods, and the deletion protection finalizer.
+ * allows only the writes that protect the pods, the cleanup of preflight pods, and the deletion
+ * protection finalizer.
  */
 public final class PermanentFailureOracle implements Oracle {
   private static final Set<String> PROTECTIVE_ANNOTATIONS =
@@ -114,6 +115,7 @@ public final class PermanentFailureOracle implements Oracle {
     ObjectKind kind = step.target().kind();
     return kind == ObjectKind.POD_DISRUPTION_BUDGET
         || step instanceof WriteStep.SetReadinessGate
+        || (step instanceof WriteStep.Delete && ObjectNames.isPreflightPod(step.target()))
         || (step instanceof WriteStep.Annotate annotate
             && PROTECTIVE_ANNOTATIONS.contains(annotate.annotation()))
         || (step instanceof WriteStep.Apply apply

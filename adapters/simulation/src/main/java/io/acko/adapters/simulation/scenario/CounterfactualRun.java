@@ -5,7 +5,6 @@ import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
-import io.acko.domain.spec.ObjectKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -51,8 +50,7 @@ public record CounterfactualRun(int lost, List<String> spared) {
     }
 
     private static boolean removesPod(WriteStep step) {
-      return step.disrupts()
-          || (step instanceof WriteStep.Delete && step.target().kind() == ObjectKind.POD);
+      return step.disrupts() || step.removesPod();
     }
   }
 }

@@ -117,7 +117,7 @@ public final class SimulatedUser {
 
   public List<StoredObject> pods() {
     return store.list(Kinds.POD).stream()
-        .filter(pod -> pod.key().name().startsWith(key.name() + "-"))
+        .filter(pod -> pod.key().name().startsWith(key.name() + "-") && !pod.isPreflightPod())
         .toList();
   }
 

@@ -23,6 +23,7 @@ public final class SpecBuilder {
   private boolean paused;
   private boolean pvcs;
   private boolean hibernated;
+  private boolean preflight = true;
   private boolean dynamicConfig;
   private String podManagement = "Parallel";
   private final Map<String, String> labels = new TreeMap<>();
@@ -101,6 +102,11 @@ public final class SpecBuilder {
 
   public SpecBuilder paused(boolean on) {
     paused = on;
+    return this;
+  }
+
+  public SpecBuilder preflight(boolean on) {
+    preflight = on;
     return this;
   }
 
@@ -197,7 +203,10 @@ public final class SpecBuilder {
         .put("paused", paused)
         .putUnlessEmpty(
             "lifecycle",
-            hibernated ? JsonObject.build().put("hibernated", true).build() : JsonObject.EMPTY)
+            JsonObject.build()
+                .put("hibernated", Optional.of(JsonValue.of(true)).filter(_ -> hibernated))
+                .put("preflight", Optional.of(JsonValue.of(false)).filter(_ -> !preflight))
+                .build())
         .build();
   }
 

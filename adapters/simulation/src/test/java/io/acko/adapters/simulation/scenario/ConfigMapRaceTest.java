@@ -31,6 +31,8 @@ class ConfigMapRaceTest {
 
   @BeforeEach
   void recreatePodWithoutStartingIt() {
+    // The ConfigMap must change before the init container runs.
+    user.spec().preflight(false);
     env.operator().start();
     user.applySpec();
     env.engine().run(SETTLE_TIME);

@@ -1,5 +1,8 @@
 package io.acko.adapters.testkit.controlplane;
 
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
 import java.time.Instant;
 
 /**
@@ -27,10 +30,12 @@ public record AuditEntry(
     };
   }
 
-  /** Returns whether the request evicted or deleted a pod. */
+  /** Returns whether the request evicted or deleted a database pod. */
   public boolean isPodRemoval() {
     boolean evicts = subresource.equals("eviction");
     boolean deletes = resource.equals("pods") && subresource.isEmpty() && verb.equals("delete");
-    return (evicts || deletes) && responseCode < 300;
+    return (evicts || deletes)
+        && responseCode < 300
+        && !ObjectNames.isPreflightPod(new ObjectRef(ObjectKind.POD, name));
   }
 }

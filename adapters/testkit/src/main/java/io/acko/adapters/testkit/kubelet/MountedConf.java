@@ -1,5 +1,7 @@
 package io.acko.adapters.testkit.kubelet;
 
+import io.acko.adapters.simulation.kubernetes.PodFiles;
+import io.acko.domain.json.JsonObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -24,6 +26,12 @@ final class MountedConf {
 
   /** Returns the files by name, or empty if none of the pod's ConfigMaps exists. */
   Optional<Map<String, String>> files(Pod pod) {
+    JsonObject annotated =
+        PodFiles.annotated(
+            Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of()));
+    if (!annotated.isEmpty()) {
+      return Optional.of(annotated.texts());
+    }
     List<ConfigMap> maps = maps(pod);
     Map<String, String> files = new TreeMap<>();
     maps.stream().map(ConfigMap::getData).filter(Objects::nonNull).forEach(files::putAll);

@@ -58,7 +58,8 @@ final class PodLifecycle {
         switch (stage) {
           case ContainerPhase.Creating _ ->
               !now.isBefore(born.plus(world.settings().timing().start()));
-          case ContainerPhase.Crashed(_, var retryAt) -> !now.isBefore(retryAt);
+          case ContainerPhase.Crashed(_, var retryAt) ->
+              !now.isBefore(retryAt) && !"Never".equals(pod.getSpec().getRestartPolicy());
           case ContainerPhase.Running _, ContainerPhase.Ended _ -> false;
         };
     if (due) {

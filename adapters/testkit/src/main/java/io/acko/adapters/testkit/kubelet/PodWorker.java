@@ -90,10 +90,12 @@ final class PodWorker implements Runnable {
     return Optional.ofNullable(running).map(ServerProcess::server);
   }
 
-  /** Returns the pod name and its Aerospike node, if the server is running. */
+  /** Returns the pod name and its Aerospike node, if the server of a database pod is running. */
   Optional<Map.Entry<String, AerospikeNodeHandle>> membership(String namespace) {
     ServerProcess running = process;
-    return running == null || !pod.getMetadata().getNamespace().equals(namespace)
+    return running == null
+            || "Never".equals(pod.getSpec().getRestartPolicy())
+            || !pod.getMetadata().getNamespace().equals(namespace)
         ? Optional.empty()
         : Optional.of(Map.entry(pod.getMetadata().getName(), running.membership()));
   }

@@ -41,11 +41,18 @@ final class ServerLaunchSettingsFactory {
         nodeId(endpoint), build(container.getImage()), endpoint, mesh(pod), conf, mounts, host);
   }
 
-  /** Servers form a mesh if they share the Kubernetes namespace and instance label. */
+  /**
+   * Servers form a mesh if they share the Kubernetes namespace and instance label. A preflight pod
+   * is alone.
+   */
   private static String mesh(Pod pod) {
     Map<String, String> labels = pod.getMetadata().getLabels();
     String instance = labels == null ? null : labels.get("app.kubernetes.io/instance");
-    return pod.getMetadata().getNamespace() + "/" + instance;
+    return pod.getMetadata().getNamespace()
+        + "/"
+        + (instance == null && "Never".equals(pod.getSpec().getRestartPolicy())
+            ? pod.getMetadata().getName()
+            : instance);
   }
 
   /** A real server derives its id from the port and MAC address; this uses the IP address. */

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import org.jspecify.annotations.Nullable;
 
-/** Deletion protection, canary restarts and hibernation. */
+/** Deletion protection, canary restarts, hibernation and the preflight. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record LifecycleSpec(
     @JsonPropertyDescription(
@@ -22,4 +22,9 @@ record LifecycleSpec(
                 + "cluster resumes with its data and previous size. Rejected if a namespace "
                 + "would lose data, unless the acko.io/allow-data-loss annotation lists it. "
                 + "Defaults to false.")
-        @Nullable Boolean hibernated) {}
+        @Nullable Boolean hibernated,
+    @JsonPropertyDescription(
+            "Test a new image, static configuration or container in a short-lived pod "
+                + "with scratch storage before any pod is restarted. If false, a bad change stops "
+                + "the rolling restart after its first pod. Defaults to true.")
+        @Nullable Boolean preflight) {}

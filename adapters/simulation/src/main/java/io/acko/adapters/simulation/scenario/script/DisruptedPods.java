@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.scenario.script;
 
-import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import java.util.TreeSet;
@@ -11,7 +10,7 @@ final class DisruptedPods implements StoreChange.Listener {
 
   @Override
   public void changed(StoreChange change) {
-    if (!change.isOf(Kinds.POD)) {
+    if (!change.isOfDatabasePod()) {
       return;
     }
     boolean gone = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;

@@ -105,7 +105,11 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
             .get(ObjectKey.of(cluster))
             .map(StoredObject::clusterStatus)
             .orElse(ClusterStatus.NONE);
-    int ready = (int) store.list(Kinds.POD).stream().filter(object -> object.pod().ready()).count();
+    int ready =
+        (int)
+            store.list(Kinds.POD).stream()
+                .filter(object -> object.pod().ready() && !object.isPreflightPod())
+                .count();
     entries.add(
         new Entry(
             world.clock().elapsed(),

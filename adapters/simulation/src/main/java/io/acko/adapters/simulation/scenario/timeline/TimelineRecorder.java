@@ -52,7 +52,7 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
 
   @Override
   public void changed(StoreChange change) {
-    if (change.isOf(Kinds.POD)) {
+    if (change.isOfDatabasePod()) {
       pod(change);
     } else if (change.isOf(Kinds.CLUSTER) && change.kind() == StoreChange.Kind.MODIFIED) {
       plan(change.before().clusterStatus(), change.after().clusterStatus());

@@ -224,6 +224,7 @@ values:
   cluster.spec.image: {to: ["aerospike:ce-8.1.1.2"]}
   cluster.spec.k8sNodeBlockList: {to: [[host-a]]}
   cluster.spec.lifecycle.hibernated: {to: [true], scene: storage}
+  cluster.spec.lifecycle.preflight: {to: [false]}
   cluster.spec.maintenanceWindows[].days: {scene: windows, to: [[Mon]]}
   cluster.spec.maintenanceWindows[].duration: {scene: windows, to: [1m]}
   cluster.spec.maintenanceWindows[].start: {scene: windows, to: ["23:59"], with: {"spec.maintenanceWindows[0].duration": 1m}}

@@ -1,0 +1,148 @@
+package io.acko.domain.manifest;
+
+import io.acko.domain.aerospike.conffile.ConfBlock;
+import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.conffile.ConfItem;
+import io.acko.domain.aerospike.conffile.ConfSetting;
+import io.acko.domain.json.JsonDigest;
+import io.acko.domain.spec.Volume;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Adapts {@code aerospike.conf} to a preflight pod. It changes only what could reach the cluster or
+ * its data, and what would fail only because the pod is not a database pod.
+ *
+ * @param scratchMounts the server's mount paths of the volumes that are replaced by empty ones
+ * @param hostNetwork whether the database pods use the host network, which the preflight pod does
+ *     not
+ */
+record PreflightConf(List<String> scratchMounts, boolean hostNetwork) {
+  /** The directory of the files that replace devices. */
+  static final String SCRATCH_DIRECTORY = "/preflight";
+
+  /** The files are sparse, so this is only an upper limit. */
+  private static final String FILE_SIZE = "256M";
+
+  private static final Set<String> IDENTITY = Set.of("cluster-name", "node-id", "min-cluster-size");
+
+  /** Placeholders whose values exist or resolve only for a database pod. */
+  private static final Pattern DATABASE_POD_ONLY =
+      Pattern.compile("MY_POD_NAME|MY_(ALTERNATE_)?ACCESS_");
+
+  ConfFile adapt(ConfFile conf) {
+    return conf.change(this::service, "service")
+        .change(this::network, "network")
+        .change(this::storage, "namespace", "storage-engine")
+        .change(this::logFile, "logging", "file");
+  }
+
+  /**
+   * Returns the directories on replaced volumes that the server needs. They may exist on the real
+   * volumes, so their absence must not fail the preflight.
+   */
+  List<String> directories(ConfFile conf) {
+    Stream<String> work =
+        values(conf.blocks("service").stream(), "work-directory")
+            .map(path -> path.replaceAll("/+$", ""));
+    Stream<String> files =
+        Stream.concat(
+            values(children(conf, "namespace", "storage-engine"), "file"),
+            children(conf, "logging", "file").flatMap(sink -> sink.label().stream()));
+    return Stream.of(
+            Stream.concat(work, Stream.of("/opt/aerospike"))
+                .limit(1)
+                .flatMap(path -> Stream.of(path + "/smd", path + "/usr/udf/lua")),
+            values(conf.blocks("mod-lua").stream(), "user-path"),
+            Stream.concat(files, values(conf.blocks("service").stream(), "pidfile"))
+                .map(file -> file.substring(0, Math.max(0, file.lastIndexOf('/')))))
+        .flatMap(paths -> paths)
+        .filter(path -> !scratchMounts.contains(path))
+        .filter(path -> scratchMounts.stream().anyMatch(mount -> Volume.containsPath(mount, path)))
+        .distinct()
+        .toList();
+  }
+
+  private ConfBlock service(ConfBlock service) {
+    ConfBlock own =
+        without(
+                service,
+                setting ->
+                    IDENTITY.contains(setting.name())
+                        || (hostNetwork && setting.name().equals("node-id-interface")))
+            .with(List.of(new ConfSetting("cluster-name", "acko-preflight")));
+    return own.values("node-id-interface").isPresent()
+        ? own
+        : own.with(List.of(new ConfSetting("node-id", "ACFFFFFFFFFFFF")));
+  }
+
+  private ConfBlock network(ConfBlock network) {
+    return without(
+        network,
+        setting ->
+            setting.name().endsWith("mesh-seed-address-port")
+                || (hostNetwork && setting.name().endsWith("address"))
+                || DATABASE_POD_ONLY.matcher(String.join(" ", setting.values())).find());
+  }
+
+  /** Replaces every device, because a privileged container can open the devices of its host. */
+  private ConfBlock storage(ConfBlock engine) {
+    List<ConfItem> items = new ArrayList<>();
+    for (ConfItem item : engine.items()) {
+      switch (item) {
+        case ConfSetting(String name, List<String> paths) when name.equals("device") ->
+            items.add(new ConfSetting("file", paths.stream().map(PreflightConf::scratch).toList()));
+        case ConfSetting(String name, List<String> paths) when name.equals("file") ->
+            items.add(new ConfSetting(name, paths.stream().map(this::file).toList()));
+        default -> items.add(item);
+      }
+    }
+    ConfBlock files = new ConfBlock(engine.name(), engine.label(), items);
+    return files.values("file").isEmpty()
+        ? files
+        : without(files, setting -> setting.name().equals("filesize"))
+            .with(List.of(new ConfSetting("filesize", FILE_SIZE)));
+  }
+
+  private ConfBlock logFile(ConfBlock sink) {
+    return new ConfBlock(sink.name(), sink.label().stream().map(this::file).toList(), sink.items());
+  }
+
+  /** A volume that is a single file is replaced by a directory, which the server cannot open. */
+  private String file(String path) {
+    return scratchMounts.contains(path) ? scratch(path) : path;
+  }
+
+  private static String scratch(String path) {
+    return SCRATCH_DIRECTORY + "/" + JsonDigest.of(path);
+  }
+
+  private static ConfBlock without(ConfBlock block, Predicate<ConfSetting> removed) {
+    return new ConfBlock(
+        block.name(),
+        block.label(),
+        block.items().stream()
+            .filter(item -> !(item instanceof ConfSetting setting && removed.test(setting)))
+            .map(item -> item instanceof ConfBlock inner ? without(inner, removed) : item)
+            .toList());
+  }
+
+  private static Stream<ConfBlock> children(ConfFile conf, String parent, String name) {
+    return conf.blocks(parent).stream()
+        .flatMap(block -> new ConfFile(block.items()).blocks(name).stream());
+  }
+
+  private static Stream<String> values(Stream<ConfBlock> blocks, String name) {
+    return blocks
+        .flatMap(block -> block.items().stream())
+        .flatMap(
+            item ->
+                item instanceof ConfSetting setting && setting.name().equals(name)
+                    ? setting.values().stream()
+                    : Stream.empty());
+  }
+}

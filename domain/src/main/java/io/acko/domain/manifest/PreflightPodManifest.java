@@ -1,0 +1,220 @@
+package io.acko.domain.manifest;
+
+import static io.acko.domain.manifest.ManifestFragments.annotationRef;
+import static io.acko.domain.manifest.ManifestFragments.append;
+import static io.acko.domain.manifest.ManifestFragments.mount;
+import static io.acko.domain.manifest.ManifestFragments.volume;
+
+import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonDigest;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.spec.Volume;
+import io.acko.domain.spec.VolumeSource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Builds the preflight pod of a rack from its {@link PodTemplate} (ADR 0063). The pod is Ready when
+ * all of its containers run and the server serves as a cluster of one node.
+ *
+ * <p>Its name is a digest of its content without the rack's placement, so racks that would start
+ * the same containers share one pod.
+ */
+public final class PreflightPodManifest {
+  /** The kubelet stops the pod after this time, even if the operator is not running. */
+  private static final Duration DEADLINE = Duration.ofMinutes(10);
+
+  private static final String SCRATCH_VOLUME = "aerospike-preflight";
+
+  /** With these, the pod could evict a database pod, take its place or wait for the operator. */
+  private static final List<String> OMITTED_POD_FIELDS =
+      List.of(
+          "affinity",
+          "topologySpreadConstraints",
+          "priorityClassName",
+          "hostNetwork",
+          "readinessGates");
+
+  /** Probes and hooks may depend on the real cluster, or act on it. */
+  private static final List<String> OMITTED_CONTAINER_FIELDS =
+      List.of(
+          "startupProbe", "readinessProbe", "livenessProbe", "lifecycle", "ports", "volumeDevices");
+
+  private static final Set<String> OMITTED_ANNOTATIONS =
+      Set.of(ObjectNames.CONFIG_HASH, ObjectNames.POD_SPEC_HASH, ObjectNames.BLOCKED_NODES);
+
+  private final ClusterResource owner;
+  private final Rack rack;
+  private final ServerConfig config;
+  private final List<Volume> replaced;
+
+  private PreflightPodManifest(ClusterResource owner, Rack rack) {
+    this.owner = owner;
+    this.rack = rack;
+    this.config = ServerConfig.of(owner.spec(), rack);
+    this.replaced =
+        owner.spec().storageOf(rack).volumes().stream()
+            .filter(volume -> volume.source() instanceof VolumeSource.PvcTemplate || isHost(volume))
+            .toList();
+  }
+
+  /** The desired pod. The spec must be valid. */
+  public static Manifest of(ClusterResource owner, Rack rack) {
+    return new PreflightPodManifest(owner, rack).build();
+  }
+
+  /**
+   * Returns whether a container of the user may fail only because it runs in the preflight pod: it
+   * has no raw devices and sees no files of the host there.
+   */
+  public static boolean lacksVolumes(ClusterResource owner, Rack rack, String container) {
+    return owner.spec().storageOf(rack).volumes().stream()
+        .filter(volume -> volume.isBlock() || isHost(volume))
+        .flatMap(
+            volume -> Stream.concat(volume.sidecars().stream(), volume.initContainers().stream()))
+        .anyMatch(mount -> mount.containerName().equals(container));
+  }
+
+  private static boolean isHost(Volume volume) {
+    return volume.source() instanceof VolumeSource.PassedThrough(String type, var _)
+        && type.equals("hostPath");
+  }
+
+  private Manifest build() {
+    ObjectNames names = owner.names();
+    JsonObject template = new PodTemplate(names, owner.spec(), rack, Optional.empty()).build();
+    JsonObject real = template.map("spec");
+    PreflightConf adapter =
+        new PreflightConf(
+            replaced.stream().filter(volume -> !volume.isBlock()).map(Volume::mount).toList(),
+            owner.spec().pod().hostNetwork());
+    ConfFile conf = adapter.adapt(config.withoutSeeds(names, owner.spec()));
+    JsonObject files =
+        ConfigMapManifest.of(owner, rack, conf.text(), Optional.empty()).body().map("data");
+
+    JsonObject annotations =
+        without(template.map("metadata").map("annotations"), OMITTED_ANNOTATIONS);
+    for (var file : files.entries().entrySet()) {
+      annotations = annotations.with(ObjectNames.PREFLIGHT_FILE + file.getKey(), file.getValue());
+    }
+    List<JsonObject> containers =
+        real.list("containers").maps().stream().map(this::container).toList();
+    JsonObject spec =
+        without(real, OMITTED_POD_FIELDS)
+            .overlaidBy(
+                JsonObject.build()
+                    .put("restartPolicy", "Never")
+                    .put("activeDeadlineSeconds", DEADLINE.toSeconds())
+                    .put("terminationGracePeriodSeconds", 1)
+                    .build())
+            .with("containers", JsonArray.of(containers))
+            .with(
+                "initContainers",
+                initContainers(real, containers.getFirst(), adapter.directories(conf)))
+            .with("volumes", volumes(real, files));
+    String digest = JsonDigest.of(JsonArray.of(spec, annotations));
+    JsonObject placed =
+        real.map("affinity")
+            .optionalMap("nodeAffinity")
+            .map(nodes -> spec.with("affinity", JsonObject.of("nodeAffinity", nodes)))
+            .orElse(spec);
+    return Manifest.owned(
+        owner,
+        names.preflightPod(digest),
+        names.preflightLabels(),
+        annotations,
+        JsonObject.of("spec", placed));
+  }
+
+  private JsonObject container(JsonObject real) {
+    JsonObject container = without(real, OMITTED_CONTAINER_FIELDS);
+    if (container.get("volumeMounts").isPresent()) {
+      container =
+          container.with(
+              "volumeMounts",
+              JsonArray.of(
+                  real.list("volumeMounts").maps().stream()
+                      .filter(mount -> !name(mount).equals(ObjectNames.ADVERTISED_VOLUME))
+                      .toList()));
+    }
+    return name(real).equals(ObjectNames.SERVER_CONTAINER)
+        ? append(
+                container,
+                "volumeMounts",
+                List.of(mount(SCRATCH_VOLUME, PreflightConf.SCRATCH_DIRECTORY)))
+            .with("readinessProbe", ServerProbes.serving(config.servicePort()))
+        : container;
+  }
+
+  /**
+   * Omits the user's privileged init containers. One that prepares the devices of its host would
+   * erase the data of a database pod there.
+   */
+  private JsonArray initContainers(JsonObject real, JsonObject server, List<String> directories) {
+    List<JsonObject> containers = new ArrayList<>();
+    for (JsonObject init : real.list("initContainers").maps()) {
+      if (name(init).equals(ObjectNames.INIT_CONTAINER)
+          || !init.map("securityContext").isTrue("privileged")) {
+        containers.add(container(init));
+      }
+    }
+    if (!directories.isEmpty()) {
+      // If a directory cannot be created, the server reports it.
+      Stream<String> command = Stream.of("bash", "-c", "mkdir -p -- \"$@\" || true", "mkdir");
+      containers.add(
+          without(server, List.of("readinessProbe", "args"))
+              .with("name", JsonValue.of("aerospike-preflight-directories"))
+              .with(
+                  "command",
+                  JsonArray.ofTexts(Stream.concat(command, directories.stream()).toList())));
+    }
+    return JsonArray.of(containers);
+  }
+
+  /** The files of the ConfigMap come from annotations, because it still has the old ones. */
+  private JsonArray volumes(JsonObject real, JsonObject files) {
+    List<String> empty =
+        Stream.concat(replaced.stream().map(Volume::name), Stream.of(SCRATCH_VOLUME)).toList();
+    List<JsonObject> items =
+        files.entries().keySet().stream()
+            .map(
+                file ->
+                    JsonObject.of("path", file)
+                        .with("fieldRef", annotationRef(ObjectNames.PREFLIGHT_FILE + file)))
+            .toList();
+    List<JsonObject> volumes = new ArrayList<>();
+    for (JsonObject volume : real.list("volumes").maps()) {
+      String name = name(volume);
+      if (name.equals(VolumeLayout.CONFIG_MAP_VOLUME)) {
+        volumes.add(volume(name, "downwardAPI", JsonObject.of("items", JsonArray.of(items))));
+      } else if (!empty.contains(name) && !name.equals(ObjectNames.ADVERTISED_VOLUME)) {
+        volumes.add(volume);
+      }
+    }
+    empty.forEach(name -> volumes.add(volume(name, "emptyDir", JsonObject.EMPTY)));
+    return JsonArray.of(volumes);
+  }
+
+  private static String name(JsonObject object) {
+    return object.text("name").orElse("");
+  }
+
+  private static JsonObject without(JsonObject object, Iterable<String> fields) {
+    JsonObject rest = object;
+    for (String field : fields) {
+      rest = rest.without(field);
+    }
+    return rest;
+  }
+}

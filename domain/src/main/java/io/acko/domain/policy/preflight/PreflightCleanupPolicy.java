@@ -1,0 +1,44 @@
+package io.acko.domain.policy.preflight;
+
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import java.util.List;
+
+/**
+ * Deletes the preflight pods that are no longer needed: the change was applied, superseded or
+ * paused, or the status has recorded the failure. A retry therefore runs a new pod.
+ */
+public final class PreflightCleanupPolicy implements ReconcilePolicy {
+  @Override
+  public PolicyResult evaluate(ReconcileContext context) {
+    List<ObservedPod> pods = context.observed().preflight().pods();
+    List<String> needed = pods.isEmpty() ? List.of() : needed(context);
+    return PolicyResult.of(
+        pods.stream()
+            .filter(pod -> !pod.terminating() && !needed.contains(pod.name()))
+            .<WriteStep>map(
+                pod ->
+                    new WriteStep.Delete(
+                        new ObjectRef(ObjectKind.POD, pod.name()),
+                        new WritePrecondition(pod.uid(), pod.version()),
+                        "the preflight has ended"))
+            .toList());
+  }
+
+  private static List<String> needed(ReconcileContext context) {
+    return context.resource().deleting()
+            || context.spec().paused()
+            || !context.validation().errors(true).isEmpty()
+        ? List.of()
+        : Preflight.of(context.observed()).stream()
+            .filter(preflight -> !preflight.isReported(context.now()))
+            .map(Preflight::name)
+            .toList();
+  }
+}

@@ -1,0 +1,42 @@
+package io.acko.domain.policy.preflight;
+
+import io.acko.domain.failure.Failure;
+import io.acko.domain.plan.WaitReason;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.ReconcilePolicy;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Holds back a change until each of its preflights has passed or was skipped. */
+public final class PreflightResultPolicy implements ReconcilePolicy {
+  /** No watch event reports a volume that cannot be mounted. */
+  private static final Duration RECHECK = Duration.ofSeconds(30);
+
+  @Override
+  public PolicyResult evaluate(ReconcileContext context) {
+    List<Preflight> all = Preflight.of(context.observed());
+    Optional<Failure> failure =
+        all.stream()
+            .flatMap(preflight -> preflight.failure(context.now()).stream())
+            .min(Comparator.comparing(Failure::kind));
+    if (failure.isPresent()) {
+      return new PolicyResult.Fail(failure.get());
+    }
+    return all.stream()
+        .filter(preflight -> !preflight.hasPassed() && preflight.skipReason().isEmpty())
+        .findFirst()
+        .<PolicyResult>map(
+            running ->
+                new PolicyResult.Wait(
+                    new WaitReason(
+                        Preflight.RUNNING,
+                        "Testing the change in preflight pod "
+                            + running.name()
+                            + " before any pod is restarted",
+                        Optional.of(RECHECK))))
+        .orElseGet(PolicyResult.InSync::new);
+  }
+}

@@ -1,0 +1,121 @@
+package io.acko.domain.policy.preflight;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.TestCluster;
+import io.acko.domain.TestPod;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.PodProblem;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ResourceVersion;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** A completed cluster whose preflight pods a test controls. */
+final class PreflightFixture {
+  static final String NEW_IMAGE = "{image: \"aerospike:ce-8.1.2.0\"}";
+  static final PodProblem REJECTED =
+      PodProblem.terminated(
+          "aerospike-server",
+          "Error",
+          1,
+          PodProblem.NEVER_STARTED + "\nCRITICAL (config): (cfg.c:1) bad address");
+  static final PodProblem NO_IMAGE =
+      PodProblem.waiting("x", "absent:1", "ErrImagePull", "").orElseThrow();
+
+  final TestCluster cluster;
+  private final ClusterSpec original;
+  private List<ObservedPod> pods = List.of();
+
+  PreflightFixture(String settings) {
+    original = ClusterSpec.read(Clusters.specDocument(3).overlaidBy(Doc.of(settings)));
+    cluster = TestCluster.stable(original);
+    cluster.status(cluster.status().withAppliedSpec(original.document()));
+  }
+
+  /** Returns a cluster with an unapplied new image. */
+  static PreflightFixture upgrading() {
+    return new PreflightFixture("{}").change(NEW_IMAGE);
+  }
+
+  /** Sets the spec to the original one with these changes. */
+  PreflightFixture change(String change) {
+    cluster.withUnappliedSpec(ClusterSpec.read(original.document().overlaidBy(Doc.of(change))));
+    return this;
+  }
+
+  List<Preflight> preflights() {
+    return Preflight.of(observed());
+  }
+
+  PreflightFixture withoutPod() {
+    pods = List.of();
+    return this;
+  }
+
+  PreflightFixture withPod(boolean ready) {
+    pods = List.of(pod().ready(ready).build());
+    return this;
+  }
+
+  PreflightFixture withPod(PodProblem problem) {
+    Optional<String> none = Optional.empty();
+    Optional<String> node = Optional.of("node").filter(_ -> !problem.container().isEmpty());
+    pods =
+        List.of(
+            pod()
+                .ready(false)
+                .network(new ObservedPod.Network(node, none, none, 3000, false, none))
+                .containers(
+                    new ObservedPod.Containers(
+                        ServerContainerState.ENDED, Optional.of(problem), none, none))
+                .build());
+    return this;
+  }
+
+  private TestPod pod() {
+    return TestPod.named(preflights().getFirst().name());
+  }
+
+  ObservedCluster observed() {
+    return cluster.observed().withPreflightPods(pods);
+  }
+
+  /**
+   * Returns the next reconcile's steps, such as {@code Apply Pod}, apart from those for the PDB.
+   */
+  List<String> steps() {
+    return plan().plan().steps().stream()
+        .map(step -> step.getClass().getSimpleName() + " " + step.target().kind().kind())
+        .filter(step -> !step.endsWith("PodDisruptionBudget"))
+        .toList();
+  }
+
+  /** Runs a reconcile whose steps succeed, and stores only its status. */
+  ReconcileResult reconcile() {
+    ReconcileDecision decision = plan();
+    StepOutcome done = new StepOutcome.Done(new ResourceVersion("900"));
+    ReconcileResult result =
+        planner()
+            .complete(
+                decision, Collections.nCopies(decision.plan().steps().size(), done), cluster.now());
+    result.status().ifPresent(cluster::status);
+    return result;
+  }
+
+  private ReconcileDecision plan() {
+    return planner().plan(observed(), cluster.now());
+  }
+
+  private static ReconcilePlanner planner() {
+    return new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
+  }
+}

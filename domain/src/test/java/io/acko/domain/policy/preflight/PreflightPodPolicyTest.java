@@ -1,0 +1,134 @@
+package io.acko.domain.policy.preflight;
+
+import static io.acko.domain.policy.preflight.PreflightFixture.NEW_IMAGE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Doc;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.spec.ObjectNames;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PreflightPodPolicyTest {
+  private static final String MORE_FILES = "aerospikeConfig: {service: {proto-fd-max: 20000}}";
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        NEW_IMAGE,
+        "{" + MORE_FILES + "}",
+        "{podSpec: {sidecars: [{name: x, image: y}]}}",
+        "{image: \"aerospike:ce-8.1.2.0\", rackConfig: {racks: [{id: 7}]}}"
+      })
+  void createsOnlyThePreflightPodForAChangeThatRestartsPods(String change) {
+    assertThat(new PreflightFixture("{}").change(change).steps()).containsExactly("Apply Pod");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{}",
+        "{size: 4}",
+        "{enableDynamicConfigUpdate: true, " + MORE_FILES + "}",
+        "{image: \"aerospike:ce-8.1.2.0\", lifecycle: {preflight: false}}"
+      })
+  void needsNoPreflight(String change) {
+    assertThat(new PreflightFixture("{}").change(change).preflights()).isEmpty();
+  }
+
+  @Test
+  void needsNoPreflightForARevert() {
+    PreflightFixture test = PreflightFixture.upgrading();
+    test.cluster.withSpec(test.cluster.spec());
+
+    assertThat(test.change("{}").steps()).contains("Apply StatefulSet").doesNotContain("Apply Pod");
+  }
+
+  @Test
+  void protectsAClusterThatIsDownButNotOneThatAChangeHasBroken() {
+    PreflightFixture test = PreflightFixture.upgrading();
+    test.cluster.podNames().forEach(pod -> test.cluster.pod(pod).down("CrashLoopBackOff"));
+    assertThat(test.preflights()).hasSize(1);
+
+    test.cluster.withSpec(test.cluster.spec());
+    assertThat(test.change("{" + MORE_FILES + "}").preflights()).isEmpty();
+  }
+
+  @Test
+  void needsNoPreflightWithoutPods() {
+    PreflightFixture test = PreflightFixture.upgrading();
+    test.cluster.replicas("demo-0", 0);
+
+    assertThat(test.preflights()).isEmpty();
+  }
+
+  @Test
+  void testsEachDistinctRackOnce() {
+    String racks = "[{id: 1, zone: a}, {id: 2, zone: b}, {id: 3, " + MORE_FILES + "}]";
+    PreflightFixture test = new PreflightFixture("{rackConfig: {racks: " + racks + "}}");
+
+    assertThat(test.change(NEW_IMAGE).preflights())
+        .extracting(preflight -> preflight.rack().id())
+        .containsExactly(1, 3);
+  }
+
+  @Test
+  void podCannotJoinOrBeSelected() {
+    JsonObject pod =
+        pod(
+            """
+            {podSpec: {hostNetwork: true, priorityClassName: high, readinessGateEnabled: true,
+               metadata: {labels: {team: a}}},
+             aerospikeNetworkPolicy: {alternateAccessType: hostExternal},
+             aerospikeConfig: {service: {min-cluster-size: 2, node-id-interface: eth7},
+               network: {fabric: {address: eth7},
+                 heartbeat: {mesh-seed-address-port: "other 3002"}}}}
+            """);
+
+    assertThat(pod.map("metadata").map("labels").texts())
+        .contains(Map.entry(ObjectNames.NAME_LABEL, ObjectNames.APPLICATION))
+        .doesNotContainKeys(ObjectNames.INSTANCE_LABEL, "team");
+    assertThat(conf(pod))
+        .contains("cluster-name acko-preflight", "node-id AC")
+        .doesNotContain("demo", "seed", "min-cluster-size", "eth7", "MY_");
+    assertThat(JsonPrinter.print(pod.map("spec")))
+        .contains("\"restartPolicy\":\"Never\"", "activeDeadlineSeconds")
+        .doesNotContain("hostNetwork", "priorityClass", "readinessGates", "preStop", "AntiAffinity")
+        .doesNotContain(ObjectNames.ADVERTISED_VOLUME, "\"configMap\"");
+  }
+
+  @Test
+  void podCannotReachRealData() {
+    JsonObject pod =
+        pod(
+            """
+            {podSpec: {initContainers: [{name: erase, image: e, securityContext: {privileged: true}}]},
+             storage: {volumes: [
+               {name: raw, source: {persistentVolume: {size: 1Gi, volumeMode: Block}},
+                aerospike: {path: /dev/raw}},
+               {name: work, source: {hostPath: {path: /mnt/work}}, aerospike: {path: /work}}]},
+             aerospikeConfig: {service: {work-directory: /work},
+               namespaces: [{name: test, storage-engine: {type: device, device: /dev/raw}}]}}
+            """);
+
+    assertThat(conf(pod)).contains("file /preflight/", "filesize 256M").doesNotContain("/dev/raw");
+    assertThat(JsonPrinter.print(pod.map("spec")))
+        .doesNotContain("hostPath", "volumeDevices", "persistentVolumeClaim", "erase");
+    assertThat(pod.map("spec").list("volumes").maps())
+        .contains(Doc.of("{name: work, emptyDir: {}}"));
+    assertThat(pod.map("spec").list("initContainers").maps().getLast().list("command").texts())
+        .endsWith("/work/smd", "/work/usr/udf/lua");
+  }
+
+  private static JsonObject pod(String change) {
+    return new PreflightFixture("{}").change(change).preflights().getFirst().manifest().body();
+  }
+
+  private static String conf(JsonObject pod) {
+    return pod.text("metadata", "annotations", ObjectNames.PREFLIGHT_FILE + "aerospike.conf")
+        .orElseThrow();
+  }
+}

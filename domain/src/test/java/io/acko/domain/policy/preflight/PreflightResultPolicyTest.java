@@ -1,0 +1,85 @@
+package io.acko.domain.policy.preflight;
+
+import static io.acko.domain.policy.preflight.PreflightFixture.NO_IMAGE;
+import static io.acko.domain.policy.preflight.PreflightFixture.REJECTED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.BreakerHalfOpenState;
+import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.observation.PodProblem;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.ReconcileResult;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PreflightResultPolicyTest {
+  private final PreflightFixture test = PreflightFixture.upgrading();
+
+  @Test
+  void appliesTheChangeOnlyAfterThePodIsReady() {
+    assertThat(test.withPod(false).steps()).isEmpty();
+    assertThat(warnings(test.reconcile())).isEmpty();
+
+    assertThat(test.withPod(true).steps()).contains("Apply StatefulSet");
+  }
+
+  @Test
+  void rejectionOpensTheBreakerAndATrialRepeatsThePreflightWithoutANewEvent() {
+    assertThat(test.withPod(REJECTED).steps()).isEmpty();
+    List<ClusterEvent> first = warnings(test.reconcile());
+    assertThat(first).singleElement().asString().contains("PermanentError", "bad address");
+
+    test.cluster.later(Duration.ofHours(1));
+    assertThat(test.withoutPod().steps()).containsExactly("Apply Pod");
+    test.reconcile();
+    assertThat(test.cluster.status().breaker().state()).isInstanceOf(BreakerHalfOpenState.class);
+
+    assertThat(warnings(test.withPod(REJECTED).reconcile()))
+        .allMatch(event -> event.dedupKey().equals(first.getFirst().dedupKey()));
+    assertThat(test.cluster.status().breaker().state()).isInstanceOf(BreakerOpenState.class);
+  }
+
+  @Test
+  void continuesWhenTheImageCanBePulled() {
+    assertThat(warnings(test.withPod(NO_IMAGE).reconcile()))
+        .singleElement()
+        .asString()
+        .contains("ImagePullFailed", "absent:1");
+    assertThat(test.cluster.status().breaker().state()).isInstanceOf(BreakerClosedState.class);
+
+    test.cluster.later(Duration.ofMinutes(1));
+    assertThat(test.withPod(true).steps()).contains("Apply StatefulSet");
+  }
+
+  @Test
+  void skipsAPodThatCannotBeScheduled() {
+    test.withPod(PodProblem.ofPod("Unschedulable", "Insufficient memory"));
+
+    assertThat(test.steps()).contains("Apply StatefulSet");
+    assertThat(warnings(test.reconcile()))
+        .singleElement()
+        .asString()
+        .contains("PreflightSkipped", "Insufficient memory");
+  }
+
+  @Test
+  void skipsOnlyASidecarThatLacksItsHostVolume() {
+    test.change(
+        """
+        {podSpec: {sidecars: [{name: a, image: i}, {name: b, image: i}]},
+         storage: {volumes: [{name: v, source: {hostPath: {path: /run}},
+           sidecars: [{containerName: a, path: /run}]}]}}
+        """);
+
+    assertThat(test.withPod(PodProblem.terminated("a", "Error", 1, "")).steps()).isNotEmpty();
+    assertThat(test.withPod(PodProblem.terminated("b", "Error", 1, "")).steps()).isEmpty();
+  }
+
+  private static List<ClusterEvent> warnings(ReconcileResult result) {
+    return result.events().stream()
+        .filter(event -> event.severity() == ClusterEvent.Severity.WARNING)
+        .toList();
+  }
+}
