@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import java.time.Instant;
@@ -108,6 +109,18 @@ public record ObservedPod(
                     .filter(
                         since -> isCreating && now.isAfter(since.plus(PodProblem.MOUNT_TIMEOUT)))
                     .map(_ -> PodProblem.NOT_MOUNTED));
+  }
+
+  /**
+   * Returns whether the pod has a problem other than an earlier failure of a server that runs
+   * again.
+   */
+  public boolean isFailing() {
+    boolean runsAgain = server() == ServerContainerState.RUNNING;
+    return containers
+        .problem()
+        .filter(one -> !(runsAgain && one.container().equals(ObjectNames.SERVER_CONTAINER)))
+        .isPresent();
   }
 
   /** Returns the Kubernetes node; absent until the pod is scheduled. */

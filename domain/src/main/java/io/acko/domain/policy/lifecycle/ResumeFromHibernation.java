@@ -68,7 +68,7 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
     return context
         .observed()
         .pod(name)
-        .map(pod -> !pod.terminating() && pod.problem().isEmpty() && isNew(pod))
+        .map(pod -> !pod.terminating() && !pod.isFailing() && isNew(pod))
         .orElseGet(() -> isAboutToBeCreated(name));
   }
 

@@ -26,6 +26,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Creates the Kubernetes Events of a cluster. Uses ACKO's event reasons where they exist. */
 public final class EventFactory {
@@ -257,7 +258,10 @@ public final class EventFactory {
     ClusterStatus before = resource.status();
     Optional<Condition> failed = after.trueCondition(ConditionType.POD_FAILED);
     Optional<String> reason = failed.map(Condition::reason);
-    if (reason.filter(text -> FailureReason.of(text).kind() == FailureKind.PERMANENT).isPresent()) {
+    // After a correction, the rejected pods keep crashing until they are replaced.
+    if (Stream.concat(failed.stream(), before.trueCondition(ConditionType.POD_FAILED).stream())
+        .anyMatch(
+            condition -> FailureReason.of(condition.reason()).kind() == FailureKind.PERMANENT)) {
       return Optional.empty();
     }
     Optional<Condition> restart =

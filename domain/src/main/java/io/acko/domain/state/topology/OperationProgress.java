@@ -139,7 +139,7 @@ public final class OperationProgress {
   }
 
   private boolean hasFailed(ObservedPod pod) {
-    return pod.problem().isPresent()
+    return pod.isFailing()
         && recreatedAt(pod).filter(since -> !now.isBefore(since.plus(STARTUP_TIMEOUT))).isPresent();
   }
 

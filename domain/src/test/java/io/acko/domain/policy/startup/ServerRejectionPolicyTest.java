@@ -65,6 +65,7 @@ class ServerRejectionPolicyTest {
 
     assertThat(condition(ConditionType.STALLED)).isEmpty();
     assertThat(deletions).isNotEmpty();
+    assertThat(warnings).extracting(ClusterEvent::reason).containsExactly("PermanentError");
   }
 
   @Test

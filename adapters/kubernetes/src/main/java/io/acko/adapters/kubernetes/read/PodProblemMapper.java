@@ -54,8 +54,8 @@ final class PodProblemMapper {
         Optional.ofNullable(container.getLastState()).map(ContainerState::getTerminated);
     ContainerStateWaiting waiting = state.getWaiting();
     if (waiting == null) {
-      // A failure lasts through the next attempt, until that has succeeded.
-      return last.filter(end -> hasFailed(end) && !hasRecovered(container))
+      // A failure lasts through the next attempt, until the container is ready.
+      return last.filter(end -> hasFailed(end) && !Boolean.TRUE.equals(container.getReady()))
           .map(end -> terminated(container, end));
     }
     String reason = requireNonNullElse(waiting.getReason(), "");
@@ -68,13 +68,6 @@ final class PodProblemMapper {
                     image(pod, container),
                     reason,
                     requireNonNullElse(waiting.getMessage(), "")));
-  }
-
-  /** The server has a startup probe; other containers count as started as soon as they run. */
-  private static boolean hasRecovered(ContainerStatus container) {
-    return Boolean.TRUE.equals(container.getReady())
-        || (ObjectNames.SERVER_CONTAINER.equals(container.getName())
-            && Boolean.TRUE.equals(container.getStarted()));
   }
 
   private static boolean hasFailed(ContainerStateTerminated end) {

@@ -288,11 +288,11 @@ class PodMapperTest {
 
   @ParameterizedTest
   @CsvSource({"false, 'OOMKilled: aerospike-server, exit code 137'", "true,"})
-  void failureLastsUntilTheNextRunHasStarted(boolean started, String problem) {
+  void failureLastsUntilTheNextRunIsReady(boolean ready, String problem) {
     String status =
-        "status: {containerStatuses: [{name: aerospike-server, started: %s, state: {running: {}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled}}}]}";
+        "status: {containerStatuses: [{name: aerospike-server, started: true, ready: %s, state: {running: {}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled}}}]}";
 
-    assertThat(read(status.formatted(started)).problem()).isEqualTo(Optional.ofNullable(problem));
+    assertThat(read(status.formatted(ready)).problem()).isEqualTo(Optional.ofNullable(problem));
   }
 
   @Test
