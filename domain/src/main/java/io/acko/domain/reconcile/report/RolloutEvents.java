@@ -19,7 +19,11 @@ final class RolloutEvents {
 
   /** Reasons that occur in every rollout, or that have an event of their own. */
   private static final Set<String> NOT_A_DEFERRAL =
-      Set.of("GenerationNotObserved", SafetyCheck.STATEFULSETS_OBSERVED.reason(), "RestartFailed");
+      Set.of(
+          SafetyCheck.UPDATED_PODS_READY.reason(),
+          "GenerationNotObserved",
+          SafetyCheck.STATEFULSETS_OBSERVED.reason(),
+          "RestartFailed");
 
   private RolloutEvents() {}
 

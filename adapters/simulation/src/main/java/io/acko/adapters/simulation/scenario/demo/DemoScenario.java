@@ -135,6 +135,7 @@ public final class DemoScenario {
     await("the breaker opens", DemoScenario::isOpen);
     expect("the status quotes the server", status().phaseReason().contains(FOREIGN_ADDRESS));
     world.run(Duration.ofMinutes(5));
+    expect("the preflight has cost no database pod", status().size() == 4);
     recorder.add(EventLog.Actor.USER, "removes the address");
     editConfig(_ -> spec().map("aerospikeConfig"));
     await("the breaker closes", status -> status.breaker().isClean());
