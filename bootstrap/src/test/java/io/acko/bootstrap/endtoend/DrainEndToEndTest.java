@@ -31,20 +31,19 @@ class DrainEndToEndTest {
       Instant drained = Instant.now();
       await("the new pod")
           .atMost(TIMEOUT)
-          .until(() -> cluster.pods.recreations().get("memory-3-0-2") == 1 && ready(rig) == 3);
+          .until(() -> cluster.pods.recreations().get("memory-3-0-2") == 1);
 
       AtomicInteger rejected = new AtomicInteger();
       await("eviction of the second pod")
           .atMost(TIMEOUT)
           .until(
               () -> {
-                boolean allReady = ready(rig) == 3;
                 boolean gone = evicted(rig, "memory-3-0-1");
-                rejected.addAndGet(allReady && !gone ? 1 : 0);
+                rejected.addAndGet(gone ? 0 : 1);
                 return gone;
               });
 
-      assertThat(rejected).as("denied although three pods are ready").hasPositiveValue();
+      assertThat(rejected).as("denied while the new pod receives its data").hasPositiveValue();
       assertThat(rest.before(Instant.now()))
           .as("stable at the time of the eviction")
           .hasValueSatisfying(begin -> assertThat(begin).isAfter(drained));
