@@ -23,7 +23,9 @@ import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,7 +40,8 @@ import java.util.TreeMap;
  *   <li>At most 60 writes per pod are allowed, plus as many for each operator crash or user edit.
  *   <li>After a {@code Retry-After}, later reconciles must not write before the deadline, unless
  *       the user edits the cluster or the clock changes. Status writes, events and removal of the
- *       force-reconcile annotation are exempt.
+ *       force-reconcile annotation are exempt. A write that protects the pods waits only for its
+ *       own deadline, and the deadline of a monitoring object delays no other object.
  * </ul>
  *
  * <p>{@link PermanentFailureOracle} and {@link IdempotenceOracle} check that an open breaker and a
@@ -66,12 +69,12 @@ public final class ApiBudgetOracle implements Oracle {
   private final Deque<Instant> writes = new ArrayDeque<>();
   private final Deque<Instant> occasions = new ArrayDeque<>();
   private final Map<ClusterKey, Deque<Instant>> reconciles = new TreeMap<>();
+  private final List<Deadline> pendingDeadlines = new ArrayList<>();
+  private final List<Deadline> deadlines = new ArrayList<>();
+  private final List<Sent> sent = new ArrayList<>();
   private Instant changed = Instant.MIN;
-  private Instant pendingRetryAfter = Instant.MIN;
-  private Instant retryAfter = Instant.MIN;
   private int mostPods = 1;
   private int lastDisturbances;
-  private int clockChangesAtRetryAfter;
 
   /** A former leader does not know the Retry-After that its successor received. */
   private final DelayedWriteDetector late;
@@ -100,7 +103,7 @@ public final class ApiBudgetOracle implements Oracle {
     }
     if (change.isOf(Kinds.CLUSTER) && change.by() == StoreWriter.USER) {
       countWithinHour(occasions);
-      retryAfter = Instant.MIN;
+      deadlines.clear();
     }
   }
 
@@ -109,17 +112,19 @@ public final class ApiBudgetOracle implements Oracle {
     countWithinHour(occasions);
     reconciles.clear();
     changed = world.now();
-    retryAfter = Instant.MIN;
+    deadlines.clear();
   }
 
   @Override
   public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
-    retryAfter = pendingRetryAfter.isAfter(retryAfter) ? pendingRetryAfter : retryAfter;
+    deadlines.removeIf(deadline -> deadline.until().isBefore(world.now()));
+    deadlines.addAll(pendingDeadlines);
   }
 
   @Override
   public void onReconcileStart(ClusterKey key) {
-    pendingRetryAfter = Instant.MIN;
+    pendingDeadlines.clear();
+    sent.clear();
     int disturbances = watches.drops() + clock.changeCount();
     if (disturbances != lastDisturbances) {
       changed = world.now();
@@ -146,18 +151,8 @@ public final class ApiBudgetOracle implements Oracle {
   @Override
   public void onResponse(Verb verb, ObjectKey key, WriteResponse response) {
     boolean reportsState = verb == Verb.STATUS || key.kind().equals(Kinds.EVENT);
-    boolean patchesCluster = verb == Verb.PATCH && key.kind().equals(Kinds.CLUSTER);
-    boolean sameClock = clock.changeCount() == clockChangesAtRetryAfter;
-    if (!late.isActive()
-        && !reportsState
-        && !patchesCluster
-        && sameClock
-        && world.now().plus(TOLERANCE).isBefore(retryAfter)) {
-      violations.report(
-          this, verb + " of " + key + " before the Retry-After deadline " + retryAfter);
-    }
-    if (response instanceof WriteResponse.Rejected rejected && !reportsState && !late.isActive()) {
-      rejected.retryAfter().ifPresent(this::onRetryAfter);
+    if (!reportsState && !late.isActive()) {
+      sent.add(new Sent(verb, key, response, world.now(), clock.changeCount()));
     }
     int allowed = MAX_WRITES * mostPods * (1 + occasions.size());
     if (countWithinHour(writes) > allowed) {
@@ -165,20 +160,48 @@ public final class ApiBudgetOracle implements Oracle {
     }
   }
 
-  private void onRetryAfter(Duration wait) {
-    pendingRetryAfter = world.now().plus(wait);
-    clockChangesAtRetryAfter = clock.changeCount();
+  private void checkRetryAfter(Sent write, IoRequest call) {
+    boolean patchesCluster = write.verb() == Verb.PATCH && write.key().kind().equals(Kinds.CLUSTER);
+    boolean protective =
+        call instanceof IoRequest.Write(var _, var step)
+            && PermanentFailureOracle.protectsPods(step);
+    for (Deadline deadline : deadlines) {
+      if (!patchesCluster
+          && deadline.clockChanges() == clock.changeCount()
+          && write.at().plus(TOLERANCE).isBefore(deadline.until())
+          && (deadline.key().equals(write.key()) || !(protective || deadline.monitoring()))) {
+        violations.report(
+            this,
+            write.verb()
+                + " of "
+                + write.key()
+                + " before the Retry-After deadline "
+                + deadline.until());
+      }
+    }
+    if (write.response() instanceof WriteResponse.Rejected rejected) {
+      boolean monitoring = TransientFailureOracle.isMonitoring(call);
+      rejected
+          .retryAfter()
+          .map(
+              wait ->
+                  new Deadline(
+                      write.key(), write.at().plus(wait), monitoring, write.clockChanges()))
+          .ifPresent(pendingDeadlines::add);
+    }
   }
 
   /** A user edit also counts when the operator observes it late. */
   @Override
   public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
+    sent.forEach(write -> checkRetryAfter(write, call));
+    sent.clear();
     if (response instanceof IoResponse.Observed(ReadResult.Found(ObservedCluster view))) {
       UserInput now = UserInput.in(view.resource());
       UserInput before = inputs.put(key, now);
       // A force-reconcile annotation that could not be removed looks the same as a new one.
       if ((before != null && now.differsFrom(before)) || view.resource().retryToken().isPresent()) {
-        retryAfter = Instant.MIN;
+        deadlines.clear();
       }
     }
   }
@@ -195,6 +218,12 @@ public final class ApiBudgetOracle implements Oracle {
     }
     return times.size();
   }
+
+  /** A write of the request whose response the operator has yet to receive. */
+  private record Sent(
+      Verb verb, ObjectKey key, WriteResponse response, Instant at, int clockChanges) {}
+
+  private record Deadline(ObjectKey key, Instant until, boolean monitoring, int clockChanges) {}
 
   /** The parts of the resource that the user controls. */
   private record UserInput(

@@ -16,8 +16,9 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Checks that a changed input, a force-reconcile or a due trial ends an open breaker in the
@@ -30,8 +31,8 @@ public final class BreakerExitOracle implements Oracle {
   private final OracleViolations violations;
   private final ReconcileObservations views;
 
-  /** The breakers that the operator could not write. */
-  private final List<CircuitBreaker> results = new ArrayList<>();
+  /** The breakers that the operator could not write, with the generation that each was for. */
+  private final Map<CircuitBreaker, Long> results = new HashMap<>();
 
   public BreakerExitOracle(
       SimulationEngine world,
@@ -62,8 +63,12 @@ public final class BreakerExitOracle implements Oracle {
         && until.isAfter(decision.at().plus(Duration.ofMinutes(1)))) {
       violations.report(this, "the breaker stays open until " + until + " after an upgrade");
     }
+    ClusterResource pending = withoutHandled(resource, decision);
+    // The jitter after an upgrade also applies to a trial that is due.
+    boolean delayed = views.isOfAFormerBuild(resource) && pending.retryToken().isEmpty();
     if (!ReconcileObservations.isOpen(resource)
-        || !views.hasExit(withoutHandled(resource, decision), decision.at())) {
+        || delayed
+        || !views.hasExit(pending, decision.at())) {
       return;
     }
     if (decision.mode() instanceof ReconcileMode.BreakerBlocked) {
@@ -87,15 +92,17 @@ public final class BreakerExitOracle implements Oracle {
   private ClusterResource withUnsavedResult(
       ClusterResource stored, ReconcileDecision decision, ReconcileReport report) {
     ClusterStatus used = decision.observed().resource().status();
-    boolean unsaved = !used.equals(stored.status()) && results.contains(used.breaker());
+    Optional<ClusterStatus> unsaved =
+        Optional.ofNullable(results.get(used.breaker()))
+            .filter(_ -> !used.equals(stored.status()))
+            .map(generation -> used.toBuilder().observedGeneration(generation).build());
     if (report.statusOutcome().filter(outcome -> !outcome.succeeded()).isPresent()) {
       report
           .result()
           .flatMap(ReconcileResult::status)
-          .map(ClusterStatus::breaker)
-          .ifPresent(results::add);
+          .ifPresent(status -> results.put(status.breaker(), stored.generation()));
     }
-    return unsaved ? stored.withStatus(used) : stored;
+    return unsaved.map(stored::withStatus).orElse(stored);
   }
 
   /** A handled force-reconcile annotation that is not yet removed does not count again. */

@@ -111,7 +111,7 @@ public final class PermanentFailureOracle implements Oracle {
         && !resource.deleting();
   }
 
-  private static boolean protectsPods(WriteStep step) {
+  static boolean protectsPods(WriteStep step) {
     ObjectKind kind = step.target().kind();
     return kind == ObjectKind.POD_DISRUPTION_BUDGET
         || step instanceof WriteStep.SetReadinessGate

@@ -70,7 +70,19 @@ public final class ReconcileObservations implements OperatorListener {
         || resource.retryToken().isPresent()
         || (resource.status().breaker().state() instanceof BreakerOpenState open
             && (!now.isBefore(open.nextTrial())
-                || now.plus(LONGEST_OPEN).isBefore(open.nextTrial())));
+                || now.plus(longestWait(resource)).isBefore(open.nextTrial())));
+  }
+
+  /** A reset that an upgrade has scheduled is at most a minute away. */
+  private static Duration longestWait(ClusterResource resource) {
+    ReconcileInputHash scheduled = input(resource, resource.status().operatorVersion()).scheduled();
+    return resource.status().breaker().input().equals(scheduled)
+        ? Duration.ofMinutes(1)
+        : LONGEST_OPEN;
+  }
+
+  private static ReconcileInputHash input(ClusterResource resource, String build) {
+    return ReconcileInputHash.of(resource.uid().text(), resource.generation(), "", build);
   }
 
   @Override
@@ -81,8 +93,7 @@ public final class ReconcileObservations implements OperatorListener {
   /** Whether an operator upgrade has changed the input, so that a reset must be scheduled. */
   boolean isOfAFormerBuild(ClusterResource resource) {
     return formerBuilds.stream()
-        .map(
-            build -> ReconcileInputHash.of(resource.uid().text(), resource.generation(), "", build))
+        .map(build -> input(resource, build))
         .flatMap(input -> Stream.of(input, input.scheduled()))
         .anyMatch(resource.status().breaker().input()::equals);
   }

@@ -97,7 +97,7 @@ public final class TransientFailureOracle implements Oracle {
     }
   }
 
-  private static boolean isMonitoring(IoRequest call) {
+  static boolean isMonitoring(IoRequest call) {
     return call instanceof IoRequest.Write(var owner, var step)
         && (step.target().kind().isUnwatched()
             || step.target().equals(owner.names().metricsService()));
