@@ -15,9 +15,13 @@ import java.util.Set;
  * directories in the image belong to another user. Other users get no capabilities.
  */
 final class DefaultSecurityContext {
-  /** Needed by root to access other users' files, switch users or bind privileged ports. */
+  /**
+   * Needed by root to access other users' files, switch users or bind privileged ports. Without
+   * KILL, the start script cannot pass SIGTERM to a server that has switched to {@code
+   * service.user}.
+   */
   private static final List<String> ROOT_CAPABILITIES =
-      List.of("CHOWN", "DAC_OVERRIDE", "FOWNER", "NET_BIND_SERVICE", "SETGID", "SETUID");
+      List.of("CHOWN", "DAC_OVERRIDE", "FOWNER", "KILL", "NET_BIND_SERVICE", "SETGID", "SETUID");
 
   private static final Set<String> PRIVILEGED_CAPABILITIES =
       Set.of("SYS_ADMIN", "CAP_SYS_ADMIN", "ALL");

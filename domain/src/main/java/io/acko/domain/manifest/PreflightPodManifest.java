@@ -7,11 +7,13 @@ import static io.acko.domain.manifest.ManifestFragments.volume;
 
 import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.PodProblem;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
@@ -36,6 +38,7 @@ public final class PreflightPodManifest {
   private static final Duration DEADLINE = Duration.ofMinutes(10);
 
   private static final String SCRATCH_VOLUME = "aerospike-preflight";
+  private static final String DIRECTORIES_CONTAINER = "aerospike-preflight-directories";
 
   /** With these, the pod could evict a database pod, take its place or wait for the operator. */
   private static final List<String> OMITTED_POD_FIELDS =
@@ -46,10 +49,19 @@ public final class PreflightPodManifest {
           "hostNetwork",
           "readinessGates");
 
-  /** Probes and hooks may depend on the real cluster, or act on it. */
+  /**
+   * Probes and hooks may depend on the real cluster, or act on it. A pod that is never restarted
+   * must not have a resize policy that restarts a container.
+   */
   private static final List<String> OMITTED_CONTAINER_FIELDS =
       List.of(
-          "startupProbe", "readinessProbe", "livenessProbe", "lifecycle", "ports", "volumeDevices");
+          "startupProbe",
+          "readinessProbe",
+          "livenessProbe",
+          "lifecycle",
+          "ports",
+          "volumeDevices",
+          "resizePolicy");
 
   private static final Set<String> OMITTED_ANNOTATIONS =
       Set.of(ObjectNames.CONFIG_HASH, ObjectNames.POD_SPEC_HASH, ObjectNames.BLOCKED_NODES);
@@ -75,15 +87,26 @@ public final class PreflightPodManifest {
   }
 
   /**
-   * Returns whether a container of the user may fail only because it runs in the preflight pod: it
-   * has no raw devices and sees no files of the host there.
+   * Returns whether the problem may occur only because the preflight pod has no raw devices and
+   * sees no files of the host.
    */
-  public static boolean lacksVolumes(ClusterResource owner, Rack rack, String container) {
-    return owner.spec().storageOf(rack).volumes().stream()
+  public static boolean lacksVolumes(ClusterResource owner, Rack rack, PodProblem problem) {
+    List<Volume> volumes = owner.spec().storageOf(rack).volumes();
+    if (Set.of(ObjectNames.SERVER_CONTAINER, DIRECTORIES_CONTAINER).contains(problem.container())) {
+      // An empty directory cannot replace a file or a socket, such as /etc/localtime or /dev/log.
+      return volumes.stream()
+          .filter(PreflightPodManifest::isHost)
+          .flatMap(volume -> volume.aerospike().stream())
+          .anyMatch(
+              mount ->
+                  problem.reason() == FailureReason.MOUNT_FAILED
+                      || problem.text().contains(mount.path() + ":"));
+    }
+    return volumes.stream()
         .filter(volume -> volume.isBlock() || isHost(volume))
         .flatMap(
             volume -> Stream.concat(volume.sidecars().stream(), volume.initContainers().stream()))
-        .anyMatch(mount -> mount.containerName().equals(container));
+        .anyMatch(mount -> mount.containerName().equals(problem.container()));
   }
 
   private static boolean isHost(Volume volume) {
@@ -174,7 +197,7 @@ public final class PreflightPodManifest {
       Stream<String> command = Stream.of("bash", "-c", "mkdir -p -- \"$@\" || true", "mkdir");
       containers.add(
           without(server, List.of("readinessProbe", "args"))
-              .with("name", JsonValue.of("aerospike-preflight-directories"))
+              .with("name", JsonValue.of(DIRECTORIES_CONTAINER))
               .with(
                   "command",
                   JsonArray.ofTexts(Stream.concat(command, directories.stream()).toList())));

@@ -52,6 +52,7 @@ public record PodProblem(FailureReason reason, String container, String text) {
               + "|hardware|os)\\)"
               + "|(?i:no space left|quota exceeded|input/output error|already in use"
               + "|allocate|out of memory|file descriptors|too many open files"
+              + "|best-practices|can't connect to"
               + "|unable to open (device|file|shadow)|temporar(y failure|ily unavailable))");
 
   /** A problem of the whole pod, such as {@code Unschedulable} or {@code Evicted}. */

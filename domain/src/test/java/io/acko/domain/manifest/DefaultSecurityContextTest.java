@@ -17,7 +17,7 @@ class DefaultSecurityContextTest {
   private static final JsonObject OF_ROOT =
       Doc.of(
           "{allowPrivilegeEscalation: false, seccompProfile: {type: RuntimeDefault}, capabilities:"
-              + " {drop: [ALL], add: [CHOWN, DAC_OVERRIDE, FOWNER, NET_BIND_SERVICE, SETGID,"
+              + " {drop: [ALL], add: [CHOWN, DAC_OVERRIDE, FOWNER, KILL, NET_BIND_SERVICE, SETGID,"
               + " SETUID]}}");
   private static final JsonObject RESTRICTED =
       Doc.of(

@@ -28,6 +28,8 @@ class PodProblemTest {
       WARNING (socket): Temporary failure in name resolution | CRITICAL (config): Invalid access address | CONTAINER_CRASHED
       | CRITICAL (config): {test} unable to open device /dev/x: No such file or directory | CONTAINER_CRASHED
       | CRITICAL (config): 1024 system file descriptors not enough, config specified 15000 | CONTAINER_CRASHED
+      | CRITICAL (config): failed best-practices checks | CONTAINER_CRASHED
+      | CRITICAL (misc): can't connect to /dev/log: 111 (Connection refused) | CONTAINER_CRASHED
       | CRITICAL (drv_ssd): /dev/x: random signature is 0 | CONTAINER_CRASHED
       """)
   void classifiesStartupErrors(String warning, String critical, FailureReason expected) {

@@ -7,12 +7,14 @@ import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.PreflightPodManifest;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.PodProblem;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.ClusterSpec;
@@ -27,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The test of one revision that no StatefulSet has yet. It has no stored state: while it runs, the
@@ -37,6 +40,9 @@ import java.util.Optional;
 public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) {
   /** The reason of the wait for a preflight pod. */
   public static final String RUNNING = "PreflightRunning";
+
+  /** The start of the message of a failed preflight. */
+  public static final String FAILED = "Preflight failed, change not applied: ";
 
   /** Returns the preflights that the spec needs, one per distinct pod. The spec must be valid. */
   public static List<Preflight> of(ObservedCluster observed) {
@@ -144,7 +150,7 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
       return observed.preflight().quotaRejection();
     }
     return problem()
-        .filter(problem -> lacksRoom(problem) || mayLackVolumes(problem))
+        .filter(problem -> lacksRoom(problem) || isInconclusive(problem))
         .map(Preflight::describe);
   }
 
@@ -153,20 +159,33 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
     return pod().filter(ObservedPod::awaitsNode).isPresent() || problem.text().startsWith("OutOf");
   }
 
-  private boolean mayLackVolumes(PodProblem problem) {
-    return problem.reason() != FailureReason.IMAGE_PULL_FAILED
-        && PreflightPodManifest.lacksVolumes(observed.resource(), rack, problem.container());
+  /**
+   * Returns whether the problem may not be caused by the change. A container that the database pods
+   * already run may need their data, labels or ordinal.
+   */
+  private boolean isInconclusive(PodProblem problem) {
+    ClusterResource resource = observed.resource();
+    Optional<JsonObject> container = userContainer(resource.spec(), problem.container());
+    boolean isUnchanged =
+        container.isPresent()
+            && container.equals(
+                resource.appliedSpec().flatMap(spec -> userContainer(spec, problem.container())));
+    return (isUnchanged && problem.reason() == FailureReason.CONTAINER_CRASHED)
+        || (problem.reason() != FailureReason.IMAGE_PULL_FAILED
+            && PreflightPodManifest.lacksVolumes(resource, rack, problem));
+  }
+
+  private static Optional<JsonObject> userContainer(ClusterSpec spec, String name) {
+    return Stream.concat(spec.pod().initContainers().stream(), spec.pod().sidecars().stream())
+        .filter(container -> container.text("name").equals(Optional.of(name)))
+        .findFirst();
   }
 
   /** Returns the failure of the pod, unless an earlier reconcile has already recorded it. */
   Optional<Failure> failure(Instant now) {
     return problemAt(now)
         .filter(_ -> skipReason().isEmpty() && !isReported(now))
-        .map(
-            problem ->
-                new Failure.PodFailed(
-                    problem.reason(),
-                    "Preflight failed, change not applied: " + describe(problem)));
+        .map(problem -> new Failure.PodFailed(problem.reason(), FAILED + describe(problem)));
   }
 
   /**
@@ -193,11 +212,17 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
   }
 
   private Optional<PodProblem> problemAt(Instant now) {
-    return pod().flatMap(pod -> pod.problemAt(now));
+    return pod().flatMap(pod -> pod.problemAt(now)).filter(this::endsPreflight);
   }
 
   private Optional<PodProblem> problem() {
-    return pod().flatMap(pod -> pod.containers().problem());
+    return pod().flatMap(pod -> pod.containers().problem()).filter(this::endsPreflight);
+  }
+
+  /** A server that is still starting may yet reject the configuration. */
+  private boolean endsPreflight(PodProblem problem) {
+    return !isInconclusive(problem)
+        || pod().filter(pod -> pod.server() == ServerContainerState.RUNNING).isEmpty();
   }
 
   private Optional<ObservedPod> pod() {

@@ -173,7 +173,7 @@ public final class EventFactory {
                 new ClusterEvent(
                     Severity.WARNING,
                     "PreflightSkipped",
-                    "The change is applied without a preflight; the rolling restart stops if its first pod does not become ready. The preflight pod could not run: "
+                    "The change is applied without a preflight; the rolling restart stops if its first pod does not become ready. The preflight pod gave no result: "
                         + why,
                     "preflight/" + observed.resource().generation()));
   }

@@ -3,6 +3,7 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -16,7 +17,7 @@ final class RemediationHints {
       String failure, FailureReason reason, Instant nextTrial, ClusterKey key) {
     return failure
         + ". "
-        + forReason(reason)
+        + (failure.startsWith(Preflight.FAILED) ? forPreflight(reason) : forReason(reason))
         + " Retries are suspended until "
         + nextTrial.truncatedTo(ChronoUnit.SECONDS)
         + "; to retry now, run: "
@@ -25,6 +26,16 @@ final class RemediationHints {
 
   static String breakerOpen(BreakerOpenState open, ClusterKey key) {
     return breakerOpen(open.message(), open.reason(), open.nextTrial(), key);
+  }
+
+  /** The preflight pod is deleted when the breaker opens, so the remedy must not refer to it. */
+  private static String forPreflight(FailureReason reason) {
+    return switch (reason) {
+      case REJECTED_BY_AEROSPIKE, OOM_KILLED -> forReason(reason);
+      case IMAGE_PULL_FAILED -> "Check the image name and imagePullSecrets.";
+      default ->
+          "Correct the spec, or set spec.lifecycle.preflight to false if a database pod would not fail this way.";
+    };
   }
 
   static String forReason(FailureReason reason) {

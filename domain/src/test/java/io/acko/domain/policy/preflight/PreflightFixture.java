@@ -67,6 +67,10 @@ final class PreflightFixture {
   }
 
   PreflightFixture withPod(PodProblem problem) {
+    return withPod(problem, ServerContainerState.ENDED);
+  }
+
+  PreflightFixture withPod(PodProblem problem, ServerContainerState server) {
     Optional<String> none = Optional.empty();
     Optional<String> node = Optional.of("node").filter(_ -> !problem.container().isEmpty());
     pods =
@@ -74,9 +78,7 @@ final class PreflightFixture {
             pod()
                 .ready(false)
                 .network(new ObservedPod.Network(node, none, none, 3000, false, none))
-                .containers(
-                    new ObservedPod.Containers(
-                        ServerContainerState.ENDED, Optional.of(problem), none, none))
+                .containers(new ObservedPod.Containers(server, Optional.of(problem), none, none))
                 .build());
     return this;
   }

@@ -123,6 +123,18 @@ class PreflightPodPolicyTest {
         .endsWith("/work/smd", "/work/usr/udf/lua");
   }
 
+  @Test
+  void podHasNoResizePolicy() {
+    JsonObject pod =
+        pod(
+            """
+            {podSpec: {sidecars: [{name: x, image: y,
+               resizePolicy: [{resourceName: memory, restartPolicy: RestartContainer}]}]}}
+            """);
+
+    assertThat(JsonPrinter.print(pod.map("spec"))).doesNotContain("RestartContainer");
+  }
+
   private static JsonObject pod(String change) {
     return new PreflightFixture("{}").change(change).preflights().getFirst().manifest().body();
   }

@@ -8,6 +8,7 @@ import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.observation.PodProblem;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ReconcileResult;
 import java.time.Duration;
@@ -75,6 +76,50 @@ class PreflightResultPolicyTest {
 
     assertThat(test.withPod(PodProblem.terminated("a", "Error", 1, "")).steps()).isNotEmpty();
     assertThat(test.withPod(PodProblem.terminated("b", "Error", 1, "")).steps()).isEmpty();
+  }
+
+  @Test
+  void skipsAnUnchangedSidecarThatCrashesOnlyAfterTheServerHasStarted() {
+    PreflightFixture logs =
+        new PreflightFixture("{podSpec: {sidecars: [{name: a, image: i}]}}")
+            .change(PreflightFixture.NEW_IMAGE);
+    PodProblem crash = PodProblem.terminated("a", "Error", 1, "");
+
+    assertThat(logs.withPod(crash, ServerContainerState.RUNNING).steps()).isEmpty();
+    assertThat(warnings(logs.reconcile())).isEmpty();
+    assertThat(logs.withPod(crash, ServerContainerState.READY).steps())
+        .contains("Apply StatefulSet");
+
+    logs.change("{podSpec: {sidecars: [{name: a, image: other}]}}");
+    assertThat(logs.withPod(crash, ServerContainerState.READY).steps()).isEmpty();
+  }
+
+  @Test
+  void skipsAServerThatLacksAFileOfItsHost() {
+    test.change(
+        "{storage: {volumes: [{name: v, source: {hostPath: {path: /dev/log}},"
+            + " aerospike: {path: /dev/log}}]}}");
+    String server = "aerospike-server";
+    PodProblem notMounted = PodProblem.terminated(server, "StartError", 128, "error mounting v");
+    PodProblem noSocket =
+        PodProblem.terminated(
+            server, "Error", 1, "CRITICAL (misc): can't connect to /dev/log: 111");
+
+    assertThat(test.withPod(notMounted).steps()).contains("Apply StatefulSet");
+    assertThat(test.withPod(noSocket).steps()).contains("Apply StatefulSet");
+    assertThat(test.withPod(REJECTED).steps()).isEmpty();
+  }
+
+  @Test
+  void remedyDoesNotReferToTheDeletedPod() {
+    test.change(
+        "{circuitBreaker: {failureThreshold: 1}, podSpec: {sidecars: [{name: a, image: i}]}}");
+
+    assertThat(warnings(test.withPod(PodProblem.terminated("a", "Error", 1, "")).reconcile()))
+        .singleElement()
+        .asString()
+        .contains("spec.lifecycle.preflight")
+        .doesNotContain("kubectl logs");
   }
 
   private static List<ClusterEvent> warnings(ReconcileResult result) {

@@ -29,6 +29,10 @@ final class PodProblemMapper {
     if (status == null) {
       return Optional.empty();
     }
+    // After an eviction or a deadline, the exit codes only show that the kubelet stopped the pod.
+    if (status.getReason() != null && failed(status).isPresent()) {
+      return failed(status);
+    }
     Comparator<ContainerStatus> serverFirst =
         Comparator.comparing(one -> !ObjectNames.SERVER_CONTAINER.equals(one.getName()));
     return Stream.concat(

@@ -326,6 +326,20 @@ class PodMapperTest {
         .hasValue("Evicted: low on memory");
   }
 
+  @Test
+  void reportsWhyTheKubeletStoppedTheContainers() {
+    assertThat(
+            read("""
+            status:
+              phase: Failed
+              reason: DeadlineExceeded
+              containerStatuses:
+              - {name: aerospike-server, state: {terminated: {reason: Error, exitCode: 137}}}
+            """)
+                .problem())
+        .hasValue("DeadlineExceeded");
+  }
+
   private static ObservedPod read(String status) {
     return PodMapper.of(YAML.unmarshal(POD + status, Pod.class));
   }
