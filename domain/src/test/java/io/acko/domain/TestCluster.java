@@ -257,6 +257,7 @@ public final class TestCluster {
   private long generation = 1;
   private boolean setsSettled = true;
   private boolean deleting;
+  private final TreeSet<String> addedFinalizers = new TreeSet<>();
   private UnwatchedResources withUnwatched = UnwatchedResources.NOT_QUERIED;
   private Instant now = Clusters.NOON;
   private Optional<ReconcileResult> lastResult = Optional.empty();
@@ -439,6 +440,7 @@ public final class TestCluster {
     copy.generation = generation;
     copy.setsSettled = setsSettled;
     copy.deleting = deleting;
+    copy.addedFinalizers.addAll(addedFinalizers);
     copy.withUnwatched = withUnwatched;
     copy.now = now;
     return copy;
@@ -495,8 +497,9 @@ public final class TestCluster {
     return this;
   }
 
-  /** Sets the deletion timestamp. */
-  public TestCluster deleting() {
+  /** Sets the deletion timestamp, and adds these finalizers. */
+  public TestCluster deleting(String... finalizers) {
+    addedFinalizers.addAll(List.of(finalizers));
     deleting = true;
     return this;
   }
@@ -535,13 +538,15 @@ public final class TestCluster {
 
   private ClusterResource resource() {
     ClusterResource alive = Clusters.resource(spec, generation, status, annotations);
+    TreeSet<String> finalizers = new TreeSet<>(alive.finalizers());
+    finalizers.addAll(addedFinalizers);
     return new ClusterResource(
         alive.key(),
         alive.uid(),
         alive.version(),
         generation,
         deleting,
-        alive.finalizers(),
+        finalizers,
         alive.annotations(),
         spec,
         status);

@@ -26,6 +26,7 @@ import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.plan.WriteRetry;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.lifecycle.DeletionPolicy;
 import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.reconcile.report.EventFactory;
 import io.acko.domain.reconcile.report.StatusCalculator;
@@ -65,7 +66,7 @@ final class OutcomeEvaluator {
     CircuitBreakerTransition transition = transition(decision, outcomes, now);
     List<ClusterEvent> events = events(decision, outcomes, transition);
     WriteRetries retries = retries(decision, outcomes, transition.next(), now);
-    if (decision.mode() instanceof ReconcileMode.Deleting(List<WaitReason> waits)) {
+    if (decision.mode() instanceof ReconcileMode.Deleting(List<WaitReason> waits) && !DeletionPolicy.keepsRunning(decision.observed())) {
       Optional<ClusterStatus> deleting =
           StatusCalculator.deletingStatus(resource.status(), waits, now);
       return new ReconcileResult(

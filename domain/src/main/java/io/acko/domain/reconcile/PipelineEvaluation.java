@@ -47,7 +47,7 @@ final class PipelineEvaluation {
   /** Every step that a policy asked for, whether or not it is planned. */
   private final List<WriteStep> requested = new ArrayList<>();
 
-  /** The steps that are left out by rule 7. */
+  /** The steps that are left out by rule 6 or 7, and hold up the steps that depend on them. */
   private final List<WriteStep> backingOff = new ArrayList<>();
 
   private final List<List<WriteStep>> unfinishedWork = new ArrayList<>();
@@ -154,6 +154,10 @@ final class PipelineEvaluation {
     for (int i = 0; i < added.size(); i++) {
       WriteStep step = added.get(i);
       if (isAlreadyApplied(step)) {
+        // The object is first recreated from an earlier spec, so this write is still to come.
+        if (steps.stream().map(PlannedStep::step).noneMatch(step::equals)) {
+          backingOff.add(step);
+        }
         continue;
       }
       List<WriteStep> needed =

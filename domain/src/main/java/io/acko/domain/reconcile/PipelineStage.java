@@ -81,9 +81,9 @@ record PipelineStage(
     HIBERNATED,
     /** The circuit breaker is open, or is backing off after a transient failure. */
     BREAKER_OPEN,
-    /** {@code spec.paused} is true. */
+    /** {@code spec.paused} is true, or deletion protection keeps a deleted cluster running. */
     PAUSED,
-    /** The resource has a deletion timestamp. */
+    /** The resource has a deletion timestamp, and its deletion proceeds. */
     DELETING
   }
 

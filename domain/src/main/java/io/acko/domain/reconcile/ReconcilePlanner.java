@@ -23,6 +23,7 @@ import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.plan.WriteRetry;
 import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.lifecycle.DeletionPolicy;
 import io.acko.domain.reconcile.PipelineStage.Mode;
 import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.state.dynamicconfig.GetConfigQuery;
@@ -64,9 +65,9 @@ public final class ReconcilePlanner {
     this.outcomeEvaluator = new OutcomeEvaluator(operatorVersion, defaultConfig, delays);
   }
 
-  /** Returns the Aerospike nodes to query before planning. There are none during deletion. */
+  /** Returns the Aerospike nodes to query before planning. There are none once deletion proceeds. */
   public List<AerospikeEndpoint> nodesToQuery(ObservedCluster observed) {
-    return observed.resource().deleting() ? List.of() : observed.startedServers();
+    return observed.resource().deleting() && !DeletionPolicy.keepsRunning(observed) ? List.of() : observed.startedServers();
   }
 
   /** Returns the runtime configuration to read before planning; empty without a dynamic change. */
@@ -95,8 +96,10 @@ public final class ReconcilePlanner {
         new CircuitBreakerTransition(resource.status().breaker(), List.of());
     if (resource.deleting()) {
       PipelineEvaluation results = evaluate(Mode.DELETING, context, context, retries);
-      return decision(
-          context, context, new ReconcileMode.Deleting(results.waits()), results, unchanged);
+      ReconcileMode mode = new ReconcileMode.Deleting(results.waits());
+      return DeletionPolicy.keepsRunning(observed)
+          ? protect(Mode.PAUSED, mode, context, unchanged, retries)
+          : decision(context, context, mode, results, unchanged);
     }
     if (resource.spec().paused()) {
       return protect(Mode.PAUSED, new ReconcileMode.Paused(), context, unchanged, retries);

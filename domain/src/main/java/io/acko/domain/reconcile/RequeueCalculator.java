@@ -55,10 +55,9 @@ final class RequeueCalculator {
     Requeue protection =
         nodePoll(decision, status, now, delays).or(stabilityConfirmation(status, now, delays));
     return switch (decision.mode()) {
-      case ReconcileMode.Deleting _ -> byBreaker;
       case ReconcileMode.Invalid _, ReconcileMode.BreakerBlocked _ ->
           byBreaker.or(protectionRetry(outcomes, status, now, delays).orElse(protection));
-      case ReconcileMode.Paused _ ->
+      case ReconcileMode.Paused _, ReconcileMode.Deleting _ ->
           Requeue.at(now.plus(STABLE_POLL_INTERVAL))
               .or(protectionRetry(outcomes, status, now, delays).orElse(protection));
       case ReconcileMode.Active(List<WaitReason> waits) -> {

@@ -20,6 +20,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
 import java.time.Duration;
@@ -29,6 +30,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pods are protected in every mode in which the spec is not applied (ADR 0060). */
 class ProtectionTest {
@@ -202,6 +204,67 @@ class ProtectionTest {
             step ->
                 assertThat(step.manifest().body().map("spec").integer("maxUnavailable"))
                     .contains(0));
+  }
+
+  @Test
+  void deletedClusterIsProtectedWhileDeletionProtectionKeepsIt() {
+    TestCluster cluster = settle(withDeletionProtection().deleting(ObjectNames.FINALIZER));
+    assertThat(new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT).nodesToQuery(cluster.observed())).hasSize(3);
+
+    migrate(cluster, 7).reconcile();
+    assertThat(maxUnavailable(cluster)).isZero();
+    assertThat(maxUnavailable(settle(migrate(cluster, 0)))).isEqualTo(1);
+
+    ClusterStatus before = cluster.status();
+    assertThat(before.phase()).contains(ClusterPhase.DELETING);
+    assertThat(before.phaseReason()).contains("spec.lifecycle.deletionProtection");
+    assertThat(cluster.later(Duration.ofMinutes(5)).reconcile().plan().steps()).isEmpty();
+    assertThat(cluster.status()).isEqualTo(before);
+    assertThat(delay(cluster)).isBetween(Duration.ofSeconds(45), Duration.ofMinutes(1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"foregroundDeletion", "orphan"})
+  void pdbIsNotRecreatedDuringGarbageCollection(String finalizer) {
+    TestCluster cluster = withDeletionProtection().deleting(ObjectNames.FINALIZER, finalizer);
+    cluster.withoutObject(new ObjectRef(ObjectKind.POD_DISRUPTION_BUDGET, PDB));
+
+    assertThat(cluster.reconcile().plan().steps()).isEmpty();
+  }
+
+  @Test
+  void statefulSetWaitsForTheConfigMapOfItsOwnSpec() {
+    TestCluster cluster = settle(TestCluster.stable(3));
+    ObjectNames names = cluster.observed().resource().names();
+    cluster.withoutObject(names.configMap(0)).pod(POD).server(ServerContainerState.ABSENT);
+    cluster.withUnappliedSpec(TestCluster.changed(cluster.spec()));
+
+    assertThat(cluster.reconcile().plan().steps())
+        .extracting(WriteStep::target)
+        .contains(names.configMap(0))
+        .doesNotContain(names.statefulSet(0));
+    assertThat(cluster.reconcile().plan().steps())
+        .extracting(WriteStep::target)
+        .containsSubsequence(names.configMap(0), names.statefulSet(0));
+  }
+
+  /** Otherwise it would be deleted and recreated for as long as the StatefulSet write fails. */
+  @Test
+  void startingPodKeepsItsServiceUntilItsStatefulSetIsUpdated() {
+    TestCluster cluster = settle(TestCluster.stable(with(TestCluster.spec(3), EXTERNAL)));
+    cluster.withUnappliedSpec(TestCluster.spec(3)).pod(POD).server(ServerContainerState.ABSENT);
+
+    assertThat(cluster.reconcile().plan().steps())
+        .extracting(WriteStep::target)
+        .contains(ObjectNames.podService("demo-0-0"))
+        .doesNotContain(ObjectNames.podService(POD));
+    assertThat(cluster.reconcile().plan().steps())
+        .extracting(WriteStep::target)
+        .contains(ObjectNames.podService(POD));
+  }
+
+  private static TestCluster withDeletionProtection() {
+    return settle(TestCluster.stable(with(TestCluster.spec(3), "{lifecycle: {deletionProtection: true}}")));
   }
 
   private static ClusterSpec with(ClusterSpec spec, String fields) {

@@ -2,6 +2,7 @@ package io.acko.domain.policy.lifecycle;
 
 import io.acko.domain.manifest.PvcManifest;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.WaitReason;
@@ -17,7 +18,9 @@ import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -34,6 +37,9 @@ public final class DeletionPolicy implements ReconcilePolicy {
       "The cluster was deleted, which cannot be undone, but "
           + "spec.lifecycle.deletionProtection is true. Its pods and PVCs are kept until "
           + "you set it to false";
+
+  private static final Set<String> GARBAGE_COLLECTOR_FINALIZERS =
+      Set.of("foregroundDeletion", "orphan");
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
@@ -53,6 +59,20 @@ public final class DeletionPolicy implements ReconcilePolicy {
         : cleanup(context)
             .orElseGet(
                 () -> patch(resource, new MetadataPatch.RemoveFinalizer(ObjectNames.FINALIZER)));
+  }
+
+  /**
+   * Returns whether the cluster was deleted but keeps running because of deletion protection. That
+   * excludes foreground and orphan deletion, in which the garbage collector takes its objects away.
+   */
+  public static boolean keepsRunning(ObservedCluster observed) {
+    ClusterResource resource = observed.resource();
+    return resource.deleting()
+        && resource.lifecycle().isProtected()
+        && resource.finalizers().contains(ObjectNames.FINALIZER)
+        && Collections.disjoint(resource.finalizers(), GARBAGE_COLLECTOR_FINALIZERS)
+        && RackTopology.of(observed).statefulSets().stream()
+            .anyMatch(set -> !set.object().terminating());
   }
 
   /**

@@ -26,13 +26,17 @@ public final class PodDependenciesPolicy implements ReconcilePolicy {
     RackTopology topology = RackTopology.of(context.observed());
     return PolicyResult.of(
         context.observed().pods().stream()
-            .filter(pod -> !pod.terminating() && !pod.isServerReady())
+            .filter(PodDependenciesPolicy::isStarting)
             .flatMap(
                 pod ->
                     topology.forPod(pod.name()).stream()
                         .flatMap(set -> recreate(context, set, pod)))
             .distinct()
             .toList());
+  }
+
+  static boolean isStarting(ObservedPod pod) {
+    return !pod.terminating() && !pod.isServerReady();
   }
 
   private static Stream<WriteStep> recreate(

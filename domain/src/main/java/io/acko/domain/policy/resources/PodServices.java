@@ -47,7 +47,7 @@ final class PodServices {
     context.observed().objects().values().stream()
         .filter(object -> object.ref().kind() == ObjectKind.SERVICE)
         .filter(object -> object.owner().equals(Optional.of(context.resource().uid())))
-        .filter(object -> podOf(object).filter(pod -> !ports.containsKey(pod)).isPresent())
+        .filter(object -> podOf(object).filter(pod -> !ports.containsKey(pod) && !startsWithEarlierSpec(context, pod)).isPresent())
         .forEach(
             object ->
                 steps.addAll(
@@ -57,6 +57,16 @@ final class PodServices {
                             ? "its pod was scaled down"
                             : "spec.podService was removed")));
     return steps;
+  }
+
+  /** Such a pod may wait for its Service, which {@link PodDependenciesPolicy} would recreate. */
+  private static boolean startsWithEarlierSpec(ReconcileContext context, String pod) {
+    return context.observed().pod(pod).filter(PodDependenciesPolicy::isStarting).isPresent()
+        && RackTopology.of(context.observed())
+            .forPod(pod)
+            .flatMap(context::withSpecOf)
+            .flatMap(deployed -> deployed.spec().networking().podService())
+            .isPresent();
   }
 
   /** Uses the label, because the name of one cluster may be a prefix of another's. */

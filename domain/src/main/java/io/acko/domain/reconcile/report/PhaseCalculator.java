@@ -28,6 +28,9 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
   }
 
   private static PhaseCalculator compute(StatusInput input, ClusterHealth health) {
+    if (input.mode() instanceof ReconcileMode.Deleting(List<WaitReason> waits)) {
+      return new PhaseCalculator(ClusterPhase.DELETING, waits.getFirst().message());
+    }
     if (input.mode() instanceof ReconcileMode.Paused) {
       return new PhaseCalculator(ClusterPhase.PAUSED, "Paused by spec.paused");
     }
