@@ -1,5 +1,6 @@
 package io.acko.domain;
 
+import io.acko.domain.admission.ValidatedSpec;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Reading;
@@ -620,10 +621,10 @@ public final class TestCluster {
         GetConfigQuery.of(view).map(some -> view.withSettings(reported(some))).orElse(view));
   }
 
-  /** Every preflight passes at once, unless a test replaces these pods. */
+  /** The preflight of a valid spec passes at once, unless a test replaces these pods. */
   private static ObservedCluster withPassedPreflights(ObservedCluster view) {
     return view.withPreflightPods(
-        Preflight.of(view).stream().map(one -> TestPod.named(one.name()).build()).toList());
+        Preflight.of(view).stream().filter(_ -> ValidatedSpec.of(view.resource()).errors(true).isEmpty()).map(one -> TestPod.named(one.name()).build()).toList());
   }
 
   /** Returns the runtime configuration values that the test has set. */
