@@ -624,7 +624,10 @@ public final class TestCluster {
   /** The preflight of a valid spec passes at once, unless a test replaces these pods. */
   private static ObservedCluster withPassedPreflights(ObservedCluster view) {
     return view.withPreflightPods(
-        Preflight.of(view).stream().filter(_ -> ValidatedSpec.of(view.resource()).errors(true).isEmpty()).map(one -> TestPod.named(one.name()).build()).toList());
+        Preflight.of(view).stream()
+            .filter(_ -> ValidatedSpec.of(view.resource()).errors(true).isEmpty())
+            .map(one -> TestPod.named(one.name()).build())
+            .toList());
   }
 
   /** Returns the runtime configuration values that the test has set. */

@@ -7,7 +7,10 @@ import java.util.List;
 /** Whether a reconcile applies the spec, and if not, why. */
 public sealed interface ReconcileMode {
 
-  /** The resource is being deleted. Only the deletion steps run, or the protective ones while deletion protection keeps it running. */
+  /**
+   * The resource is being deleted. Only the deletion steps run, or the protective ones while
+   * deletion protection keeps it running.
+   */
   record Deleting(List<WaitReason> waits) implements ReconcileMode {
     public Deleting {
       waits = List.copyOf(waits);

@@ -66,7 +66,8 @@ final class OutcomeEvaluator {
     CircuitBreakerTransition transition = transition(decision, outcomes, now);
     List<ClusterEvent> events = events(decision, outcomes, transition);
     WriteRetries retries = retries(decision, outcomes, transition.next(), now);
-    if (decision.mode() instanceof ReconcileMode.Deleting(List<WaitReason> waits) && !DeletionPolicy.keepsRunning(decision.observed())) {
+    if (decision.mode() instanceof ReconcileMode.Deleting(List<WaitReason> waits)
+        && !DeletionPolicy.keepsRunning(decision.observed())) {
       Optional<ClusterStatus> deleting =
           StatusCalculator.deletingStatus(resource.status(), waits, now);
       return new ReconcileResult(

@@ -65,9 +65,13 @@ public final class ReconcilePlanner {
     this.outcomeEvaluator = new OutcomeEvaluator(operatorVersion, defaultConfig, delays);
   }
 
-  /** Returns the Aerospike nodes to query before planning. There are none once deletion proceeds. */
+  /**
+   * Returns the Aerospike nodes to query before planning. There are none once deletion proceeds.
+   */
   public List<AerospikeEndpoint> nodesToQuery(ObservedCluster observed) {
-    return observed.resource().deleting() && !DeletionPolicy.keepsRunning(observed) ? List.of() : observed.startedServers();
+    return observed.resource().deleting() && !DeletionPolicy.keepsRunning(observed)
+        ? List.of()
+        : observed.startedServers();
   }
 
   /** Returns the runtime configuration to read before planning; empty without a dynamic change. */

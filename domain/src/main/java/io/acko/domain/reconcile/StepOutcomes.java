@@ -6,6 +6,7 @@ import io.acko.domain.plan.PlannedStep;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ObjectNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -34,10 +35,16 @@ final class StepOutcomes {
     return outcomes.stream().anyMatch(StepOutcome.Conflict.class::isInstance);
   }
 
-  /** Returns the target and the error of the first step that failed or was deferred. */
+  /**
+   * Returns the target and the error of the first step that failed or was deferred. A leftover
+   * preflight pod is ignored, because it protects nothing.
+   */
   static Optional<String> describeFailure(ReconcileDecision decision, List<StepOutcome> outcomes) {
     List<WriteStep> steps = decision.plan().inRunOrder(outcomes);
     for (int i = 0; i < Math.min(steps.size(), outcomes.size()); i++) {
+      if (ObjectNames.isPreflightPod(steps.get(i).target())) {
+        continue;
+      }
       if (outcomes.get(i) instanceof StepOutcome.Failed(Failure failure)) {
         return Optional.of(steps.get(i).target() + ": " + failure.message());
       }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
+import io.acko.domain.TestPod;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.json.JsonObject;
@@ -186,6 +187,25 @@ class ProtectionTest {
   }
 
   @Test
+  void leftoverPreflightPodDoesNotDegradeProtection() {
+    TestCluster cluster = settle(Edit.PAUSED.applyTo(settle(TestCluster.stable(3))));
+    ReconcilePlanner planner = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
+    ReconcileDecision decision =
+        planner.plan(
+            cluster
+                .observed()
+                .withPreflightPods(
+                    List.of(TestPod.named("demo-preflight-151d7b3d4ecf2ffe").build())),
+            cluster.now());
+    StepOutcome outcome = decision.plan().steps().getFirst().effectiveOutcome(ERROR);
+
+    ReconcileResult result = planner.complete(decision, List.of(outcome), cluster.now());
+
+    assertThat(result.status().orElseThrow().condition(ConditionType.PROTECTION_DEGRADED))
+        .isEmpty();
+  }
+
+  @Test
   void rejectedDryRunStillClosesThePdb() {
     TestCluster cluster = migrate(settle(TestCluster.stable(3)), 7);
     cluster.withUnappliedSpec(with(TestCluster.changed(cluster.spec()), "{disablePDB: true}"));
@@ -209,7 +229,10 @@ class ProtectionTest {
   @Test
   void deletedClusterIsProtectedWhileDeletionProtectionKeepsIt() {
     TestCluster cluster = settle(withDeletionProtection().deleting(ObjectNames.FINALIZER));
-    assertThat(new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT).nodesToQuery(cluster.observed())).hasSize(3);
+    assertThat(
+            new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT)
+                .nodesToQuery(cluster.observed()))
+        .hasSize(3);
 
     migrate(cluster, 7).reconcile();
     assertThat(maxUnavailable(cluster)).isZero();
@@ -264,7 +287,8 @@ class ProtectionTest {
   }
 
   private static TestCluster withDeletionProtection() {
-    return settle(TestCluster.stable(with(TestCluster.spec(3), "{lifecycle: {deletionProtection: true}}")));
+    return settle(
+        TestCluster.stable(with(TestCluster.spec(3), "{lifecycle: {deletionProtection: true}}")));
   }
 
   private static ClusterSpec with(ClusterSpec spec, String fields) {

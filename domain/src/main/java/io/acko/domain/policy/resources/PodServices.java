@@ -47,7 +47,11 @@ final class PodServices {
     context.observed().objects().values().stream()
         .filter(object -> object.ref().kind() == ObjectKind.SERVICE)
         .filter(object -> object.owner().equals(Optional.of(context.resource().uid())))
-        .filter(object -> podOf(object).filter(pod -> !ports.containsKey(pod) && !startsWithEarlierSpec(context, pod)).isPresent())
+        .filter(
+            object ->
+                podOf(object)
+                    .filter(pod -> !ports.containsKey(pod) && !startsWithEarlierSpec(context, pod))
+                    .isPresent())
         .forEach(
             object ->
                 steps.addAll(
