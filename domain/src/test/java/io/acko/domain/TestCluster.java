@@ -622,7 +622,7 @@ public final class TestCluster {
   }
 
   /** The preflight of a valid spec passes at once, unless a test replaces these pods. */
-  private static ObservedCluster withPassedPreflights(ObservedCluster view) {
+  public static ObservedCluster withPassedPreflights(ObservedCluster view) {
     return view.withPreflightPods(
         Preflight.of(view).stream()
             .filter(_ -> ValidatedSpec.of(view.resource()).errors(true).isEmpty())

@@ -62,6 +62,9 @@ class CompatibilityTest {
             \tfile /var/log/aerospike/aerospike.log {
             \t\tcontext any info
             \t}
+            \tconsole {
+            \t\tcontext any info
+            \t}
             }
             namespace test {
             \treplication-factor 1

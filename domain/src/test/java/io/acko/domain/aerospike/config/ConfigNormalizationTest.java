@@ -119,7 +119,7 @@ class ConfigNormalizationTest {
                 "{network: {heartbeat: {mesh-seed-address-port: [a.b 3002]}, info: {port: 3003}}}"));
     ClusterSpec spec =
         ClusterSpec.read(JsonObject.build().put("size", 2).put("aerospikeConfig", config).build());
-    assertThat(conf(spec)).doesNotContain("a.b 3002").doesNotContain("info");
+    assertThat(conf(spec)).doesNotContain("a.b 3002", "info {", "3003");
     assertThat(ValidationFinding.warnings(findings(spec)))
         .extracting(ValidationFinding::path)
         .containsExactly(

@@ -48,6 +48,11 @@ class ConfigMapPolicyTest {
             \tcluster-name demo
             \tnode-id MY_NODE_ID
             }
+            logging {
+            \tconsole {
+            \t\tcontext any info
+            \t}
+            }
             """);
   }
 

@@ -190,7 +190,7 @@ class PodRevisionComparisonTest {
   private static ObservedCluster taken(ObservedCluster before) {
     List<WriteStep> steps =
         new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT)
-            .plan(before, Clusters.NOON)
+            .plan(TestCluster.withPassedPreflights(before), Clusters.NOON)
             .plan()
             .steps();
     return Clusters.after(before, steps);
