@@ -73,6 +73,11 @@ record Degradation(String name, Consumer<TestCluster> change) {
             all.add(unknown(pod, fact));
           });
       all.addAll(ofPod(pod));
+      // The last pod is the target. Its server is judged by its answers, even if it is not ready.
+      if (!pod.equals(cluster.podNames().getLast())) {
+        all.add(
+            new Degradation(pod + " is joining", at -> ifThere(at, pod, TestCluster.Pod::joining)));
+      }
     }
     all.addAll(ofTime());
     return all;
@@ -161,7 +166,7 @@ record Degradation(String name, Consumer<TestCluster> change) {
   private static List<Degradation> ofPod(String pod) {
     List<Degradation> all = new ArrayList<>();
     for (ServerContainerState state : ServerContainerState.values()) {
-      if (state != ServerContainerState.READY) {
+      if (state != ServerContainerState.READY && state != ServerContainerState.JOINING) {
         all.add(
             new Degradation(
                 pod + " is " + state, at -> ifThere(at, pod, one -> one.server(state))));

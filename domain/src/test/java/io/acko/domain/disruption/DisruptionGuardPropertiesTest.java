@@ -181,7 +181,6 @@ class DisruptionGuardPropertiesTest {
             SafetyCheck.NO_EPHEMERAL_DATA,
             SafetyCheck.DATA_PERSISTED,
             SafetyCheck.MIN_TWO_NODES,
-            SafetyCheck.UPDATED_PODS_READY,
             SafetyCheck.CANARY_APPROVED,
             SafetyCheck.LOSS_HISTORY_KNOWN,
             SafetyCheck.ISOLATED_NODE_EMPTY,
