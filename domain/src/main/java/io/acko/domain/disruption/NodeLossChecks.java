@@ -41,7 +41,8 @@ final class NodeLossChecks {
   private static boolean isHealthyMember(SafetyContext context, String name) {
     return isReady(context, name)
         && !hasLeft(context, name)
-        && !OrphanNodes.isOrphan(context.observed(), name);
+        && !OrphanNodes.isOrphan(context.observed(), name)
+        && !SafetyContext.blocksNewCluster(context.observed(), context.operatorState(), name);
   }
 
   private static boolean isReady(SafetyContext context, String name) {

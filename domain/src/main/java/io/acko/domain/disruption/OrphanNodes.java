@@ -52,7 +52,7 @@ public final class OrphanNodes {
         && node.namespaces().map(OrphanNodes::areEmpty).is(true);
   }
 
-  private static boolean areEmpty(Map<String, ObservedNamespace> namespaces) {
+  static boolean areEmpty(Map<String, ObservedNamespace> namespaces) {
     return !namespaces.isEmpty()
         && namespaces.values().stream().allMatch(one -> one.masterObjects().is(0L));
   }

@@ -165,7 +165,7 @@ final class PodChecks {
         .toList();
   }
 
-  private static boolean hasFailedContainer(ObservedPod pod) {
+  static boolean hasFailedContainer(ObservedPod pod) {
     return pod.containers().problem().filter(problem -> !problem.container().isEmpty()).isPresent();
   }
 

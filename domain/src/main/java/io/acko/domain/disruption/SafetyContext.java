@@ -60,13 +60,18 @@ record SafetyContext(
           case DisruptionType.Repair _ ->
               !isReady(observed, request.pod())
                   || SplitBrainNodes.isIsolated(observed, request.pod())
-                  || OrphanNodes.isOrphan(observed, request.pod());
+                  || OrphanNodes.isOrphan(observed, request.pod())
+                  || blocksNewCluster(observed, storedState, request.pod());
           case DisruptionType.ScaleDown _ -> !isReady(observed, request.pod());
         };
     // Hibernation has no single target: every node must pass the checks.
     List<String> subjects = type instanceof DisruptionType.Hibernation ? List.of() : request.pods();
     return of(
         observed, storedState, subjects, apart, type instanceof DisruptionType.ScaleDown, now);
+  }
+
+  static boolean blocksNewCluster(ObservedCluster observed, PersistedOperatorState state, String name) {
+    return observed.pod(name).filter(pod -> OrderedPodCreation.blocksNewCluster(observed, state, pod)).isPresent();
   }
 
   private static boolean isReady(ObservedCluster observed, String name) {
@@ -144,6 +149,11 @@ record SafetyContext(
           .limit(spec().rackConfig().maxIgnorablePods().of(set.replicas()))
           .forEach(ignorable::add);
     }
+    // These pods hold no data, and cannot exist before an earlier pod is restarted.
+    pods.values().stream()
+        .flatMap(pod -> OrderedPodCreation.podsBlockedBy(observed, pod).stream())
+        .filter(pod -> !targets.contains(pod) && neverJoined(pod))
+        .forEach(ignorable::add);
     if (isScaleDown) {
       topology.statefulSets().stream()
           .flatMap(set -> set.pods().stream().skip(set.target()))

@@ -1,5 +1,6 @@
 package io.acko.domain.policy.rollout;
 
+import io.acko.domain.disruption.OrderedPodCreation;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.NamespacePresence;
 import io.acko.domain.disruption.NodeFailureTolerance;
@@ -47,13 +48,14 @@ record RollingRestartPlan(
 
   /**
    * Returns the first pod to repair: one that is down, then one that is unready, then one in a
-   * separate cluster, then one with a lost volume.
+   * separate cluster, then one with a lost volume, then one that blocks a new cluster.
    */
   Optional<ObservedPod> nextRepair() {
     return first(pod -> pod.server().isKnownToBeDown())
         .or(() -> first(pod -> !pod.server().isServing()))
         .or(() -> first(this::isStray))
-        .or(this::withLostVolume);
+        .or(this::withLostVolume)
+        .or(() -> first(pod -> OrderedPodCreation.blocksNewCluster(observed, operatorState, pod)));
   }
 
   /**
@@ -88,7 +90,8 @@ record RollingRestartPlan(
             .sorted(
                 Comparator.comparing(
                         (ObservedPod pod) -> !NamespacePresence.lacksAny(observed, pod.name()))
-                    .thenComparing(ObservedPod::ready))
+                    .thenComparing(ObservedPod::ready)
+                    .thenComparingInt(this::creationOrder))
             .toList();
     if (staying.isEmpty()) {
       return List.of();
@@ -98,6 +101,13 @@ record RollingRestartPlan(
         .filter(pod -> topology.forPod(pod.name()).equals(set))
         .limit(set.map(this::batch).orElse(1))
         .toList();
+  }
+
+  /** With {@code OrderedReady}, a pod is not recreated while an earlier one is unready. */
+  private int creationOrder(ObservedPod pod) {
+    return pod.ready() || !OrderedPodCreation.applies(observed)
+        ? 0
+        : topology.forPod(pod.name()).map(set -> set.pods().indexOf(pod.name())).orElse(0);
   }
 
   boolean hasOthersThan(ObservedPod pod) {

@@ -72,7 +72,7 @@ final class Kubelet implements StoreChange.Listener {
   /** Updates pod readiness after a readiness gate change. */
   private void updateReadiness(StoredObject pod) {
     PodState heeded = pod.pod().probed(pod.pod().containersReady(), true, world.now());
-    if (heeded.ready() != pod.pod().ready() && pod.unpullableSidecar().isEmpty()) {
+    if (heeded.ready() != pod.pod().ready() && pod.unpullableContainer().isEmpty()) {
       update(pod, _ -> heeded);
     }
   }
@@ -83,6 +83,10 @@ final class Kubelet implements StoreChange.Listener {
             pod -> {
               if (awaitsAddresses(pod) || waitsForItsVolumes(pod)) {
                 world.after(INIT_POLL_INTERVAL, () -> start(pod, crashWait));
+                return;
+              }
+              if (lacksServerImage(pod)) {
+                update(pod, state -> state.pullFailed(world.now()));
                 return;
               }
               Optional<ContainerExit> end = endsAtOnce(pod);
@@ -101,6 +105,12 @@ final class Kubelet implements StoreChange.Listener {
                       : random.between(Duration.ofSeconds(1), Duration.ofSeconds(20));
               world.after(warming, () -> probe(pod, ip));
             });
+  }
+
+  private static boolean lacksServerImage(StoredObject pod) {
+    return pod.unpullableContainer()
+        .flatMap(container -> container.text("name"))
+        .equals(Optional.of(ObjectNames.SERVER_CONTAINER));
   }
 
   /** The init container waits for the access address annotation. */
@@ -243,7 +253,7 @@ final class Kubelet implements StoreChange.Listener {
         StoreWriter.KUBELET,
         pod.key(),
         same,
-        next.ready() && pod.unpullableSidecar().isPresent()
+        next.ready() && pod.unpullableContainer().isPresent()
             ? next.unreadySince(pod.pod().notReadySince())
             : next);
   }

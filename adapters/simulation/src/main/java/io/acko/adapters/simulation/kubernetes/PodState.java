@@ -34,6 +34,9 @@ public record PodState(
     boolean volumesInitialized,
     JsonObject configFiles)
     implements ObjectStatus {
+  /** The waiting reason of a container whose image cannot be pulled. */
+  public static final String PULL_FAILED = "ImagePullBackOff";
+
   /** A newly created pod. */
   public static final PodState PENDING =
       new PodState("", "", false, false, false, false, Optional.empty(), "");
@@ -113,6 +116,12 @@ public record PodState(
         false,
         volumesInitialized,
         configFiles);
+  }
+
+  PodState pullFailed(Instant now) {
+    return new PodState(
+        node, address, false, false, gateOpen, false, notReadySince.or(() -> Optional.of(now)),
+        PULL_FAILED, lastTermination, false, volumesInitialized, configFiles);
   }
 
   PodState probed(boolean succeeds, boolean gated, Instant now) {

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * fields are kept separately.
  */
 public final class StoredObject {
+  /** The image prefix of a registry from which nothing can be pulled. */
+  public static final String EMPTY_REGISTRY = "absent.example/";
+
   private final ObjectKey key;
   private final Uid uid;
   private final long version;
@@ -212,13 +215,10 @@ public final class StoredObject {
         .toList();
   }
 
-  /**
-   * Returns a sidecar of this pod from the registry {@code absent.example}, which has no images.
-   */
-  public Optional<JsonObject> unpullableSidecar() {
+  /** Returns the first container of this pod whose image is in {@link #EMPTY_REGISTRY}. */
+  public Optional<JsonObject> unpullableContainer() {
     return spec().list("containers").maps().stream()
-        .filter(one -> one.text("image").orElse("").startsWith("absent.example/"))
-        .filter(one -> !one.text("name").equals(Optional.of(ObjectNames.SERVER_CONTAINER)))
+        .filter(one -> one.text("image").orElse("").startsWith(EMPTY_REGISTRY))
         .findFirst();
   }
 

@@ -65,15 +65,16 @@ final class StoredPodMapper {
 
   private static Optional<PodProblem> problem(StoredObject pod) {
     PodState state = pod.pod();
-    if (state.waitingReason().isEmpty()) {
-      return pod.unpullableSidecar()
-          .filter(_ -> state.running())
+    boolean pullFailed = state.waitingReason().equals(PodState.PULL_FAILED);
+    if (state.waitingReason().isEmpty() || pullFailed) {
+      return pod.unpullableContainer()
+          .filter(_ -> state.running() || pullFailed)
           .flatMap(
-              sidecar ->
+              container ->
                   PodProblem.waiting(
-                      sidecar.text("name").orElse(""),
-                      sidecar.text("image").orElse(""),
-                      "ImagePullBackOff",
+                      container.text("name").orElse(""),
+                      container.text("image").orElse(""),
+                      PodState.PULL_FAILED,
                       ""));
     }
     return Optional.of(
@@ -108,7 +109,7 @@ final class StoredPodMapper {
     if (state.running()) {
       return state.containersReady() ? ServerContainerState.READY : ServerContainerState.RUNNING;
     }
-    return state.waitingReason().isEmpty()
+    return state.waitingReason().isEmpty() || state.waitingReason().equals(PodState.PULL_FAILED)
         ? ServerContainerState.ABSENT
         : ServerContainerState.ENDED;
   }

@@ -72,10 +72,13 @@ final class DurabilityWorkload {
     environmentFaults.begin(HARMLESS);
     specChanges.plan(1 + random.nextInt(MAX_CHANGES), LENGTH.minusMinutes(1));
     podFaults.plan(random.nextInt(MAX_POD_FAULTS + 1), LENGTH);
+    RuntimeErrors errors = new RuntimeErrors(env);
+    errors.plan(LENGTH);
     world.run(scheduler.time("workload", "length", LENGTH, LENGTH));
     faultsEnabled = false;
     podFaults.end();
     specChanges.end();
+    errors.end();
     faults.stop();
     environmentFaults.end();
     env.kubernetes().watches().delayUpTo(Duration.ofMillis(80));

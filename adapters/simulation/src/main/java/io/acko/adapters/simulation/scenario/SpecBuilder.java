@@ -17,6 +17,9 @@ public final class SpecBuilder {
   private boolean batches;
   private List<String> namespaces = List.of("test");
   private String image = "aerospike:ce-8.1.1.1";
+  private String registry = "";
+  private String sidecar = "";
+  private String serviceAddress = "";
   private int protoFdMax = 15_000;
   private int port = 3000;
   private boolean enterprise;
@@ -82,6 +85,24 @@ public final class SpecBuilder {
     return this;
   }
 
+  /** Sets the prefix of the server image, with its slash; empty for the default registry. */
+  SpecBuilder registry(String prefix) {
+    registry = prefix;
+    return this;
+  }
+
+  /** Sets the image of a sidecar; empty for none. */
+  SpecBuilder sidecar(String name) {
+    sidecar = name;
+    return this;
+  }
+
+  /** Sets the address that the client port binds to; empty for the default. */
+  SpecBuilder serviceAddress(String address) {
+    serviceAddress = address;
+    return this;
+  }
+
   /** Sets {@code proto-fd-max}, as an example of any parameter. */
   public SpecBuilder protoFdMax(int count) {
     protoFdMax = count;
@@ -130,6 +151,10 @@ public final class SpecBuilder {
   public SpecBuilder podManagement(String policy) {
     podManagement = policy;
     return this;
+  }
+
+  boolean isOrdered() {
+    return podManagement.equals("OrderedReady");
   }
 
   public SpecBuilder label(String name, String value) {
@@ -181,6 +206,11 @@ public final class SpecBuilder {
         JsonObject.build()
             .put("podManagementPolicy", podManagement)
             .putUnlessEmpty(
+                "sidecars",
+                sidecar.isEmpty()
+                    ? JsonArray.EMPTY
+                    : JsonArray.of(JsonObject.build().put("name", "extra").put("image", sidecar).build()))
+            .putUnlessEmpty(
                 "metadata",
                 labels.isEmpty()
                     ? JsonObject.EMPTY
@@ -188,7 +218,7 @@ public final class SpecBuilder {
             .build();
     return JsonObject.build()
         .put("size", size)
-        .put("image", image)
+        .put("image", registry + image)
         .put("podSpec", podSpec)
         .putUnlessEmpty("rackConfig", racks == 0 ? JsonObject.EMPTY : rackConfig())
         .put("aerospikeConfig", config())
@@ -242,8 +272,9 @@ public final class SpecBuilder {
   }
 
   private JsonObject network() {
+    Optional<JsonValue> address = Optional.<JsonValue>of(JsonValue.of(serviceAddress)).filter(_ -> !serviceAddress.isEmpty());
     return JsonObject.build()
-        .put("service", JsonObject.build().put("port", port).build())
+        .put("service", JsonObject.build().put("port", port).put("address", address).build())
         .put("heartbeat", JsonObject.build().put("mode", "mesh").put("port", 3002).build())
         .put("fabric", JsonObject.build().put("port", 3001).build())
         .build();

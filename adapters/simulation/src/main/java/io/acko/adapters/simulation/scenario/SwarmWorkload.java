@@ -57,9 +57,12 @@ final class SwarmWorkload {
     world.after(within(random, "operator", "starts after"), env.operator()::start);
     world.after(within(random, "user", "begins after"), env.user()::applySpec);
     new ActionRunner(env).plan(random.nextInt(mostActs + 1), length.multipliedBy(4).dividedBy(5));
+    RuntimeErrors errors = new RuntimeErrors(env);
+    errors.plan(length);
     world.run(scheduler.time("workload", "length", length, length));
     faultsEnabled = false;
     faults.stop();
+    errors.end();
     environmentFaults.end();
     env.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
     env.operator().start();

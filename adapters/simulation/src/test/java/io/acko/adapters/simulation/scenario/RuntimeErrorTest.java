@@ -63,6 +63,53 @@ class RuntimeErrorTest {
     assertThat(pods()).filteredOn(before::contains).hasSize(2);
   }
 
+  @Test
+  void correctedSidecarUnblocksNewOrderedCluster() {
+    env.user().spec().podManagement("OrderedReady").sidecar("absent.example/x:1");
+    env.operator().start();
+    env.user().applySpec();
+    env.engine().run(Duration.ofMinutes(5));
+    assertThat(pods()).hasSize(1);
+
+    removeSidecar();
+    assertThat(pods()).hasSize(3);
+  }
+
+  @Test
+  void correctedSidecarUnblocksOrderedScaleUp() {
+    createOrderedClusterThenAddSidecar(5);
+    assertThat(pods()).hasSize(4);
+
+    removeSidecar();
+    assertThat(pods()).hasSize(5);
+  }
+
+  @Test
+  void orderedClusterRestartsItsFirstUnreadyPodFirst() {
+    createOrderedClusterThenAddSidecar(3);
+    env.user().delete("Pod", "demo-0-0");
+    env.engine().run(Duration.ofMinutes(5));
+    assertThat(env.user().pods()).filteredOn(pod -> !pod.pod().ready()).hasSize(2);
+
+    removeSidecar();
+  }
+
+  private void createOrderedClusterThenAddSidecar(int size) {
+    env.user().spec().podManagement("OrderedReady").preflight(false);
+    env.operator().start();
+    env.user().applySpec();
+    awaitCompleted();
+    env.user().spec().size(size).sidecar("absent.example/x:1");
+    env.user().applySpec();
+    env.engine().run(Duration.ofMinutes(5));
+  }
+
+  private void removeSidecar() {
+    env.user().spec().sidecar("");
+    env.user().applySpec();
+    awaitCompleted();
+  }
+
   private static JsonObject address(String address) {
     return JsonObject.of(
         "aerospikeConfig",

@@ -1,0 +1,47 @@
+package io.acko.domain.disruption;
+
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.PodSettings.ManagementPolicy;
+import io.acko.domain.state.topology.PodRevisionComparison;
+import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.PersistedOperatorState;
+import java.util.List;
+
+/**
+ * With {@code OrderedReady}, a StatefulSet creates no pod after one whose sidecar fails. The restart
+ * that corrects the sidecar therefore cannot wait for those pods.
+ */
+public final class OrderedPodCreation {
+  private OrderedPodCreation() {}
+
+  /** Returns whether the cluster's StatefulSets create their pods one at a time. */
+  public static boolean applies(ObservedCluster observed) {
+    return observed.resource().spec().pod().podManagementPolicy() == ManagementPolicy.ORDERED_READY;
+  }
+
+  /** Returns whether an empty pod keeps a new cluster from getting its remaining pods. */
+  public static boolean blocksNewCluster(
+      ObservedCluster observed, PersistedOperatorState state, ObservedPod pod) {
+    return state.disruption().lastStable().isEmpty()
+        && observed.resource().status().appliedSpec().isEmpty()
+        && !podsBlockedBy(observed, pod).isEmpty()
+        && observed.node(pod.name()).flatMap(node -> node.namespaces()).map(OrphanNodes::areEmpty).is(true);
+  }
+
+  /** Returns the missing pods that are created only once this outdated pod has been restarted. */
+  static List<String> podsBlockedBy(ObservedCluster observed, ObservedPod pod) {
+    if (!applies(observed)
+        || pod.ready()
+        || pod.terminating()
+        || !pod.isServerReady()
+        || !PodChecks.hasFailedContainer(pod)
+        || PodRevisionComparison.of(observed).isCurrent(pod.name())) {
+      return List.of();
+    }
+    return RackTopology.of(observed).forPod(pod.name()).stream()
+        .flatMap(set -> set.pods().stream().dropWhile(name -> !name.equals(pod.name())))
+        .filter(name -> observed.pod(name).isEmpty())
+        .toList();
+  }
+}
