@@ -90,11 +90,16 @@ public record WriteRetry(ReconcilePlan.Attempt last, int attempts, Instant since
         : before.equals(step);
   }
 
-  /** Returns whether the write must wait. A clock that was set back ends the wait. */
-  public boolean isWaiting(Instant now) {
+  /**
+   * Returns whether the write must wait. A clock that was set back ends the wait.
+   *
+   * @param role the role that the write has now. A missing Service, for example, is protective only
+   *     while a pod needs it to start.
+   */
+  public boolean isWaiting(PlannedStep.Role role, Instant now) {
     return !now.isBefore(since)
         && now.isBefore(until)
-        && !(last.planned().role() == PlannedStep.Role.PROTECTIVE && isCounted());
+        && !(role == PlannedStep.Role.PROTECTIVE && isCounted());
   }
 
   /** Returns whether all writes that apply the spec must wait for a {@code Retry-After}. */

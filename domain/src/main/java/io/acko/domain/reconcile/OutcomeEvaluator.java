@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile;
 
+import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.breaker.Backoff;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
@@ -85,7 +86,7 @@ final class OutcomeEvaluator {
         Comparator.comparing(event -> !event.reason().equals(EventFactory.RESTART_STARTED)));
     Requeue requeue =
         RequeueCalculator.of(decision, outcomes, transition.next(), status, now, delays)
-            .or(RequeueCalculator.ofRetries(retries, now))
+            .or(RequeueCalculator.ofRetries(retries, decision.plan().postponed(), now))
             .or(new Requeue(StatusCalculator.overdueAt(status).filter(now::isBefore)));
     Duration debounce = StatusCalculator.debounce(resource.status(), status, result);
     boolean postpone = !status.equals(resource.status()) && debounce.isPositive();
@@ -105,13 +106,15 @@ final class OutcomeEvaluator {
     Backoff backoff =
         ReconcilePlanner.breakerConfig(decision.observed().resource(), defaultConfig).backoff();
     // A failure that the breaker has just counted is retried when the breaker's backoff ends.
-    Optional<Instant> counted =
-        backoffEnd(breaker, now).filter(_ -> !breaker.equals(decision.breaker()));
-    Function<Integer, Instant> afterFailure =
-        failures -> counted.orElseGet(() -> now.plus(backoff.jittered(failures, seed)));
+    // So is a protective write, once it is no longer needed for protection.
+    boolean counted = !breaker.equals(decision.breaker());
+    Function<ReconcilePlan.Attempt, Function<Integer, Instant>> afterFailure =
+        attempt -> failures -> backoffEnd(breaker, now)
+            .filter(_ -> counted || attempt.planned().role() == PlannedStep.Role.PROTECTIVE)
+            .orElseGet(() -> now.plus(backoff.jittered(failures, seed)));
     Stream<WriteRetry> attempted =
         decision.plan().attempts(outcomes).stream()
-            .flatMap(one -> WriteRetry.after(one, before.all(), afterFailure, seed, now).stream());
+            .flatMap(one -> WriteRetry.after(one, before.all(), afterFailure.apply(one), seed, now).stream());
     return new WriteRetries(
         before.input(),
         Stream.concat(decision.plan().postponed().stream(), attempted)

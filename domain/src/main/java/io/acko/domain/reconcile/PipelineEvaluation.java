@@ -206,7 +206,7 @@ final class PipelineEvaluation {
     return retries.all().stream()
         .anyMatch(
             retry ->
-                (retry.appliesTo(step) && retry.isWaiting(context.now()))
+                (retry.appliesTo(step) && retry.isWaiting(stage.role(), context.now()))
                     || (stage.role() != PlannedStep.Role.PROTECTIVE
                         && retry.isThrottling(context.now())));
   }

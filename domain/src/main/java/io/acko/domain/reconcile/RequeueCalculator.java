@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile;
 
+import io.acko.domain.plan.WriteRetry;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
@@ -201,10 +202,10 @@ final class RequeueCalculator {
   }
 
   /** Returns when the first backoff of a write or the first {@code Retry-After} ends. */
-  static Requeue ofRetries(WriteRetries retries, Instant now) {
+  static Requeue ofRetries(WriteRetries retries, List<WriteRetry> postponed, Instant now) {
     return new Requeue(
         retries.all().stream()
-            .filter(retry -> retry.isWaiting(now))
+            .filter(retry -> postponed.contains(retry) || retry.isWaiting(retry.last().planned().role(), now))
             .flatMap(retry -> Stream.of(retry.until(), retry.retryAfterDeadline()))
             .filter(now::isBefore)
             .min(Instant::compareTo));

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.oracle;
 
+import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
@@ -35,6 +36,10 @@ public final class EventDedupOracle implements Oracle {
   private final OracleViolations violations;
   private final Map<String, Integer> emitted = new TreeMap<>();
   private final Map<String, Integer> openings = new TreeMap<>();
+
+  /** The openings including those of trials whose status write did not succeed (ADR 0062). */
+  private final Map<String, Integer> unsavedOpenings = new TreeMap<>();
+
   private final Map<String, Long> stateAtLastEvent = new TreeMap<>();
   private final Map<String, Deque<Instant>> recent = new TreeMap<>();
   private final Map<ClusterKey, ResourceVersion> newestSeen = new TreeMap<>();
@@ -79,6 +84,10 @@ public final class EventDedupOracle implements Oracle {
     }
     if (mayHaveOutdatedStatus(key, call, response)) {
       state++;
+      if (call instanceof IoRequest.UpdateStatus(var resource, var _, var status)
+          && !(resource.status().breaker().state() instanceof BreakerClosedState)) {
+        unsavedOpenings.merge(resource.uid().text(), status.breaker().openCount(), Math::max);
+      }
     }
   }
 
@@ -111,7 +120,7 @@ public final class EventDedupOracle implements Oracle {
     if (OPENINGS.contains(reason)) {
       int count = emitted.merge(uid, 1, Integer::sum);
       // The event precedes the status update that counts it.
-      if (count > openings.getOrDefault(uid, 0) + 1) {
+      if (count > Math.max(openings.getOrDefault(uid, 0), unsavedOpenings.getOrDefault(uid, 0)) + 1) {
         violations.report(
             this,
             count

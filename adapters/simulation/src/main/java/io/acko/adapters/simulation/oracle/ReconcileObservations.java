@@ -1,5 +1,8 @@
 package io.acko.adapters.simulation.oracle;
 
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.breaker.CircuitBreaker;
+import java.util.HashMap;
 import io.acko.adapters.simulation.operator.OperatorListener;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
@@ -29,6 +32,9 @@ public final class ReconcileObservations implements OperatorListener {
   private final Map<ClusterKey, ObservedCluster> shown = new TreeMap<>();
   private final List<String> formerBuilds = new ArrayList<>();
 
+  /** For a stored breaker, the result of its last trial if the status write did not succeed. */
+  private final Map<CircuitBreaker, CircuitBreaker> unsaved = new HashMap<>();
+
   @Override
   public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
     if (response instanceof IoResponse.Observed(var sighting)) {
@@ -37,6 +43,14 @@ public final class ReconcileObservations implements OperatorListener {
       } else {
         shown.remove(key);
       }
+    }
+    if (call instanceof IoRequest.UpdateStatus update
+        && response instanceof IoResponse.Executed(var outcome)
+        && !outcome.succeeded()) {
+      of(key)
+          .map(resource -> resource.status().breaker())
+          .filter(stored -> !stored.equals(update.status().breaker()))
+          .ifPresent(stored -> unsaved.put(stored, update.status().breaker()));
     }
   }
 
@@ -51,10 +65,17 @@ public final class ReconcileObservations implements OperatorListener {
   @Override
   public void onCrash() {
     shown.clear();
+    unsaved.clear();
   }
 
-  /** Whether the breaker is open and no exit condition applies. */
+  /** Whether the breaker is open and no exit condition applies, to its unsaved result either. */
   boolean isBlocked(ClusterResource resource, Instant now) {
+    CircuitBreaker stored = resource.status().breaker();
+    ClusterStatus latest = resource.status().toBuilder().breaker(unsaved.getOrDefault(stored, stored)).build();
+    return blocks(resource, now) && blocks(resource.withStatus(latest), now);
+  }
+
+  private boolean blocks(ClusterResource resource, Instant now) {
     return isOpen(resource) && !hasExit(resource, now) && !isOfAFormerBuild(resource);
   }
 

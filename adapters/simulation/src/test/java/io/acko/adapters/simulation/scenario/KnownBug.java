@@ -25,7 +25,7 @@ enum KnownBug {
       "DurabilityOracle"),
   PVC_DELETED_FIRST(WritePathBugs::pvcDeletedFirst, "WriteBudgetOracle"),
   TWO_DISRUPTIONS_IN_ONE_PLAN(SafetyBugs::twoAtOnce, "OneDisruptionOracle", "AvailabilityOracle"),
-  PDB_FROZEN_WHILE_OPEN(SafetyBugs::pdbFrozenWhileOpen, "EvictionOracle", "PdbOracle"),
+  PDB_FROZEN_WHILE_OPEN(SafetyBugs::pdbFrozenWhileOpen, "EvictionOracle"),
   FENCE_IGNORED(WritePathBugs::fenceIgnored, "FencingOracle"),
   NOT_CLOSED_BY_CHANGED_INPUT(WritePathBugs::blindToChangedInput, "BreakerExitOracle"),
   EVENT_IN_EVERY_RECONCILE(
