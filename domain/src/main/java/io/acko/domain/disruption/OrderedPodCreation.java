@@ -9,8 +9,8 @@ import io.acko.domain.status.PersistedOperatorState;
 import java.util.List;
 
 /**
- * With {@code OrderedReady}, a StatefulSet creates no pod after one whose sidecar fails. The restart
- * that corrects the sidecar therefore cannot wait for those pods.
+ * With {@code OrderedReady}, a StatefulSet creates no pod after one whose sidecar fails. The
+ * restart that corrects the sidecar therefore cannot wait for those pods.
  */
 public final class OrderedPodCreation {
   private OrderedPodCreation() {}
@@ -26,7 +26,11 @@ public final class OrderedPodCreation {
     return state.disruption().lastStable().isEmpty()
         && observed.resource().status().appliedSpec().isEmpty()
         && !podsBlockedBy(observed, pod).isEmpty()
-        && observed.node(pod.name()).flatMap(node -> node.namespaces()).map(OrphanNodes::areEmpty).is(true);
+        && observed
+            .node(pod.name())
+            .flatMap(node -> node.namespaces())
+            .map(OrphanNodes::areEmpty)
+            .is(true);
   }
 
   /** Returns the missing pods that are created only once this outdated pod has been restarted. */

@@ -70,8 +70,12 @@ record SafetyContext(
         observed, storedState, subjects, apart, type instanceof DisruptionType.ScaleDown, now);
   }
 
-  static boolean blocksNewCluster(ObservedCluster observed, PersistedOperatorState state, String name) {
-    return observed.pod(name).filter(pod -> OrderedPodCreation.blocksNewCluster(observed, state, pod)).isPresent();
+  static boolean blocksNewCluster(
+      ObservedCluster observed, PersistedOperatorState state, String name) {
+    return observed
+        .pod(name)
+        .filter(pod -> OrderedPodCreation.blocksNewCluster(observed, state, pod))
+        .isPresent();
   }
 
   private static boolean isReady(ObservedCluster observed, String name) {

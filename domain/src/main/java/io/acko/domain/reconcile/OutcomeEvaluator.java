@@ -1,6 +1,5 @@
 package io.acko.domain.reconcile;
 
-import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.breaker.Backoff;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
@@ -19,6 +18,7 @@ import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.PlannedStep;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.Requeue;
 import io.acko.domain.plan.StepOutcome;
@@ -109,12 +109,17 @@ final class OutcomeEvaluator {
     // So is a protective write, once it is no longer needed for protection.
     boolean counted = !breaker.equals(decision.breaker());
     Function<ReconcilePlan.Attempt, Function<Integer, Instant>> afterFailure =
-        attempt -> failures -> backoffEnd(breaker, now)
-            .filter(_ -> counted || attempt.planned().role() == PlannedStep.Role.PROTECTIVE)
-            .orElseGet(() -> now.plus(backoff.jittered(failures, seed)));
+        attempt ->
+            failures ->
+                backoffEnd(breaker, now)
+                    .filter(_ -> counted || attempt.planned().role() == PlannedStep.Role.PROTECTIVE)
+                    .orElseGet(() -> now.plus(backoff.jittered(failures, seed)));
     Stream<WriteRetry> attempted =
         decision.plan().attempts(outcomes).stream()
-            .flatMap(one -> WriteRetry.after(one, before.all(), afterFailure.apply(one), seed, now).stream());
+            .flatMap(
+                one ->
+                    WriteRetry.after(one, before.all(), afterFailure.apply(one), seed, now)
+                        .stream());
     return new WriteRetries(
         before.input(),
         Stream.concat(decision.plan().postponed().stream(), attempted)

@@ -1,6 +1,5 @@
 package io.acko.domain.reconcile;
 
-import io.acko.domain.plan.WriteRetry;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
@@ -14,6 +13,7 @@ import io.acko.domain.plan.Requeue;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteRetries;
+import io.acko.domain.plan.WriteRetry;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
@@ -205,7 +205,10 @@ final class RequeueCalculator {
   static Requeue ofRetries(WriteRetries retries, List<WriteRetry> postponed, Instant now) {
     return new Requeue(
         retries.all().stream()
-            .filter(retry -> postponed.contains(retry) || retry.isWaiting(retry.last().planned().role(), now))
+            .filter(
+                retry ->
+                    postponed.contains(retry)
+                        || retry.isWaiting(retry.last().planned().role(), now))
             .flatMap(retry -> Stream.of(retry.until(), retry.retryAfterDeadline()))
             .filter(now::isBefore)
             .min(Instant::compareTo));

@@ -1,9 +1,9 @@
 package io.acko.domain.policy.rollout;
 
-import io.acko.domain.disruption.OrderedPodCreation;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.NamespacePresence;
 import io.acko.domain.disruption.NodeFailureTolerance;
+import io.acko.domain.disruption.OrderedPodCreation;
 import io.acko.domain.disruption.SplitBrainNodes;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;

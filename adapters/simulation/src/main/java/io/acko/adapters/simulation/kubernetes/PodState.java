@@ -120,8 +120,18 @@ public record PodState(
 
   PodState pullFailed(Instant now) {
     return new PodState(
-        node, address, false, false, gateOpen, false, notReadySince.or(() -> Optional.of(now)),
-        PULL_FAILED, lastTermination, false, volumesInitialized, configFiles);
+        node,
+        address,
+        false,
+        false,
+        gateOpen,
+        false,
+        notReadySince.or(() -> Optional.of(now)),
+        PULL_FAILED,
+        lastTermination,
+        false,
+        volumesInitialized,
+        configFiles);
   }
 
   PodState probed(boolean succeeds, boolean gated, Instant now) {

@@ -16,9 +16,10 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Checks that a changed input, a force-reconcile or a due trial ends an open breaker in the
@@ -32,7 +33,8 @@ public final class BreakerExitOracle implements Oracle {
   private final ReconcileObservations views;
 
   /** The breakers that the operator could not write, with the generation that each was for. */
-  private final Map<CircuitBreaker, Long> results = new HashMap<>();
+  private final Map<CircuitBreaker, Long> results =
+      new TreeMap<>(Comparator.comparing(CircuitBreaker::toString));
 
   public BreakerExitOracle(
       SimulationEngine world,

@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
@@ -9,6 +8,7 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.StepOutcome;
@@ -120,7 +120,8 @@ public final class EventDedupOracle implements Oracle {
     if (OPENINGS.contains(reason)) {
       int count = emitted.merge(uid, 1, Integer::sum);
       // The event precedes the status update that counts it.
-      if (count > Math.max(openings.getOrDefault(uid, 0), unsavedOpenings.getOrDefault(uid, 0)) + 1) {
+      if (count
+          > Math.max(openings.getOrDefault(uid, 0), unsavedOpenings.getOrDefault(uid, 0)) + 1) {
         violations.report(
             this,
             count

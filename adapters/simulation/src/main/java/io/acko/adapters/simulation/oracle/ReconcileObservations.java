@@ -1,20 +1,20 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.breaker.CircuitBreaker;
-import java.util.HashMap;
 import io.acko.adapters.simulation.operator.OperatorListener;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.ReconcileInputHash;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +33,8 @@ public final class ReconcileObservations implements OperatorListener {
   private final List<String> formerBuilds = new ArrayList<>();
 
   /** For a stored breaker, the result of its last trial if the status write did not succeed. */
-  private final Map<CircuitBreaker, CircuitBreaker> unsaved = new HashMap<>();
+  private final Map<CircuitBreaker, CircuitBreaker> unsaved =
+      new TreeMap<>(Comparator.comparing(CircuitBreaker::toString));
 
   @Override
   public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
@@ -71,7 +72,8 @@ public final class ReconcileObservations implements OperatorListener {
   /** Whether the breaker is open and no exit condition applies, to its unsaved result either. */
   boolean isBlocked(ClusterResource resource, Instant now) {
     CircuitBreaker stored = resource.status().breaker();
-    ClusterStatus latest = resource.status().toBuilder().breaker(unsaved.getOrDefault(stored, stored)).build();
+    ClusterStatus latest =
+        resource.status().toBuilder().breaker(unsaved.getOrDefault(stored, stored)).build();
     return blocks(resource, now) && blocks(resource.withStatus(latest), now);
   }
 

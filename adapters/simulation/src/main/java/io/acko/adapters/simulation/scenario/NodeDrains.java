@@ -12,7 +12,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Set;
 
 /** Evicts pods as fast as the PDB allows while the operator does not apply the spec. */
@@ -47,7 +47,7 @@ final class NodeDrains {
     enter(mode);
     env.engine().run(LEAD_TIME);
     Instant deadline = env.engine().now().plus(timeout);
-    Set<ObjectKey> evicted = new HashSet<>();
+    Set<ObjectKey> evicted = new LinkedHashSet<>();
     while (evicted.size() < count && env.engine().now().isBefore(deadline)) {
       env.user().pods().stream()
           .filter(pod -> pod.pod().ready() && !pod.terminating() && !evicted.contains(pod.key()))

@@ -209,7 +209,8 @@ public final class SpecBuilder {
                 "sidecars",
                 sidecar.isEmpty()
                     ? JsonArray.EMPTY
-                    : JsonArray.of(JsonObject.build().put("name", "extra").put("image", sidecar).build()))
+                    : JsonArray.of(
+                        JsonObject.build().put("name", "extra").put("image", sidecar).build()))
             .putUnlessEmpty(
                 "metadata",
                 labels.isEmpty()
@@ -272,7 +273,8 @@ public final class SpecBuilder {
   }
 
   private JsonObject network() {
-    Optional<JsonValue> address = Optional.<JsonValue>of(JsonValue.of(serviceAddress)).filter(_ -> !serviceAddress.isEmpty());
+    Optional<JsonValue> address =
+        Optional.<JsonValue>of(JsonValue.of(serviceAddress)).filter(_ -> !serviceAddress.isEmpty());
     return JsonObject.build()
         .put("service", JsonObject.build().put("port", port).put("address", address).build())
         .put("heartbeat", JsonObject.build().put("mode", "mesh").put("port", 3002).build())

@@ -23,7 +23,13 @@ class BugDetectionTest {
 
   /** The run that last detected a rarely triggered bug. The search starts there to save time. */
   private static final Map<KnownBug, Integer> FIRST_RUN =
-      Map.of(KnownBug.COUNTERS_READ_WITHOUT_SIZE, 164, KnownBug.NOT_CLOSED_BY_CHANGED_INPUT, 22, KnownBug.PDB_FROZEN_WHILE_OPEN, 161);
+      Map.of(
+          KnownBug.COUNTERS_READ_WITHOUT_SIZE,
+          164,
+          KnownBug.NOT_CLOSED_BY_CHANGED_INPUT,
+          22,
+          KnownBug.PDB_FROZEN_WHILE_OPEN,
+          161);
 
   @ParameterizedTest(name = "{0}")
   @EnumSource
