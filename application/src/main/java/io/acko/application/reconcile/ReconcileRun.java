@@ -18,6 +18,7 @@ import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.PlannedStep;
 import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.Requeue;
 import io.acko.domain.plan.StepOutcome;
@@ -27,6 +28,7 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterStatus;
@@ -163,10 +165,6 @@ public final class ReconcileRun {
       finish(
           after(ReconcileTimeouts.CACHE_LAG),
           "the cache does not show the last write of " + unseen.get());
-    } else if (backoff.retryAfter().isPresent()) {
-      finish(
-          Requeue.at(backoff.retryAfter().get().until()),
-          "waiting for the API server's Retry-After deadline");
     } else {
       readNodes(cluster);
     }
@@ -206,8 +204,13 @@ public final class ReconcileRun {
     cache = cache.next();
     ReconcileDecision decision = reconciler.plan(cluster, answered, cache, retries);
     planned = Optional.of(decision);
-    if (StaleCacheGuard.isTooSlow(Duration.between(requested, answered), decision.plan().steps())) {
-      finish(after(ReconcileTimeouts.OUTDATED_PLAN), "the Aerospike nodes responded too slowly");
+    retries = decision.retries();
+    if (backoff.retryAfter().isPresent()) {
+      Instant until = backoff.retryAfter().get().until();
+      protect(decision, () -> finish(pollUntil(until), "waiting for a Retry-After or a backoff"));
+    } else if (StaleCacheGuard.isTooSlow(
+        Duration.between(requested, answered), decision.plan().steps())) {
+      discard(decision, "the Aerospike nodes responded too slowly");
     } else {
       verify(decision, other -> plan(other, requested, answered));
     }
@@ -266,10 +269,7 @@ public final class ReconcileRun {
                 cached
                     .firstDifference(live)
                     .ifPresentOrElse(
-                        ref ->
-                            finish(
-                                after(ReconcileTimeouts.OUTDATED_PLAN),
-                                "the cached " + ref + " is outdated"),
+                        ref -> discard(decision, "the cached " + ref + " is outdated"),
                         () -> verifyStatus(decision));
           }
         });
@@ -292,34 +292,66 @@ public final class ReconcileRun {
           resource(decision),
           storedStatus,
           () -> execute(decision),
-          outcome -> closePdb(decision, () -> statusWriteFailed(resource(decision), outcome)));
+          outcome -> protect(decision, () -> statusWriteFailed(resource(decision), outcome)));
     } else {
       execute(decision);
     }
   }
 
-  /**
-   * Closing the PDB is safe with any status, so it does not depend on the status being writable.
-   */
-  private void closePdb(ReconcileDecision decision, Runnable then) {
-    decision.plan().steps().stream()
-        .filter(
-            step ->
-                step instanceof WriteStep.Apply apply
-                    && PdbManifest.blocksEvictions(apply.manifest()))
-        .findFirst()
-        .ifPresentOrElse(
-            step ->
-                runStep(
-                    resource(decision),
-                    step,
-                    outcome -> {
-                      backoff =
-                          backoff.withRetryAfter(
-                              List.of(outcome), withoutUsedTokens(resource(decision)), now);
-                      then.run();
-                    }),
-            then);
+  /** Ends a reconcile whose input was outdated. Closing the PDB is safe with any input. */
+  private void discard(ReconcileDecision decision, String remark) {
+    runUnreported(
+        decision,
+        decision.plan().planned().stream().filter(one -> closesPdb(one.step())).iterator(),
+        () -> finish(after(ReconcileTimeouts.OUTDATED_PLAN), remark));
+  }
+
+  /** Closes the PDB and lets pods start in a reconcile that cannot write the status. */
+  private void protect(ReconcileDecision decision, Runnable then) {
+    runUnreported(
+        decision,
+        decision.plan().planned().stream()
+            .filter(one -> one.role() == PlannedStep.Role.PROTECTIVE && !needsStatus(one.step()))
+            .filter(
+                one ->
+                    closesPdb(one.step())
+                        || !guard.requiresLiveRead(decision.observed(), List.of(one.step())))
+            .iterator(),
+        then);
+  }
+
+  private static boolean closesPdb(WriteStep step) {
+    return step instanceof WriteStep.Apply apply
+        && apply.expected().isPresent()
+        && PdbManifest.blocksEvictions(apply.manifest());
+  }
+
+  /** The status records a fence, and the stable observation that allows evictions. */
+  private static boolean needsStatus(WriteStep step) {
+    return step.target().kind() == ObjectKind.POD_DISRUPTION_BUDGET
+        ? !(step instanceof WriteStep.Apply apply && PdbManifest.blocksEvictions(apply.manifest()))
+        : step instanceof WriteStep.Annotate annotate && annotate.isFence();
+  }
+
+  /** Runs steps whose outcomes the breaker does not see, so only their own backoff limits them. */
+  private void runUnreported(
+      ReconcileDecision decision, Iterator<PlannedStep> remaining, Runnable then) {
+    if (!remaining.hasNext()) {
+      then.run();
+      return;
+    }
+    PlannedStep next = remaining.next();
+    if (retries.delays(next.step(), now)) {
+      runUnreported(decision, remaining, then);
+      return;
+    }
+    runStep(
+        resource(decision),
+        next.step(),
+        outcome -> {
+          retries = retries.after(new ReconcilePlan.Attempt(next, outcome), now);
+          runUnreported(decision, remaining, then);
+        });
   }
 
   // Phase 4: execute.
@@ -491,7 +523,10 @@ public final class ReconcileRun {
   private void statusWriteFailed(ClusterResource resource, StepOutcome outcome) {
     backoff = backoff.withRetryAfter(List.of(outcome), withoutUsedTokens(resource), now);
     if (outcome instanceof StepOutcome.Failed) {
-      backOff(Cause.WRITE_FAILED, "the status could not be written");
+      Instant retry = backOff(Cause.WRITE_FAILED, "the status could not be written");
+      if (retry.isAfter(now.plus(ReconcileTimeouts.PROTECTION_POLL))) {
+        backoff = backoff.waitingUntil(retry, withoutUsedTokens(resource), now);
+      }
     } else {
       backOff(
           sameVersion && backoff.failures() > 0 ? Cause.STALE_CACHE : Cause.CONFLICT,
@@ -499,11 +534,20 @@ public final class ReconcileRun {
     }
   }
 
-  private void backOff(Cause cause, String remark) {
+  private Instant backOff(Cause cause, String remark) {
     // Even a conflict is uncertain: a client that resends an applied write receives one.
     guard = guard.withStatusUncertain(true);
     backoff = backoff.afterFailure();
-    finish(Requeue.at(backoff.retryAt(cause, key, now)), remark);
+    Instant retry = backoff.retryAt(cause, key, now);
+    finish(cause == Cause.BUG ? Requeue.at(retry) : pollUntil(retry), remark);
+    return retry;
+  }
+
+  /** Keeps polling the pods during a wait, because no watch event reports a migration. */
+  private Requeue pollUntil(Instant end) {
+    return planned.filter(decision -> !decision.observed().pods().isEmpty()).isPresent()
+        ? Requeue.at(end).or(after(ReconcileTimeouts.PROTECTION_POLL))
+        : Requeue.at(end);
   }
 
   private <R extends IoResponse> void send(

@@ -19,6 +19,9 @@ public final class ReconcileTimeouts {
   /** The requeue delay after a force-reconcile annotation could not be removed. */
   static final Duration ANNOTATION_RETRY = Duration.ofMinutes(1);
 
+  /** The longest interval between polls of the nodes while the status cannot be written. */
+  static final Duration PROTECTION_POLL = Duration.ofMinutes(1);
+
   /** The requeue delay after a node rejected a command or did not answer it. */
   public static final Duration COMMAND_RETRY = Duration.ofSeconds(5);
 

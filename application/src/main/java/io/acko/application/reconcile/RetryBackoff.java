@@ -15,7 +15,8 @@ import java.util.Optional;
  * status and the status was not written.
  *
  * @param failures the number of consecutive reconciles that could not write the status
- * @param retryAfter the API server's Retry-After deadline, if one is in effect
+ * @param retryAfter the end of a Retry-After or a long backoff; until then, only the pods are
+ *     protected
  */
 record RetryBackoff(int failures, Optional<RetryAfter> retryAfter) {
   static final RetryBackoff NONE = new RetryBackoff(0, Optional.empty());
@@ -70,6 +71,10 @@ record RetryBackoff(int failures, Optional<RetryAfter> retryAfter) {
             .max(Comparator.naturalOrder())
             .map(delay -> new RetryAfter(now, now.plus(delay), resource));
     return new RetryBackoff(failures, longest.or(() -> retryAfter));
+  }
+
+  RetryBackoff waitingUntil(Instant until, ClusterResource resource, Instant now) {
+    return new RetryBackoff(failures, Optional.of(new RetryAfter(now, until, resource)));
   }
 
   RetryBackoff withoutExpiredRetryAfter(ClusterResource resource, Instant now) {

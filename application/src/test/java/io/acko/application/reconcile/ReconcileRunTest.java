@@ -39,6 +39,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the order of a reconcile's port requests. */
 class ReconcileRunTest {
@@ -204,6 +206,39 @@ class ReconcileRunTest {
         .endsWith(IoRequest.UpdateStatus.class, IoRequest.Write.class, IoRequest.Finish.class);
     assertThat(((IoRequest.Write) asked.get(asked.size() - 2)).step().target().name())
         .isEqualTo("demo-pdb");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void closesThePdbWhileTheStatusWriteWaits(boolean throttled) {
+    TestCluster world = TestCluster.stable(3);
+    nodes = world.observed().aerospike().nodes();
+    at = world.now();
+    StepOutcome failed =
+        new StepOutcome.Failed(
+            new Failure.Throttled("busy", Optional.of(Duration.ofHours(1)).filter(_ -> throttled)));
+    for (int i = 0; i < 12; i++) {
+      Instant next = run(world.observed(), _ -> failed).requeue().at().orElseThrow();
+      assertThat(next).isBeforeOrEqualTo(at.plusSeconds(60));
+      at = next;
+    }
+    world.pod("demo-0-1").responses().set("statistics/migrate_partitions_remaining", "7");
+    nodes = world.observed().aerospike().nodes();
+
+    run(world.observed(), _ -> done());
+
+    assertThat(requestTypes())
+        .containsExactly(
+            IoRequest.Observe.class,
+            IoRequest.ReadNodes.class,
+            IoRequest.Write.class,
+            IoRequest.Finish.class);
+    assertThat(((IoRequest.Write) asked.get(2)).step().target().name()).isEqualTo("demo-pdb");
+
+    at = at.plus(Duration.ofHours(1));
+    memory = withGuard(StaleCacheGuard.NONE);
+    run(world.observed(), _ -> done());
+    assertThat(requestTypes()).contains(IoRequest.UpdateStatus.class);
   }
 
   @Test

@@ -45,6 +45,8 @@ class StaleCacheGuardTest {
   private Duration observing = Duration.ZERO;
   private Duration answering = Duration.ZERO;
   private String remark = "";
+  private ReconcileMemory memory = ReconcileMemory.EMPTY;
+  private StepOutcome written = new StepOutcome.Done(new ResourceVersion("200"));
   private Function<ObservedCluster, Result> latest =
       view -> new Read(ObservedResourceVersions.of(view));
 
@@ -103,6 +105,26 @@ class StaleCacheGuardTest {
     assertThat(remark).contains("is outdated");
   }
 
+  @Test
+  void closesThePdbOnStaleCacheAndBacksOffIfThatFails() {
+    latest = _ -> new Read(ObservedResourceVersions.NONE);
+    written = new StepOutcome.Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "slow"));
+    world.reconcile();
+    world.withUnappliedSpec(TestCluster.changed(world.spec()));
+    world.pod("demo-0-1").responses().set("statistics/migrate_partitions_remaining", "7");
+
+    for (int second = 0; second < 60; second++) {
+      reconcileRun(world.later(Duration.ofSeconds(1)).observed());
+    }
+
+    assertThat(remark).contains("is outdated");
+    assertThat(asked)
+        .filteredOn(IoRequest.Write.class::isInstance)
+        .map(call -> ((IoRequest.Write) call).step().target().name())
+        .containsOnly("demo-pdb")
+        .hasSizeBetween(2, 7);
+  }
+
   /** A write that timed out may already have added the pod to another rack. */
   @Test
   void noRackScaleUpOnStaleCache() {
@@ -122,7 +144,10 @@ class StaleCacheGuardTest {
 
     reconcileRun(view);
 
-    assertThat(asked).noneMatch(IoRequest.Write.class::isInstance);
+    assertThat(asked)
+        .filteredOn(IoRequest.Write.class::isInstance)
+        .map(call -> ((IoRequest.Write) call).step().target().name())
+        .containsExactly("demo-pdb");
   }
 
   @Test
@@ -207,8 +232,7 @@ class StaleCacheGuardTest {
 
   private void reconcileRun(ObservedCluster view) {
     Instant at = world.now();
-    ReconcileRun reconcileRun =
-        new ReconcileRun(view.resource().key(), reconciliation, ReconcileMemory.EMPTY, at);
+    ReconcileRun reconcileRun = new ReconcileRun(view.resource().key(), reconciliation, memory, at);
     for (IoRequest call = reconcileRun.next();
         !(call instanceof IoRequest.Finish);
         call = reconcileRun.next()) {
@@ -217,6 +241,7 @@ class StaleCacheGuardTest {
       at = at.plus(call instanceof IoRequest.Observe ? observing : Duration.ZERO);
       reconcileRun.feed(answer(call, view), at);
     }
+    memory = reconcileRun.memory();
     remark = ((IoRequest.Finish) reconcileRun.next()).report().remark();
   }
 
@@ -227,7 +252,7 @@ class StaleCacheGuardTest {
       case IoRequest.DryRunApply _ -> new IoResponse.DryRunCompleted(List.of());
       case IoRequest.VerifyVersions _ -> new IoResponse.VersionsRead(latest.apply(view));
       case IoRequest.Write _, IoRequest.SendCommands _, IoRequest.UpdateStatus _ ->
-          new IoResponse.Executed(new StepOutcome.Done(new ResourceVersion("200")));
+          new IoResponse.Executed(written);
       case IoRequest.RecordEvent _ -> new IoResponse.EventRecorded();
       case IoRequest.ReadConfig _, IoRequest.Finish _ ->
           throw new IllegalStateException(call.toString());

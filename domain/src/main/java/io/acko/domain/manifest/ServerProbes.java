@@ -45,6 +45,10 @@ public final class ServerProbes {
    * if its name does not resolve while this pod's own name does. Opening a UDP socket only resolves
    * the name. The seeds come from the ConfigMap, because the server's own copy misses later
    * scaling.
+   *
+   * <p>The own name tests DNS only because it omits the cluster domain: the kubelet puts the fully
+   * qualified name into {@code /etc/hosts}. A lookup that times out counts as no record, because
+   * that of an absent pod ends at the upstream resolver, which may be unreachable.
    */
   private static final String READINESS =
       """

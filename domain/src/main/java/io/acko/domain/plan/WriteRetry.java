@@ -24,7 +24,7 @@ public record WriteRetry(ReconcilePlan.Attempt last, int attempts, Instant since
       new Backoff(Duration.ofSeconds(30), Duration.ofMinutes(5));
 
   /** For an identical write that conflicts or has no effect, as with a stale cache. */
-  private static final Backoff REPEATED = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
+  static final Backoff REPEATED = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
   /** Added to a repeated Retry-After, so that other writes can run in between. */
   private static final Backoff THROTTLED =

@@ -150,7 +150,8 @@ final class OutcomeEvaluator {
         withDeferredSteps(decision.mode(), counted),
         hasChanges(decision, outcomes),
         StepOutcomes.removedPod(decision, outcomes),
-        protectionFailure(decision, outcomes),
+        protectionFailure(decision, outcomes)
+            .or(() -> retries.protectionProblem().map(WaitReason::message)),
         transition.next(),
         stateToPersist(decision, outcomes),
         decision.warnings(),

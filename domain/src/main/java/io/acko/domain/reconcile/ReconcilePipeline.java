@@ -189,14 +189,14 @@ final class ReconcilePipeline {
                   new StalePvcPolicy())
               .dependingOn(BEFORE_DISRUPTION));
 
-  private static final Set<String> SPEC_CHECKS = Set.of("Validation", "SpecGuards");
+  private static final Set<String> SPEC_CHECKS = Set.of("Validation", "SpecGuards", "Preflight");
 
   private ReconcilePipeline() {}
 
-  /** Returns whether the spec is valid, complete and loses no data. */
-  static boolean acceptsSpec(ReconcileContext context) {
+  /** Returns whether the spec is valid and complete, loses no data and awaits no preflight. */
+  static boolean acceptsSpec(ReconcileContext context, PipelineStage.Mode mode) {
     return STAGES.stream()
-        .filter(stage -> SPEC_CHECKS.contains(stage.name()))
+        .filter(stage -> SPEC_CHECKS.contains(stage.name()) && stage.modes().contains(mode))
         .flatMap(stage -> stage.policies().stream())
         .map(policy -> policy.evaluate(context))
         .noneMatch(

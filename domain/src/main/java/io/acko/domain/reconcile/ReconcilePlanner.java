@@ -116,11 +116,10 @@ public final class ReconcilePlanner {
       return protect(
           Mode.BREAKER_OPEN, new ReconcileMode.BreakerBlocked(until), context, transition, retries);
     }
+    Mode stages = context.isHibernating() ? Mode.HIBERNATED : Mode.ACTIVE;
     ReconcileContext inEffect =
-        ReconcilePipeline.acceptsSpec(context) ? context : context.withLastValidSpec();
-    PipelineEvaluation results =
-        evaluate(
-            context.isHibernating() ? Mode.HIBERNATED : Mode.ACTIVE, context, inEffect, retries);
+        ReconcilePipeline.acceptsSpec(context, stages) ? context : context.withLastValidSpec();
+    PipelineEvaluation results = evaluate(stages, context, inEffect, retries);
     ReconcileMode mode =
         results
             .failure()

@@ -7,6 +7,7 @@ import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.disruption.PdbEvictionState;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.PlannedStep;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.Requeue;
@@ -86,10 +87,23 @@ final class RequeueCalculator {
                     ? byBreaker
                     : Requeue.ON_CHANGE)
             .or(deferredSteps(outcomes, now))
-            .or(protectionRetry(outcomes, status, now, delays).orElse(Requeue.ON_CHANGE))
+            .or(
+                protectionRetry(outcomes, status, now, delays)
+                    .filter(_ -> !isProtectionThrottled(decision, outcomes))
+                    .orElse(Requeue.ON_CHANGE))
             .or(protection);
       }
     };
+  }
+
+  /** Such a write is retried when its {@code Retry-After} ends: see {@link #ofRetries}. */
+  private static boolean isProtectionThrottled(
+      ReconcileDecision decision, List<StepOutcome> outcomes) {
+    return Stream.concat(
+            decision.plan().attempts(outcomes).stream(),
+            decision.plan().postponed().stream().map(WriteRetry::last))
+        .filter(one -> one.planned().role() == PlannedStep.Role.PROTECTIVE)
+        .anyMatch(one -> one.outcome().retryAfter().isPresent());
   }
 
   /** The delay after a failed protective write is as long as it has been failing, so it doubles. */

@@ -27,6 +27,7 @@ import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -183,6 +184,32 @@ class ProtectionTest {
                 .message())
         .contains(PDB, "the webhook is down");
     cluster.reconcile();
+    assertThat(cluster.status().condition(ConditionType.PROTECTION_DEGRADED)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void throttledOrUndonePdbWriteIsReportedWhileTheSpecIsApplied(boolean throttled) {
+    TestCluster cluster = migrate(settle(TestCluster.stable(3)), 7);
+    ReconcilePlanner planner = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
+    StepOutcome outcome =
+        throttled
+            ? new StepOutcome.Failed(
+                new Failure.Throttled("busy", Optional.of(Duration.ofHours(1))))
+            : new StepOutcome.Unchanged();
+    WriteRetries retries = WriteRetries.NONE;
+    for (int i = 0; i < 4; i++) {
+      ReconcileDecision decision =
+          planner.plan(cluster.observed(), cluster.now(), new ComputationCache(), retries);
+      List<StepOutcome> outcomes = decision.plan().steps().stream().map(_ -> outcome).toList();
+      ReconcileResult result = planner.complete(decision, outcomes, cluster.now());
+      retries = result.retries();
+      result.status().ifPresent(cluster::status);
+    }
+
+    assertThat(cluster.status().trueCondition(ConditionType.PROTECTION_DEGRADED))
+        .hasValueSatisfying(condition -> assertThat(condition.message()).contains(PDB));
+    cluster.later(Duration.ofHours(2)).reconcile();
     assertThat(cluster.status().condition(ConditionType.PROTECTION_DEGRADED)).isEmpty();
   }
 

@@ -19,6 +19,18 @@ class PreflightResultPolicyTest {
   private final PreflightFixture test = PreflightFixture.upgrading();
 
   @Test
+  void specIsAcceptedOnlyAfterItsPreflightHasPassed() {
+    PreflightFixture failing = PreflightFixture.upgrading();
+    failing.reconcile();
+    failing.withPod(PreflightFixture.REJECTED).reconcile();
+    assertThat(failing.cluster.status().acceptedSpec()).isEmpty();
+
+    PreflightFixture passing = PreflightFixture.upgrading();
+    passing.withPod(true).reconcile();
+    assertThat(passing.cluster.status().acceptedSpec()).contains(passing.cluster.spec().document());
+  }
+
+  @Test
   void appliesTheChangeOnlyAfterThePodIsReady() {
     assertThat(test.withPod(false).steps()).isEmpty();
     assertThat(warnings(test.reconcile())).isEmpty();

@@ -8,7 +8,10 @@ import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.plan.PlannedStep;
+import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
@@ -47,17 +50,40 @@ public final class PdbOracle implements Oracle {
   @Override
   public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
     ReconcileReport report = end.finish().report();
-    if (apiFailed || report.result().isEmpty()) {
+    if (apiFailed) {
       return;
     }
     report
         .decision()
+        .filter(decision -> !isExempt(decision, report.result().isEmpty()))
         .filter(
             decision -> isMigrating(decision.observed()) && isStillOpen(key, decision.observed()))
         .ifPresent(
             decision ->
                 violations.report(
                     this, "the PDB allows evictions during migrations in mode " + decision.mode()));
+  }
+
+  /**
+   * A write that did not succeed waits for its backoff. A reconcile that ends early closes a PDB,
+   * but does not delete or adopt one.
+   */
+  private static boolean isExempt(ReconcileDecision decision, boolean endedEarly) {
+    ObjectRef pdb = decision.observed().resource().names().disruptionBudget();
+    boolean backsOff =
+        decision.retries().all().stream()
+            .filter(retry -> retry.last().planned().step().target().equals(pdb))
+            .filter(retry -> !retry.last().outcome().succeeded())
+            .anyMatch(
+                retry ->
+                    retry.isWaiting(PlannedStep.Role.PROTECTIVE, decision.at())
+                        || (endedEarly && decision.at().isBefore(retry.until())));
+    boolean deletesOrAdopts =
+        decision.plan().steps().stream()
+            .filter(step -> step.target().equals(pdb))
+            .anyMatch(
+                step -> !(step instanceof WriteStep.Apply apply && apply.expected().isPresent()));
+    return backsOff || (endedEarly && deletesOrAdopts);
   }
 
   private static boolean isMigrating(ObservedCluster view) {
