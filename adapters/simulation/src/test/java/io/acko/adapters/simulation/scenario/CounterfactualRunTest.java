@@ -26,6 +26,7 @@ class CounterfactualRunTest {
                         change -> {
                           if (change.by() == StoreWriter.OPERATOR
                               && change.isOf(kind)
+                              && !change.after().isPreflightPod()
                               && change.kind() == StoreChange.Kind.MODIFIED) {
                             env.engine().after(Duration.ZERO, () -> ruin(env));
                           }
