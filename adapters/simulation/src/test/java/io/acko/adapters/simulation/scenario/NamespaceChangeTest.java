@@ -101,7 +101,8 @@ class NamespaceChangeTest {
   void keepsUnreadyPodThatAloneHasNamespace() {
     begin("test");
     AtomicBoolean answers = new AtomicBoolean();
-    env.kubernetes().setPodBehavior(PodBehavior.readyIf(_ -> answers.get()));
+    env.kubernetes()
+        .setPodBehavior(PodBehavior.readyIf(pod -> pod.isPreflightPod() || answers.get()));
     env.aerospike().mute(pod -> !pod.pod().containersReady() && !answers.get());
     want("test", "more");
     env.engine().run(SETTLE_TIME);
