@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 /** Limits the API server writes for creating a cluster. */
 @Tag("slow")
 class WriteBudgetTest {
-  /** Usually 11; more if a server joins only after its pod is ready. */
-  private static final int MAX_WRITES = 13;
+  /** Usually 11 or 12; more if the servers join one by one, because each migration is reported. */
+  private static final int MAX_WRITES = 14;
 
   private static final int SEEDS = 200;
 
   @Test
-  void createsClusterWithinThirteenWritesThenStaysIdle() {
+  void createsClusterWithinWriteBudgetThenStaysIdle() {
     int dearest =
         IntStream.rangeClosed(1, SEEDS).parallel().map(WriteBudgetTest::writes).max().orElseThrow();
 
