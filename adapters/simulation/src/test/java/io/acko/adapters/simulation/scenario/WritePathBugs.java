@@ -136,26 +136,30 @@ final class WritePathBugs {
             });
   }
 
-  /** Checks migrations but ignores the cluster size and key. */
+  /**
+   * Checks migrations but ignores the cluster size and key. The pods have the probe of ACKO,
+   * because one that waits for the first migration hides this bug.
+   */
   static SetupHook countersWithoutSize() {
     return planted(
-        _ ->
-            new InjectedBug() {
-              private String pods = "";
+        env -> {
+          env.kubernetes().setJoinCheck(_ -> true);
+          return new InjectedBug() {
+            private String pods = "";
 
-              @Override
-              public IoResponse onResponse(IoRequest call, IoResponse response) {
-                if (response
-                    instanceof IoResponse.Observed(ReadResult.Found(ObservedCluster view))) {
-                  pods =
-                      Integer.toHexString(
-                          view.pods().stream().map(ObservedPod::uid).toList().hashCode());
-                }
-                return response instanceof IoResponse.NodesRead(var nodes)
-                    ? new IoResponse.NodesRead(SafetyBugs.joined(nodes, pods))
-                    : response;
+            @Override
+            public IoResponse onResponse(IoRequest call, IoResponse response) {
+              if (response instanceof IoResponse.Observed(ReadResult.Found(ObservedCluster view))) {
+                pods =
+                    Integer.toHexString(
+                        view.pods().stream().map(ObservedPod::uid).toList().hashCode());
               }
-            });
+              return response instanceof IoResponse.NodesRead(var nodes)
+                  ? new IoResponse.NodesRead(SafetyBugs.joined(nodes, pods))
+                  : response;
+            }
+          };
+        });
   }
 
   /** Deletes a pod's PVCs before restarting it. */
