@@ -1,6 +1,7 @@
 package io.acko.domain.policy.runtime;
 
 import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.disruption.OrphanNodes;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -40,9 +41,15 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
 
   /** Returns the nodes that are known to run with a different replication factor. */
   List<AerospikeEndpoint> outdatedNodes() {
-    return observed().servers().stream()
+    return observed().startedServers().stream()
+        .filter(node -> observed().servers().contains(node) || isOrphan(node.pod()))
         .filter(node -> running(node.pod()).known().filter(desired::differFrom).isPresent())
         .toList();
+  }
+
+  /** An orphan answers commands but never becomes ready. */
+  private boolean isOrphan(String pod) {
+    return OrphanNodes.isOrphan(observed(), pod);
   }
 
   Reading<ReplicationFactors> running(String pod) {
@@ -65,7 +72,11 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
     for (ObservedPod pod : observed().pods()) {
       switch (pod.server()) {
         case ABSENT, ENDED -> {}
-        case RUNNING -> unknown.add(hanging(pod.name()));
+        case RUNNING -> {
+          if (pod.terminating() || !isOrphan(pod.name()) || running(pod.name()).known().isEmpty()) {
+            unknown.add(hanging(pod.name()));
+          }
+        }
         case UNKNOWN ->
             unknown.add("the state of the Aerospike container in " + pod.name() + " is unknown");
         case JOINING, READY -> {

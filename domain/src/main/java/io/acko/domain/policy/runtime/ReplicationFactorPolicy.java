@@ -94,7 +94,7 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
       ReconcileContext context, ReplicationFactorComparison servers) {
     Optional<ObservedPod> orphan =
         context.observed().pods().stream()
-            .filter(ObservedPod::isServerReady)
+            .filter(pod -> pod.isServerStarted() && !pod.terminating())
             .filter(pod -> OrphanNodes.isOrphan(context.observed(), pod.name()))
             .findFirst();
     if (orphan.isPresent()) {
