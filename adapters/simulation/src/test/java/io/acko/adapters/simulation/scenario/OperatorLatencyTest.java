@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Measures the latency that the operator adds to a rolling restart, excluding pod startup,
- * migrations and the confirmation delay.
+ * migrations, the preflight and the confirmation delay.
  */
 @Tag("slow")
 class OperatorLatencyTest {
@@ -90,6 +90,7 @@ class OperatorLatencyTest {
 
     /** Returns the latency before each restart and before the Completed phase. */
     List<Duration> delays(Consumer<SimulationEnvironment> oddity) {
+      env.user().spec().preflight(false);
       env.operator().start();
       env.user().applySpec();
       env.engine().runUntil(() -> isCompleted(), TIMEOUT);
