@@ -41,11 +41,15 @@ final class SafetyBugs {
     return env -> env.operator().injectedBug(fault.apply(env));
   }
 
-  /** Reports every node as stable and skips the confirmation delay. */
+  /**
+   * Reports every node as stable and skips the confirmation delay. The pods have ACKO's readiness
+   * probe, because the current one would delay the next restart until migrations finish.
+   */
   static SetupHook safetyChecksSkipped() {
     return planted(
-        _ ->
-            new InjectedBug() {
+        env -> {
+          env.kubernetes().setJoinCheck(_ -> true);
+          return new InjectedBug() {
               @Override
               public IoRequest onRequest(IoRequest call) {
                 return atOnce().onRequest(call);
@@ -57,7 +61,7 @@ final class SafetyBugs {
                     ? new IoResponse.NodesRead(allStable(nodes))
                     : response;
               }
-            });
+            };});
   }
 
   private static SortedMap<String, Reading<AerospikeNodeInfo>> allStable(
