@@ -17,6 +17,7 @@ import io.acko.domain.spec.ObjectNames;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Checks that an invalid spec opens the breaker on the first attempt, and that an open breaker
@@ -79,11 +80,12 @@ public final class PermanentFailureOracle implements Oracle {
         .filter(decision -> decision.mode() instanceof ReconcileMode.Invalid)
         .ifPresent(
             decision -> {
-              ClusterResource resource = decision.observed().resource();
-              if (views.isBlocked(resource, decision.at()) && !requestsResync(resource)) {
-                violations.report(
-                    this, "retried while the breaker is open, generation " + resource.generation());
-              }
+              // The decision alone would not show that the operator ignored the stored breaker.
+              Stream.concat(views.of(key).stream(), Stream.of(decision.observed().resource()))
+                  .filter(one -> views.isBlocked(one, decision.at()) && !requestsResync(one))
+                  .findFirst()
+                  .ifPresent(one -> violations.report(
+                    this, "retried while the breaker is open, generation " + one.generation()));
             });
   }
 
