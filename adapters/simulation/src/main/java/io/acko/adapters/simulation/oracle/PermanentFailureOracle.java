@@ -84,8 +84,11 @@ public final class PermanentFailureOracle implements Oracle {
               Stream.concat(views.of(key).stream(), Stream.of(decision.observed().resource()))
                   .filter(one -> views.isBlocked(one, decision.at()) && !requestsResync(one))
                   .findFirst()
-                  .ifPresent(one -> violations.report(
-                    this, "retried while the breaker is open, generation " + one.generation()));
+                  .ifPresent(
+                      one ->
+                          violations.report(
+                              this,
+                              "retried while the breaker is open, generation " + one.generation()));
             });
   }
 

@@ -92,10 +92,18 @@ class RepeatedReconcileTest {
     return List.of(
         operatorState.flatMap(state -> state.disruption().current()),
         operatorState.flatMap(PersistedOperatorState::dynamicConfig),
+        waitsForObservedGeneration(env),
         env.user().pods().stream().map(pod -> pod.terminating()).toList(),
         env.kubernetes().store().list(Kinds.STATEFUL_SET).stream()
             .map(set -> set.spec().get("replicas"))
             .toList());
+  }
+
+  /** A disruption is recorded only after the status has stored the generation that requires it. */
+  private static boolean waitsForObservedGeneration(SimulationEnvironment env) {
+    return env.user().cluster().stream()
+        .flatMap(cluster -> cluster.clusterStatus().conditionList().stream())
+        .anyMatch(condition -> condition.reason().equals("GenerationNotObserved"));
   }
 
   private static ReconcileCluster reconcile(OperatorProcess process) {

@@ -50,18 +50,19 @@ final class SafetyBugs {
         env -> {
           env.kubernetes().setJoinCheck(_ -> true);
           return new InjectedBug() {
-              @Override
-              public IoRequest onRequest(IoRequest call) {
-                return atOnce().onRequest(call);
-              }
+            @Override
+            public IoRequest onRequest(IoRequest call) {
+              return atOnce().onRequest(call);
+            }
 
-              @Override
-              public IoResponse onResponse(IoRequest call, IoResponse response) {
-                return response instanceof IoResponse.NodesRead(var nodes)
-                    ? new IoResponse.NodesRead(allStable(nodes))
-                    : response;
-              }
-            };});
+            @Override
+            public IoResponse onResponse(IoRequest call, IoResponse response) {
+              return response instanceof IoResponse.NodesRead(var nodes)
+                  ? new IoResponse.NodesRead(allStable(nodes))
+                  : response;
+            }
+          };
+        });
   }
 
   private static SortedMap<String, Reading<AerospikeNodeInfo>> allStable(
