@@ -112,7 +112,7 @@ public final class ReconcilePlanner {
     if (permit
             instanceof
             CircuitBreakerDecision.Deny(CircuitBreakerTransition transition, Instant until)
-        && !backsOffSingleWrites(transition.next(), retries)) {
+        && !backsOffSingleWrites(transition.next(), retries, now)) {
       return protect(
           Mode.BREAKER_OPEN, new ReconcileMode.BreakerBlocked(until), context, transition, retries);
     }
@@ -157,10 +157,16 @@ public final class ReconcilePlanner {
     return outcomeEvaluator.evaluate(decision, outcomes, now);
   }
 
-  /** If the failed writes are known, only they wait. A new process does not know them. */
-  private static boolean backsOffSingleWrites(CircuitBreaker breaker, WriteRetries retries) {
+  /**
+   * If the failed writes are known, only they wait. A new process does not know them, and their
+   * backoff is void after the clock was set back.
+   */
+  private static boolean backsOffSingleWrites(
+      CircuitBreaker breaker, WriteRetries retries, Instant now) {
+    List<WriteRetry> counted = retries.all().stream().filter(WriteRetry::isCounted).toList();
     return breaker.state() instanceof BreakerClosedState
-        && retries.all().stream().anyMatch(WriteRetry::isCounted);
+        && !counted.isEmpty()
+        && counted.stream().noneMatch(retry -> now.isBefore(retry.since()));
   }
 
   private static PipelineEvaluation evaluate(
