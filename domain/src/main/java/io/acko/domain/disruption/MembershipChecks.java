@@ -184,8 +184,9 @@ final class MembershipChecks {
 
   /**
    * The cluster-stable request contains the number of queried nodes. If an unready target is a
-   * member but was not queried, or the reverse, the response is a size error. That is accepted,
-   * because the other checks cover everything that cluster-stable would have verified.
+   * member but was not queried, or the reverse, or if an excess node was queried, the response is a
+   * size error. That is accepted, because the other checks cover everything that cluster-stable
+   * would have verified.
    */
   private static boolean isStable(
       ClusterStableResponse stability, SafetyContext context, Optional<String> key) {
@@ -193,7 +194,9 @@ final class MembershipChecks {
       case ClusterStableResponse.Stable(int size, String stable) ->
           context.sizes().contains(size) && key.equals(Optional.of(stable));
       case ClusterStableResponse.Unstable(String why) ->
-          context.targetIsDown() && why.contains(OTHER_SIZE) && wasQueriedWithOtherSize(context);
+          (context.targetIsDown() || context.ignored().stream().anyMatch(context::isExcessNode))
+              && why.contains(OTHER_SIZE)
+              && wasQueriedWithOtherSize(context);
     };
   }
 

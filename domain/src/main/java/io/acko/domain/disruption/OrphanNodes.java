@@ -3,6 +3,7 @@ package io.acko.domain.disruption;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.topology.RackTopology;
 import java.util.Map;
 
@@ -30,6 +31,28 @@ public final class OrphanNodes {
         .known()
         .filter(node -> isOrphan(node) || (!alone && isLeftAlone(node)))
         .isPresent();
+  }
+
+  /**
+   * Returns whether the pod runs a node that has no partition map and no records, and cannot join
+   * because the cluster has its maximum size; false if any required value is unknown.
+   */
+  public static boolean isEmptyExcessNode(ObservedCluster observed, String pod) {
+    return observed.node(pod).known().filter(OrphanNodes::holdsNothing).isPresent()
+        && observed.servers().stream()
+                .flatMap(other -> observed.node(other.pod()).known().stream())
+                .filter(other -> other.membership().size().is(ScaleUpCalculator.MAX_NODES))
+                .count()
+            == ScaleUpCalculator.MAX_NODES;
+  }
+
+  private static boolean holdsNothing(AerospikeNodeInfo node) {
+    return node.migrations().partitionGeneration().map(generation -> generation < 0).is(true)
+        && node.namespaces()
+            .map(
+                all ->
+                    !all.isEmpty() && all.values().stream().allMatch(one -> one.objects().is(0L)))
+            .is(true);
   }
 
   private static boolean isOrphan(AerospikeNodeInfo node) {

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 
 /**
  * The input of the safety checks.
@@ -45,7 +46,8 @@ record SafetyContext(
 
   static SafetyContext withoutTarget(
       ObservedCluster observed, PersistedOperatorState storedState, Instant now) {
-    return of(observed, storedState, List.of(), false, false, now);
+    // Otherwise the previous disruption would never complete, and the excess node never be removed.
+    return of(observed, storedState, List.of(), false, SafetyContext::isExcessNode, now);
   }
 
   static SafetyContext of(
@@ -66,8 +68,9 @@ record SafetyContext(
         };
     // Hibernation has no single target: every node must pass the checks.
     List<String> subjects = type instanceof DisruptionType.Hibernation ? List.of() : request.pods();
-    return of(
-        observed, storedState, subjects, apart, type instanceof DisruptionType.ScaleDown, now);
+    BiPredicate<SafetyContext, String> ignoresSurplus =
+        type instanceof DisruptionType.ScaleDown ? SafetyContext::neverJoined : (_, _) -> false;
+    return of(observed, storedState, subjects, apart, ignoresSurplus, now);
   }
 
   static boolean blocksNewCluster(
@@ -87,7 +90,7 @@ record SafetyContext(
       PersistedOperatorState storedState,
       List<String> subjects,
       boolean apart,
-      boolean isScaleDown,
+      BiPredicate<SafetyContext, String> ignoresSurplus,
       Instant now) {
     Map<String, ObservedPod> pods = new TreeMap<>();
     observed.pods().forEach(pod -> pods.put(pod.name(), pod));
@@ -107,7 +110,7 @@ record SafetyContext(
             expected,
             List.of(),
             now);
-    Set<String> ignored = whole.ignorable(isScaleDown);
+    Set<String> ignored = whole.ignorable(ignoresSurplus);
     List<String> members =
         expected.stream()
             .filter(pod -> !ignored.contains(pod) && !(apart && subjects.contains(pod)))
@@ -138,7 +141,7 @@ record SafetyContext(
    * scale-down, surplus pods that never joined are ignored without that limit. Pods that will stay
    * are subject to it, because scale-up comes before scale-down.
    */
-  private Set<String> ignorable(boolean isScaleDown) {
+  private Set<String> ignorable(BiPredicate<SafetyContext, String> ignoresSurplus) {
     Set<String> own =
         operatorState
             .disruption()
@@ -158,12 +161,10 @@ record SafetyContext(
         .flatMap(pod -> OrderedPodCreation.podsBlockedBy(observed, pod).stream())
         .filter(pod -> !targets.contains(pod) && neverJoined(pod))
         .forEach(ignorable::add);
-    if (isScaleDown) {
-      topology.statefulSets().stream()
-          .flatMap(set -> set.pods().stream().skip(set.target()))
-          .filter(pod -> !targets.contains(pod) && neverJoined(pod))
-          .forEach(ignorable::add);
-    }
+    topology.statefulSets().stream()
+        .flatMap(set -> set.pods().stream().skip(set.target()))
+        .filter(pod -> !targets.contains(pod) && ignoresSurplus.test(this, pod))
+        .forEach(ignorable::add);
     return ignorable;
   }
 
@@ -173,14 +174,26 @@ record SafetyContext(
         .isPresent();
   }
 
-  /** Returns whether the pod never started and is not in the last stable snapshot. */
+  /**
+   * Returns whether the pod never started and is not in the last stable snapshot, or runs an empty
+   * node that a full cluster does not admit.
+   */
   boolean neverJoined(String name) {
+    if (isExcessNode(name)) {
+      return true;
+    }
     return server(pods, name) == ServerContainerState.ABSENT
         && operatorState
             .disruption()
             .lastStable()
             .filter(stable -> !stable.pods().containsKey(name))
             .isPresent();
+  }
+
+  /** Returns whether the pod runs an empty node that a full cluster does not admit. */
+  boolean isExcessNode(String name) {
+    return server(pods, name) == ServerContainerState.RUNNING
+        && OrphanNodes.isEmptyExcessNode(observed, name);
   }
 
   /** Returns whether the pod waits for a local volume whose Kubernetes node is gone. */

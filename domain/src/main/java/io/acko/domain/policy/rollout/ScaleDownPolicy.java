@@ -65,12 +65,16 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
             Optional.empty()));
   }
 
-  private static PolicyResult remove(ReconcileContext context, RackStatefulSet set) {
+  static PolicyResult remove(ReconcileContext context, RackStatefulSet set) {
     return DisruptionPlanner.plan(
         context,
-        DisruptionRequest.scaleDown(set.name(), set.replicas(), set.lastPod()),
+        request(set),
         "Removal of " + set.lastPod(),
         List.of(rescale(set, set.replicas() - 1, set.lastPod() + " is scaled down")));
+  }
+
+  static DisruptionRequest request(RackStatefulSet set) {
+    return DisruptionRequest.scaleDown(set.name(), set.replicas(), set.lastPod());
   }
 
   private static WriteStep rescale(RackStatefulSet set, int replicas, String why) {

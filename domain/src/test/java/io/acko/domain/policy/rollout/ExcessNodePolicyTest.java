@@ -1,0 +1,89 @@
+package io.acko.domain.policy.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.DisruptionGuard;
+import io.acko.domain.disruption.SafetyResult;
+import io.acko.domain.plan.WriteStep;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ExcessNodePolicyTest {
+
+  /** Returns a cluster whose StatefulSet was scaled up manually by a node that has not joined. */
+  private static TestCluster withExtraNode(int size, int records) {
+    TestCluster cluster = TestCluster.stable(size).replicas("demo-0", size + 1);
+    // The request counts the extra node too.
+    for (String pod : cluster.podNames()) {
+      cluster.pod(pod).responses().set("cluster-stable", "ERROR:7:cluster not specified size");
+    }
+    cluster
+        .addPod("demo-0-" + size, 0, "0")
+        .joining()
+        .responses()
+        .set("partition-generation", "-1")
+        .set("statistics/cluster_size", "0")
+        .set("statistics/cluster_is_member", "false")
+        .set("namespace/test/master_objects", "0")
+        .set("namespace/test/objects", String.valueOf(records));
+    return cluster;
+  }
+
+  /** Returns the replica count of the first scale-down within a minute, if there is one. */
+  private static List<Integer> scaledTo(TestCluster cluster) {
+    List<Integer> counts = new ArrayList<>();
+    for (int i = 0; i < 12 && counts.isEmpty(); i++) {
+      for (WriteStep step : cluster.later(Duration.ofSeconds(5)).reconcile().plan().steps()) {
+        if (step instanceof WriteStep.Scale scale) {
+          counts.add(scale.replicas());
+        }
+      }
+    }
+    return counts;
+  }
+
+  @Test
+  void removesEmptyNinthNode() {
+    assertThat(scaledTo(withExtraNode(8, 0))).containsExactly(8);
+  }
+
+  @Test
+  void removesNinthNodeBeforeReplicationFactorChanges() {
+    TestCluster cluster =
+        withExtraNode(8, 0)
+            .withUnappliedSpec(TestCluster.withReplicationFactor(TestCluster.spec(8), 3));
+    assertThat(scaledTo(cluster)).containsExactly(8);
+  }
+
+  /** A disruption completes only when the cluster is stable, and the removal waits for that. */
+  @Test
+  void emptyNinthNodeDoesNotPreventStability() {
+    assertThat(stability(withExtraNode(8, 0))).isInstanceOf(SafetyResult.Safe.class);
+    assertThat(stability(withExtraNode(8, 1))).isInstanceOf(SafetyResult.Unsafe.class);
+    assertThat(stability(withExtraNode(7, 0))).isInstanceOf(SafetyResult.Unsafe.class);
+  }
+
+  private static SafetyResult stability(TestCluster cluster) {
+    return DisruptionGuard.checkStable(cluster.observed(), cluster.operatorState(), cluster.now());
+  }
+
+  @Test
+  void keepsNinthNodeWithRecords() {
+    assertThat(scaledTo(withExtraNode(8, 1))).isEmpty();
+  }
+
+  @Test
+  void keepsNodeThatCanStillJoin() {
+    assertThat(scaledTo(withExtraNode(7, 0))).isEmpty();
+  }
+
+  @Test
+  void keepsNinthNodeDuringMigrations() {
+    TestCluster cluster = withExtraNode(8, 0);
+    cluster.pod("demo-0-1").responses().set("statistics/migrate_partitions_remaining", "5");
+    assertThat(scaledTo(cluster)).isEmpty();
+  }
+}
