@@ -120,11 +120,14 @@ final class OutcomeEvaluator {
                 one ->
                     WriteRetry.after(one, before.all(), afterFailure.apply(one), seed, now)
                         .stream());
+    boolean blocked =
+        breaker.state() instanceof BreakerOpenState
+            || decision.mode() instanceof ReconcileMode.BreakerBlocked;
     return new WriteRetries(
         before.input(),
         Stream.concat(decision.plan().postponed().stream(), attempted)
-            // An open breaker decides by itself when a failed write is tried again.
-            .filter(retry -> !(retry.isCounted() && breaker.state() instanceof BreakerOpenState))
+            // While the breaker blocks the whole spec, it decides when a failed write is retried.
+            .filter(retry -> !(retry.isCounted() && blocked))
             .toList());
   }
 
