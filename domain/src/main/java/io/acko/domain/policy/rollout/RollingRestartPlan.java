@@ -7,7 +7,6 @@ import io.acko.domain.disruption.OrderedPodCreation;
 import io.acko.domain.disruption.SplitBrainNodes;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -80,16 +79,14 @@ record RollingRestartPlan(
   }
 
   /**
-   * Returns the next batch. Pods that will be scaled down are skipped, unless they would stay
-   * unready during the rollout. Pods that lack a namespace go first, because another pod may hold
-   * its only replica so far. Pods that are not ready follow, so that a change that does not fix it
-   * affects no further pod.
+   * Returns the next batch. Pods that will be scaled down are skipped. Pods that lack a namespace
+   * go first, because another pod may hold its only replica so far. Pods that are not ready follow,
+   * so that a change that does not fix it affects no further pod.
    */
   List<ObservedPod> next() {
     List<ObservedPod> staying =
         outdated.stream()
-            .filter(
-                pod -> !isSurplus(pod) || hasUnreadySidecar(pod) || wouldFallBelowMinClusterSize())
+            .filter(pod -> !isSurplus(pod) || wouldFallBelowMinClusterSize())
             .sorted(
                 Comparator.comparing(
                         (ObservedPod pod) -> !NamespacePresence.lacksAny(observed, pod.name()))
@@ -104,10 +101,6 @@ record RollingRestartPlan(
         .filter(pod -> topology.forPod(pod.name()).equals(set))
         .limit(set.map(this::batch).orElse(1))
         .toList();
-  }
-
-  private static boolean hasUnreadySidecar(ObservedPod pod) {
-    return pod.server() == ServerContainerState.READY && !pod.ready() && !pod.waitsForGate();
   }
 
   /** With {@code OrderedReady}, a pod is not recreated while an earlier one is unready. */

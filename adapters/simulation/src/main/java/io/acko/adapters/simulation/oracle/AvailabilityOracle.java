@@ -130,12 +130,27 @@ public final class AvailabilityOracle implements Oracle {
     if (found.isEmpty()) {
       return Optional.of("missing");
     }
-    if (found.get().terminating() || !found.get().pod().ready()) {
+    if (found.get().terminating()
+        || !(found.get().pod().ready() || awaitsSidecarFix(store, found.get()))) {
       return Optional.of("not ready");
     }
     return aerospike.server(pod).filter(Server::isOpen).isEmpty()
         ? Optional.of("server not running")
         : Optional.empty();
+  }
+
+  /**
+   * Returns whether only a sidecar keeps an outdated pod unready. Its server is available, and the
+   * pod must be restarted last if it alone has a new namespace.
+   */
+  static boolean awaitsSidecarFix(ObjectStore store, StoredObject pod) {
+    Optional<String> revision = pod.label("controller-revision-hash");
+    return pod.pod().containersReady()
+        && !pod.terminating()
+        && pod.unpullableContainer().isPresent()
+        && store.list(Kinds.STATEFUL_SET).stream()
+            .filter(set -> pod.owner().equals(Optional.of(set.uid())))
+            .anyMatch(set -> !set.body().text("status", "updateRevision").equals(revision));
   }
 
   private static int replicas(StoredObject set) {

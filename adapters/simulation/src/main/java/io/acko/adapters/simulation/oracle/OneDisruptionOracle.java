@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.oracle;
 
 import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
@@ -18,6 +19,7 @@ import java.util.TreeSet;
  * minus one.
  */
 public final class OneDisruptionOracle implements Oracle {
+  private final ObjectStore store;
   private final OracleViolations violations;
   private final Map<String, String> disrupted = new TreeMap<>();
   private final Set<String> existing = new TreeSet<>();
@@ -27,7 +29,8 @@ public final class OneDisruptionOracle implements Oracle {
 
   private final HibernationTracker hibernation = new HibernationTracker();
 
-  public OneDisruptionOracle(OracleViolations violations) {
+  public OneDisruptionOracle(ObjectStore store, OracleViolations violations) {
+    this.store = store;
     this.violations = violations;
   }
 
@@ -96,6 +99,9 @@ public final class OneDisruptionOracle implements Oracle {
   }
 
   private void take(String pod, String uid) {
+    store.list(Kinds.POD).stream()
+        .filter(other -> AvailabilityOracle.awaitsSidecarFix(store, other))
+        .forEach(other -> disrupted.remove(other.key().toString()));
     if (disrupted.size() >= maxBatch && !disrupted.containsKey(pod)) {
       violations.report(
           this, pod + " was disrupted while " + disrupted.keySet() + " were unavailable");

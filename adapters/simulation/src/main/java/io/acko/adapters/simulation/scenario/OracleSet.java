@@ -75,7 +75,7 @@ final class OracleSet {
         new BreakerExitOracle(world, store, views, violations),
         new EventDedupOracle(world, violations),
         new NoExceptionOracle(violations),
-        new OneDisruptionOracle(violations),
+        new OneDisruptionOracle(store, violations),
         new AvailabilityOracle(store, env.aerospike(), late, violations),
         writeBudget,
         new ApiBudgetOracle(world, env.operator().clock(), env.kubernetes(), late, violations),
