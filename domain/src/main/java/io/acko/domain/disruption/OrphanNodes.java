@@ -15,8 +15,7 @@ import java.util.Map;
  * partitions, so restarting it loses no data.
  *
  * <p>A node that discovered the others late stays in a single-node cluster with its own partition
- * map. It counts as an orphan only if it is empty and has been up for longer than a cluster takes
- * to form.
+ * map. It counts as an orphan only if it is empty.
  */
 public final class OrphanNodes {
   private static final String NO_CLUSTER = "0";
@@ -29,6 +28,7 @@ public final class OrphanNodes {
     return observed
         .node(pod)
         .known()
+        .filter(OrphanNodes::hadTimeToJoin)
         .filter(node -> isOrphan(node) || (!alone && isLeftAlone(node)))
         .isPresent();
   }
@@ -55,6 +55,14 @@ public final class OrphanNodes {
             .is(true);
   }
 
+  /** Every node reports the values of an orphan for the first seconds after its start. */
+  private static boolean hadTimeToJoin(AerospikeNodeInfo node) {
+    return node.host()
+        .uptime()
+        .map(up -> up.compareTo(StalledMigrations.STALL_THRESHOLD) > 0)
+        .is(true);
+  }
+
   private static boolean isOrphan(AerospikeNodeInfo node) {
     return node.membership().size().is(0)
         && node.membership().key().is(NO_CLUSTER)
@@ -68,10 +76,6 @@ public final class OrphanNodes {
         && node.membership().member().is(true)
         && node.membership().integrity().is(true)
         && node.migrations().allowed().is(false)
-        && node.host()
-            .uptime()
-            .map(up -> up.compareTo(StalledMigrations.STALL_THRESHOLD) > 0)
-            .is(true)
         && node.namespaces().map(OrphanNodes::areEmpty).is(true);
   }
 
