@@ -8,6 +8,7 @@ import io.acko.adapters.testkit.controlplane.AuditLog;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.adapters.testkit.kubelet.PodHooks;
+import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -111,6 +112,8 @@ class RbacSufficiencyTest {
 
   private static String what(AuditEntry entry) {
     String part = entry.subresource().isEmpty() ? "" : "/" + entry.subresource();
-    return entry.verb() + " " + entry.resource() + part;
+    // A server-side apply that creates an object is audited as a patch, but needs "create".
+    String verb = entry.responseCode() == HttpURLConnection.HTTP_CREATED ? "create" : entry.verb();
+    return verb + " " + entry.resource() + part;
   }
 }

@@ -98,7 +98,7 @@ record PreflightConf(List<String> scratchMounts, boolean hostNetwork) {
             items.add(new ConfSetting("file", paths.stream().map(PreflightConf::scratch).toList()));
         case ConfSetting(String name, List<String> paths) when name.equals("file") ->
             items.add(new ConfSetting(name, paths.stream().map(this::file).toList()));
-        default -> items.add(item);
+        case ConfSetting _, ConfBlock _ -> items.add(item);
       }
     }
     ConfBlock files = new ConfBlock(engine.name(), engine.label(), items);

@@ -52,8 +52,7 @@ public final class PodDependenciesPolicy implements ReconcilePolicy {
         .flatMap(
             deployed ->
                 Stream.concat(
-                    ConfigMapPolicy.steps(deployed).stream(),
-                    ServicePolicy.steps(deployed).stream()))
+                    ConfigMapSteps.of(deployed).stream(), ServiceSteps.of(deployed).stream()))
         .filter(step -> missing.contains(step.target()));
   }
 }

@@ -26,16 +26,13 @@ public final class ExcessNodePolicy implements ReconcilePolicy {
         // Later stages may have to clear the blocker, so they must not wait for it.
         .filter(set -> isSafe(context, set))
         .findFirst()
-        .map(set -> ScaleDownPolicy.remove(context, set))
+        .map(set -> LastPodRemoval.remove(context, set))
         .orElseGet(PolicyResult.InSync::new);
   }
 
   private static boolean isSafe(ReconcileContext context, RackStatefulSet set) {
     return DisruptionGuard.check(
-            context.observed(),
-            context.operatorState(),
-            ScaleDownPolicy.request(set),
-            context.now())
+            context.observed(), context.operatorState(), LastPodRemoval.request(set), context.now())
         instanceof SafetyResult.Safe;
   }
 }

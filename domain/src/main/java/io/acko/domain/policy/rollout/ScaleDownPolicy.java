@@ -1,10 +1,7 @@
 package io.acko.domain.policy.rollout;
 
-import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.plan.WaitReason;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
-import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
@@ -50,7 +47,7 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
                     .disruption()
                     .scaleDownRollback()
                     .map(ScaleDownPolicy::rolledBack)
-                    .orElseGet(() -> remove(context, set)));
+                    .orElseGet(() -> LastPodRemoval.remove(context, set)));
   }
 
   private static PolicyResult rolledBack(ScaleDownRollback rollback) {
@@ -63,26 +60,5 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
                 + " pods until the spec changes, because records were missing after the scale-down: "
                 + rollback.missing(),
             Optional.empty()));
-  }
-
-  static PolicyResult remove(ReconcileContext context, RackStatefulSet set) {
-    return DisruptionPlanner.plan(
-        context,
-        request(set),
-        "Removal of " + set.lastPod(),
-        List.of(rescale(set, set.replicas() - 1, set.lastPod() + " is scaled down")));
-  }
-
-  static DisruptionRequest request(RackStatefulSet set) {
-    return DisruptionRequest.scaleDown(set.name(), set.replicas(), set.lastPod());
-  }
-
-  private static WriteStep rescale(RackStatefulSet set, int replicas, String why) {
-    return new WriteStep.Scale(
-        set.object().ref(),
-        set.replicas(),
-        replicas,
-        new WritePrecondition(set.object().uid(), set.object().version()),
-        why);
   }
 }

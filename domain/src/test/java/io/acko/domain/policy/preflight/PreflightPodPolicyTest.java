@@ -109,8 +109,8 @@ class PreflightPodPolicyTest {
              storage: {volumes: [
                {name: raw, source: {persistentVolume: {size: 1Gi, volumeMode: Block}},
                 aerospike: {path: /dev/raw}},
-               {name: work, source: {hostPath: {path: /mnt/work}}, aerospike: {path: /work}}]},
-             aerospikeConfig: {service: {work-directory: /work},
+               {name: work, source: {hostPath: {path: /mnt/state}}, aerospike: {path: /state}}]},
+             aerospikeConfig: {service: {work-directory: /state},
                namespaces: [{name: test, storage-engine: {type: device, device: /dev/raw}}]}}
             """);
 
@@ -120,7 +120,7 @@ class PreflightPodPolicyTest {
     assertThat(pod.map("spec").list("volumes").maps())
         .contains(Doc.of("{name: work, emptyDir: {}}"));
     assertThat(pod.map("spec").list("initContainers").maps().getLast().list("command").texts())
-        .endsWith("/work/smd", "/work/usr/udf/lua");
+        .endsWith("/state/smd", "/state/usr/udf/lua");
   }
 
   @Test

@@ -1,0 +1,47 @@
+package io.acko.domain.policy.resources;
+
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.Computation;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.storage.VolumeInitMarker;
+import io.acko.domain.state.topology.MinClusterSize;
+import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.state.topology.RemovedRacks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Plans the writes of the racks' ConfigMaps. */
+final class ConfigMapSteps {
+  private ConfigMapSteps() {}
+
+  static List<WriteStep> of(ReconcileContext context) {
+    ClusterResource owner = context.resource().withoutObservedState();
+    List<String> surplusPods = surplusPods(context);
+    int quorum = MinClusterSize.of(context.observed());
+    List<WriteStep> steps = new ArrayList<>();
+    List<Rack> racks = new ArrayList<>(context.spec().racks());
+    racks.addAll(RemovedRacks.of(context.observed()));
+    for (Rack rack : racks) {
+      Optional<ObservedObject> set = context.owned(context.names().statefulSet(rack.id()));
+      Computation.ConfigMap configMap =
+          new Computation.ConfigMap(
+              owner, rack, surplusPods, quorum, VolumeInitMarker.of(owner, rack, set));
+      steps.addAll(context.apply(context.cache().get(configMap)));
+    }
+    return steps;
+  }
+
+  /**
+   * Returns surplus pods that still exist, which stay in the seed list. A new node that knew only
+   * the remaining pods would, while those are down, form its own cluster and accept writes.
+   */
+  private static List<String> surplusPods(ReconcileContext context) {
+    return RackTopology.of(context.observed()).statefulSets().stream()
+        .flatMap(set -> set.podsIncludingHibernated().stream().skip(set.target()))
+        .toList();
+  }
+}

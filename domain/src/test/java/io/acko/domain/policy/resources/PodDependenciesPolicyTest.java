@@ -1,0 +1,36 @@
+package io.acko.domain.policy.resources;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.TestCluster;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.spec.ObjectRef;
+import org.junit.jupiter.api.Test;
+
+class PodDependenciesPolicyTest {
+  private final TestCluster cluster = TestCluster.stable(3);
+  private final ObjectRef configMap = cluster.observed().resource().names().configMap(0);
+
+  @Test
+  void recreatesOnlyTheMissingObjectOfAStartingPod() {
+    cluster.reconcile();
+    cluster.withoutObject(configMap).pod("demo-0-1").server(ServerContainerState.ABSENT);
+
+    assertThat(new PodDependenciesPolicy().evaluate(cluster.context()))
+        .isInstanceOfSatisfying(
+            PolicyResult.Apply.class,
+            apply ->
+                assertThat(apply.steps()).extracting(WriteStep::target).containsExactly(configMap));
+  }
+
+  @Test
+  void doesNothingWhileNoPodIsStarting() {
+    cluster.reconcile();
+    cluster.withoutObject(configMap);
+
+    assertThat(new PodDependenciesPolicy().evaluate(cluster.context()))
+        .isInstanceOf(PolicyResult.InSync.class);
+  }
+}
