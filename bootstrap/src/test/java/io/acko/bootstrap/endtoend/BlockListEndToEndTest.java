@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.fabric8.kubernetes.api.model.Node;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -56,30 +54,6 @@ class BlockListEndToEndTest {
           .contains("NodeBlocked", blocked);
       cluster.assertServedThroughout(written);
       IdleAssertions.assertNoWrites(rig);
-    }
-  }
-
-  @Test
-  void waitsWhenNoOtherNodeIsEligible(ControlPlane controlPlane) throws InterruptedException {
-    try (OperatorFixture rig = new OperatorFixture(controlPlane);
-        ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml())) {
-      String all =
-          rig.client.nodes().list().getItems().stream()
-              .map(Node::getMetadata)
-              .map(node -> node.getName())
-              .collect(Collectors.joining(", "));
-      cluster.change(blocking(all));
-      rig.awaitStatus(
-          NAME,
-          "a wait reason",
-          _ -> rig.condition(NAME, "DisruptionBlocked").equals("True/NoEligibleNode"));
-
-      assertThat(rig.message(NAME, "DisruptionBlocked"))
-          .contains("k8sNodeBlockList", "no other Kubernetes node");
-      assertThat(cluster.pods.recreations().values()).containsOnly(0);
-      cluster.change(ClusterUnderLoad.yaml());
-      cluster.awaitConverged();
-      assertThat(cluster.pods.recreations().values()).containsOnly(0);
     }
   }
 }

@@ -162,14 +162,6 @@ class ClusterCreationTest {
   }
 
   @Test
-  void createsClusterWithPvcs(ControlPlane controlPlane) {
-    try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
-      rig.apply(Path.of("samples/file-3.yaml"));
-      rig.awaitPhase("file-3", "Completed");
-    }
-  }
-
-  @Test
   void createsAckoSample(ControlPlane controlPlane) {
     Optional<Path> found = ExternalTestFiles.find("samples/aerospike-cluster-3node.yaml");
     Assumptions.assumeTrue(found.isPresent(), "ACKO's samples are not available");

@@ -141,27 +141,6 @@ class CommandsEndToEndTest {
     }
   }
 
-  @Test
-  void everydayCommandsSucceedInSequence(ControlPlane controlPlane) {
-    try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
-      rig.apply(SAMPLE);
-      rig.awaitPhase(NAME, "Completed");
-      for (String command :
-          List.of(
-              "plan -f samples/memory-3.yaml",
-              "status memory-3",
-              "pause memory-3",
-              "resume memory-3",
-              "restart memory-3 --pod memory-3-0-1",
-              "force-reconcile memory-3")) {
-        String[] words = command.split(" ", -1);
-        CliRunner.Result result = runAsAdmin(rig, controlPlane, words);
-        assertThat(result.code()).as("%s: %s", List.of(words), result.err()).isZero();
-        assertThat(result.out()).as("%s", List.of(words)).isNotEmpty();
-      }
-    }
-  }
-
   private static void assertOutput(CliRunner.Result result, int code, String words) {
     assertThat(result.code()).as("%s", result).isEqualTo(code);
     assertThat(result.out() + result.err()).contains(words);

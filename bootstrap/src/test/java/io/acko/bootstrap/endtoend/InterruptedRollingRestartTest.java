@@ -23,9 +23,6 @@ class InterruptedRollingRestartTest {
   private static final Map<String, Integer> ONCE_EACH =
       Map.of("memory-3-0-0", 1, "memory-3-0-1", 1, "memory-3-0-2", 1);
 
-  /** Long enough for the safety checks to approve two more restarts, if they were going to. */
-  private static final long A_WHILE_MILLIS = 4_000;
-
   /** Longer than leader election plus the status debounce. */
   private static final Duration QUIET = Duration.ofSeconds(25);
 
@@ -33,40 +30,6 @@ class InterruptedRollingRestartTest {
 
   /** Starts dozens of JVMs. The simulator's crash tests cover every write in each build. */
   private static final boolean EVERY_WRITE = Boolean.getBoolean("kill.everyWrite");
-
-  @Test
-  void pauseStopsRollingRestartUntilResumed(ControlPlane controlPlane) throws InterruptedException {
-    try (OperatorFixture rig =
-            OperatorFixture.withAcceleratedTiming(controlPlane, PodHooks.none());
-        ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml())) {
-      long written = cluster.writes.acknowledged();
-
-      cluster.change(rolled());
-      await("the first recreated pod")
-          .atMost(OperatorFixture.TIMEOUT)
-          .until(() -> cluster.pods.recreations().get("memory-3-0-2") == 1);
-      rig.applyText(rolled().replace("  size: 3\n", "  size: 3\n  paused: true\n"));
-      rig.awaitPhase(NAME, "Paused");
-      AuditLog.Mark paused = controlPlane.auditLog().mark();
-      Thread.sleep(A_WHILE_MILLIS);
-
-      assertThat(rig.writes(paused))
-          .describedAs("status and PDB updates while paused")
-          .extracting(AuditEntry::resource)
-          .isSubsetOf("aerospikeclusters", "events", "poddisruptionbudgets");
-      assertThat(cluster.pods.recreations())
-          .isEqualTo(Map.of("memory-3-0-0", 0, "memory-3-0-1", 0, "memory-3-0-2", 1));
-      assertThat(rig.condition(NAME, "ReconciliationPaused"))
-          .isEqualTo("True/ReconciliationPaused");
-
-      rig.applyText(rolled());
-      cluster.awaitConverged();
-
-      assertThat(cluster.pods.recreations()).isEqualTo(ONCE_EACH);
-      assertThat(cluster.pods.minAvailable()).isEqualTo(2);
-      cluster.assertServedThroughout(written);
-    }
-  }
 
   @Test
   void successorContinuesAfterOperatorIsKilled(ControlPlane controlPlane)

@@ -17,7 +17,6 @@ final class PodWatch implements ResourceEventHandler<Pod>, AutoCloseable {
   private final SortedMap<String, Set<String>> uids = new TreeMap<>();
   private final Set<String> begun = new HashSet<>();
   private final SharedIndexInformer<Pod> informer;
-  private int maxAvailable;
   private int minAvailable;
   private int maxTerminating;
 
@@ -33,7 +32,6 @@ final class PodWatch implements ResourceEventHandler<Pod>, AutoCloseable {
 
   /** Resets the recorded values. */
   synchronized void reset() {
-    maxAvailable = serving();
     minAvailable = serving();
     maxTerminating = 0;
     uids.clear();
@@ -46,10 +44,6 @@ final class PodWatch implements ResourceEventHandler<Pod>, AutoCloseable {
    */
   synchronized int minAvailable() {
     return minAvailable;
-  }
-
-  synchronized int maxAvailable() {
-    return maxAvailable;
   }
 
   /** Returns the maximum number of pods that were terminating at once. */
@@ -87,7 +81,6 @@ final class PodWatch implements ResourceEventHandler<Pod>, AutoCloseable {
   private void sample() {
     pods.values().stream().filter(PodWatch::isReady).map(PodWatch::runId).forEach(begun::add);
     minAvailable = Math.min(minAvailable, serving());
-    maxAvailable = Math.max(maxAvailable, serving());
     maxTerminating =
         Math.max(maxTerminating, (int) pods.values().stream().filter(PodWatch::leaves).count());
   }

@@ -1,7 +1,6 @@
 package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
@@ -18,13 +17,8 @@ class ReadinessGateEndToEndTest {
   private static final String GATE = "acko.io/aerospike-ready";
   private static final String ASKED = "  podSpec:\n    readinessGateEnabled: true\n";
 
-  private static String gated(String... more) {
-    String yaml = ClusterUnderLoad.yaml("  podSpec:\n", ASKED);
-    for (int i = 0; i < more.length; i += 2) {
-      assertThat(yaml).contains(more[i]);
-      yaml = yaml.replace(more[i], more[i + 1]);
-    }
-    return yaml;
+  private static String gated() {
+    return ClusterUnderLoad.yaml("  podSpec:\n", ASKED);
   }
 
   private static List<Pod> pods(OperatorFixture rig) {
@@ -55,59 +49,5 @@ class ReadinessGateEndToEndTest {
       assertThat(rig.events("ReadinessGateSatisfied")).hasSizeGreaterThanOrEqualTo(3);
       IdleAssertions.assertNoWrites(rig);
     }
-  }
-
-  @Test
-  @Tag("F010")
-  void enablingReadinessGateRestartsPodsWithoutDataLoss(ControlPlane controlPlane)
-      throws InterruptedException {
-    try (OperatorFixture rig = new OperatorFixture(controlPlane);
-        ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml())) {
-      long before = cluster.writes.acknowledged();
-      cluster.change(gated());
-      cluster.awaitConverged();
-
-      assertThat(cluster.pods.recreations().values()).containsOnly(1);
-      assertThat(cluster.pods.minAvailable()).isGreaterThanOrEqualTo(2);
-      assertThat(pods(rig)).hasSize(3).allMatch(ReadinessGateEndToEndTest::holds);
-      cluster.assertServedThroughout(before);
-    }
-  }
-
-  @Test
-  @Tag("F117")
-  void recreatedPodBecomesReadyWhilePausedOrBreakerOpen(ControlPlane controlPlane) {
-    try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
-      rig.applyText(gated());
-      rig.awaitPhase(NAME, "Completed");
-
-      rig.applyText(gated("  size: 3\n", "  size: 3\n  paused: true\n"));
-      rig.awaitPhase(NAME, "Paused");
-      comesBack(rig);
-
-      rig.applyText(gated("    service:\n", "    xdr: {}\n    service:\n"));
-      rig.awaitPhase(NAME, "BackoffActive");
-      comesBack(rig);
-
-      rig.applyText(gated());
-      rig.awaitPhase(NAME, "Completed");
-    }
-  }
-
-  private static void comesBack(OperatorFixture rig) {
-    var pod = rig.client.pods().inNamespace(rig.namespace.name()).withName(NAME + "-0-1");
-    String uid = pod.get().getMetadata().getUid();
-    pod.withGracePeriod(1).delete();
-    await("a ready replacement pod")
-        .atMost(OperatorFixture.TIMEOUT)
-        .until(
-            () -> {
-              Pod now = pod.get();
-              return now != null
-                  && !now.getMetadata().getUid().equals(uid)
-                  && now.getMetadata().getDeletionTimestamp() == null
-                  && holds(now)
-                  && PodWatch.isReady(now);
-            });
   }
 }

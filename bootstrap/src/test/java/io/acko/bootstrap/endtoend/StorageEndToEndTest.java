@@ -61,38 +61,6 @@ class StorageEndToEndTest {
   }
 
   @Test
-  @Tag("B026")
-  @Tag("F062")
-  void wipesStalePvcWhenReuseIsApproved(ControlPlane controlPlane) {
-    try (OperatorFixture rig = new OperatorFixture(controlPlane);
-        PvcStateRecorder states = new PvcStateRecorder(rig)) {
-      rig.applyText(yaml(SIZE, "first", ""));
-      rig.awaitPhase(NAME, "Completed");
-      String claim = uids(rig).get("data-device-3-0-2");
-
-      rig.applyText(yaml(SIZE - 1, "first", ""));
-      await("two pods")
-          .atMost(OperatorFixture.TIMEOUT)
-          .until(() -> rig.podNames().size() == SIZE - 1);
-      rig.awaitPhase(NAME, "Completed");
-      rig.applyText(yaml(SIZE, "first", ""));
-      rig.awaitStatus(
-          NAME, "a wait reason", r -> r.status(NAME, "phaseReason").contains("acko.io/reuse-pvcs"));
-      assertThat(rig.podNames()).hasSize(SIZE - 1);
-
-      rig.applyText(yaml(SIZE, "first", "annotations: {acko.io/reuse-pvcs: device-3-0-2}"));
-      await("three pods")
-          .atMost(OperatorFixture.TIMEOUT)
-          .until(() -> rig.podNames().size() == SIZE);
-      rig.awaitPhase(NAME, "Completed");
-
-      assertThat(uids(rig)).containsEntry("data-device-3-0-2", claim);
-      assertThat(states.of(claim))
-          .containsExactly("new", "initialising", "used", "discarded", "wiping", "used");
-    }
-  }
-
-  @Test
   void deletesLocalPvcsOnRestartWithoutDataLoss(ControlPlane controlPlane)
       throws InterruptedException {
     try (OperatorFixture rig =

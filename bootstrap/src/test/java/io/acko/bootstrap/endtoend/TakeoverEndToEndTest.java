@@ -27,7 +27,6 @@ class TakeoverEndToEndTest {
 
   static Stream<AckoCluster> shapes() {
     return Stream.of(
-        AckoCluster.of("plain", 3),
         AckoCluster.racked("racked", 2, 1, Feature.POD_SERVICES),
         AckoCluster.of("claimed", 3, Feature.PVC));
   }

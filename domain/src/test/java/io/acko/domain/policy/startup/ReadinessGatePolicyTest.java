@@ -237,6 +237,7 @@ class ReadinessGatePolicyTest {
   }
 
   @Test
+  @Tag("F117")
   void setsGateWhilePaused() {
     TestCluster cluster = gated(3, true);
     cluster.withSpec(

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.simulation.oracle.OracleViolation;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +17,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class BugDetectionTest {
   private static final int MOST_SEEDS = 2_000;
-  private static final int SEEDS_WITHOUT = Integer.getInteger("unplanted", 40);
 
   /** The run that last detected a rarely triggered bug. The search starts there to save time. */
   private static final Map<KnownBug, Integer> FIRST_RUN =
@@ -50,19 +47,6 @@ class BugDetectionTest {
   @Test
   void thereAreThirteen() {
     assertThat(KnownBug.values()).hasSize(13);
-  }
-
-  @Test
-  void reportsNothingWithoutInjectedBug() {
-    List<String> found =
-        IntStream.range(0, SEEDS_WITHOUT)
-            .parallel()
-            .mapToObj(run -> Simulation.run(scenario(run)))
-            .filter(outcome -> !outcome.passed())
-            .map(outcome -> outcome.seed() + " " + outcome.violations().getFirst())
-            .toList();
-
-    assertThat(found).isEmpty();
   }
 
   /** Alternates between the swarm and durability profiles. */

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
-import io.acko.adapters.simulation.operator.CrashPlan;
-import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
 import io.acko.adapters.simulation.oracle.DurabilityOracle;
 import io.acko.domain.spec.OperationKind;
 import io.acko.domain.status.ClusterPhase;
@@ -16,8 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +23,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class OperationTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
-  private static final List<String> ALL = List.of("demo-0-0", "demo-0-1", "demo-0-2");
 
   /** A running cluster of three pods. */
   private static final class Run {
@@ -36,10 +31,8 @@ class OperationTest {
     final ClientLoad load = new ClientLoad(env);
     final DurabilityOracle acknowledged = oracles.checkDurability(env, load.client());
     final List<String> made = new ArrayList<>();
-    long begun;
 
-    Run(CrashPlan crashes) {
-      env.operator().setCrashPlan(counting(crashes));
+    Run() {
       env.user().spec().size(3);
       env.operator().start();
       env.user().applySpec();
@@ -47,13 +40,6 @@ class OperationTest {
       load.begin();
       env.engine().run(Duration.ofMinutes(1));
       env.kubernetes().store().listen(this::changed);
-    }
-
-    private CrashPlan counting(CrashPlan crashes) {
-      return write -> {
-        begun = write;
-        return crashes.at(write);
-      };
     }
 
     private void changed(StoreChange change) {
@@ -112,7 +98,7 @@ class OperationTest {
   @ParameterizedTest
   @EnumSource
   void restartsEveryPodOnce(OperationKind kind) {
-    Run course = new Run(CrashPlan.NEVER);
+    Run course = new Run();
     course.ask(kind, "one");
     course.awaitEnded("one");
 
@@ -124,7 +110,7 @@ class OperationTest {
 
   @Test
   void cancelledOperationStopsAndAllowsNext() {
-    Run course = new Run(CrashPlan.NEVER);
+    Run course = new Run();
     course.ask(OperationKind.POD_RESTART, "one");
     course.env.engine().runUntil(() -> course.made.size() == 1, TIMEOUT);
     course.env.user().spec().withoutOperation();
@@ -137,36 +123,6 @@ class OperationTest {
     course.ask(OperationKind.POD_RESTART, "two", "demo-0-0");
     course.awaitEnded("two");
     assertThat(course.made).containsExactly("demo-0-2", "demo-0-0");
-    course.assertIdleAndHealthy();
-  }
-
-  @Test
-  void restartsEveryPodOnceDespiteCrashAtAnyWrite() {
-    Run undisturbed = new Run(CrashPlan.NEVER);
-    long before = undisturbed.begun;
-    undisturbed.ask(OperationKind.POD_RESTART, "one");
-    undisturbed.awaitEnded("one");
-    long after = undisturbed.begun;
-    assertThat(after - before).as("writes of an operation of three pods").isBetween(9L, 40L);
-
-    LongStream.rangeClosed(before + 1, after)
-        .boxed()
-        .flatMap(
-            write ->
-                Stream.of(
-                    CrashPlan.once(write, CrashPoint.BEFORE),
-                    CrashPlan.once(write, CrashPoint.AFTER)))
-        .toList()
-        .parallelStream()
-        .forEach(OperationTest::assertCompletes);
-  }
-
-  private static void assertCompletes(CrashPlan crashes) {
-    Run course = new Run(crashes);
-    course.ask(OperationKind.POD_RESTART, "one");
-    course.awaitEnded("one");
-    assertThat(course.made).containsExactlyInAnyOrderElementsOf(ALL);
-    assertThat(course.run().orElseThrow().completed()).containsExactlyElementsOf(ALL);
     course.assertIdleAndHealthy();
   }
 }

@@ -47,6 +47,7 @@ class RandomSeedsTest {
           "response: 500",
           "response: 503",
           "response: none",
+          "deleted clusters",
           "operator crashes",
           "dropped watches",
           "clock changes",
