@@ -36,6 +36,7 @@ class ClusterCreationTest {
       throws IOException, InterruptedException {
     try (OperatorFixture rig =
         OperatorFixture.withDefaultDelays(controlPlane, _ -> new ServerBehaviour.Normal())) {
+      rig.awaitLeader();
       Thread.sleep(2000); // the lists at the start are over
       AuditLog.Mark begin = controlPlane.auditLog().mark();
       rig.apply(Path.of("samples/memory-3.yaml"));

@@ -1,17 +1,16 @@
 package io.acko.bootstrap.endtoend;
 
+import static io.acko.bootstrap.endtoend.OperatorFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /** A cluster that receives client writes throughout a test. */
 final class ClusterUnderLoad implements AutoCloseable {
   static final String NAME = "memory-3";
-  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private final OperatorFixture rig;
   final PodWatch pods;

@@ -1,11 +1,11 @@
 package io.acko.bootstrap.endtoend;
 
+import static io.acko.bootstrap.endtoend.OperatorFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 /** Checks that the Eviction API blocks a second drain during migrations (B001). */
 @WithControlPlane
 class DrainEndToEndTest {
-  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   @Test
   @Tag("B001")

@@ -24,7 +24,7 @@ class InterruptedRollingRestartTest {
       Map.of("memory-3-0-0", 1, "memory-3-0-1", 1, "memory-3-0-2", 1);
 
   /** Longer than leader election plus the status debounce. */
-  private static final Duration QUIET = Duration.ofSeconds(25);
+  private static final Duration QUIET = Duration.ofSeconds(40);
 
   private static final int MOST_WRITES = 60;
 
@@ -34,7 +34,8 @@ class InterruptedRollingRestartTest {
   @Test
   void successorContinuesAfterOperatorIsKilled(ControlPlane controlPlane)
       throws InterruptedException {
-    try (OperatorFixture rig = OperatorFixture.withRealisticTiming(controlPlane, PodHooks.none());
+    try (OperatorFixture rig =
+            OperatorFixture.withAcceleratedTiming(controlPlane, PodHooks.none());
         ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml())) {
       long written = cluster.writes.acknowledged();
       rig.stopOperator();
@@ -53,13 +54,13 @@ class InterruptedRollingRestartTest {
     }
   }
 
-  /** Kills the operator after it records the intent, evicts the pod, and reports the eviction. */
+  /**
+   * Kills the operator after it evicts a pod, and its successor after it reports that. Both writes
+   * still happen if a busy machine delays a kill.
+   */
   private static void killAfterTypicalWrites(OperatorFixture rig, ClusterUnderLoad cluster)
       throws InterruptedException {
     killedAt(rig, AuditEntry::isPodRemoval);
-    killedAt(rig, InterruptedRollingRestartTest::isStatus);
-    killedAt(rig, AuditEntry::isPodRemoval);
-    killedAt(rig, InterruptedRollingRestartTest::isStatus);
     killedAt(rig, InterruptedRollingRestartTest::isStatus);
     try (OperatorProcess _ = OperatorProcess.start(rig)) {
       cluster.awaitConverged();

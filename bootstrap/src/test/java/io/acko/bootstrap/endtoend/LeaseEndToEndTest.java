@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @WithControlPlane
 class LeaseEndToEndTest {
   /** A leader stops writing this long after its last renewal. Other replicas wait longer. */
-  private static final Duration RENEW_DEADLINE = Duration.ofSeconds(2);
+  private static final Duration RENEW_DEADLINE = Duration.ofSeconds(10);
 
   @Test
   void releasesLeaseOnShutdown(ControlPlane controlPlane) throws InterruptedException {

@@ -41,7 +41,10 @@ class ManualInstallTest {
       await()
           .atMost(OperatorFixture.TIMEOUT)
           .until(() -> definitions.list().getItems().stream().allMatch(CrdStatus::isServed));
-      shell.runScript("kubectl apply -f samples/memory-3.yaml");
+      // Discovery lists a CRD some time after it is established.
+      await()
+          .atMost(OperatorFixture.TIMEOUT)
+          .untilAsserted(() -> shell.runScript("kubectl apply -f samples/memory-3.yaml"));
       lookAfterTheSample(shell, client);
       shell.runScript("kubectl apply -k deploy");
       shell.runScript("acko alerts --lease-namespace acko-system | kubectl apply -f -");

@@ -1,5 +1,6 @@
 package io.acko.bootstrap.endtoend;
 
+import static io.acko.bootstrap.endtoend.OperatorFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,7 +9,6 @@ import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.ScratchNamespace;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.bootstrap.endtoend.AckoCluster.Feature;
-import java.time.Duration;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
  */
 @WithControlPlane
 class NameCollisionEndToEndTest {
-  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final AckoCluster DEMO =
       AckoCluster.of("demo", 2, Feature.PVC, Feature.POD_SERVICES);
   private static final AckoCluster BEGINS_ALIKE =

@@ -50,7 +50,8 @@ import org.awaitility.core.ConditionTimeoutException;
  * operator with its production wiring.
  */
 final class OperatorFixture implements AutoCloseable {
-  static final Duration TIMEOUT = Duration.ofSeconds(90);
+  /** Only ends a test that has failed, so it is long enough for a busy machine. */
+  static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /** For simulated Aerospike nodes that detect every change immediately. */
   private static final Map<Setting, String> SHORT_DELAYS =
@@ -84,7 +85,7 @@ final class OperatorFixture implements AutoCloseable {
   final OperatorServiceAccount role;
   final SimulatedDataPlane machines;
   final MovableClock clock = new MovableClock();
-  private final Map<Setting, String> delays;
+  final Map<Setting, String> delays;
   private Optional<Operator> operator = Optional.empty();
 
   OperatorFixture(ControlPlane controlPlane) {

@@ -5,19 +5,18 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** The operator in a separate process that tests can kill. */
 final class OperatorProcess implements AutoCloseable {
-  private static final long TIMEOUT_SECONDS = 10;
-
   private final Process process;
 
   private OperatorProcess(Process process) {
     this.process = process;
   }
 
-  /** Starts an operator with short Lease timings, so that failover is fast. */
+  /**
+   * Uses the default Lease timings: on a busy machine, a JVM cannot renew a shorter Lease in time.
+   */
   static OperatorProcess start(OperatorFixture rig, String... jvmOptions) {
     List<String> command = new ArrayList<>(List.of(jvmOptions));
     command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -33,11 +32,9 @@ final class OperatorProcess implements AutoCloseable {
             "--kubeconfig=" + rig.role.kubeconfig(),
             "--namespace=" + rig.namespace.name(),
             "--lease-namespace=" + rig.namespace.name(),
-            "--lease-duration=3s",
-            "--lease-renew-deadline=2s",
-            "--lease-retry-period=500ms",
             "--telemetry-port=0",
             "--log-level=warn"));
+    rig.delays.forEach((setting, value) -> command.add(setting.option() + "=" + value));
     try {
       return new OperatorProcess(new ProcessBuilder(command).inheritIO().start());
     } catch (IOException unstartable) {
@@ -56,7 +53,7 @@ final class OperatorProcess implements AutoCloseable {
 
   /** Waits for the process and returns its exit code. */
   int awaitExit() throws InterruptedException {
-    if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+    if (!process.waitFor(OperatorFixture.TIMEOUT)) {
       throw new AssertionError("the process is still running");
     }
     return process.exitValue();

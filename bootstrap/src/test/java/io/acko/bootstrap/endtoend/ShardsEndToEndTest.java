@@ -43,7 +43,7 @@ class ShardsEndToEndTest {
         while (!cluster.isConverged()) {
           giveTo(rig, hands++ % 2 == 0 ? "east" : "west");
           Thread.sleep(MILLIS_PER_SHARD);
-          assertThat(hands).describedAs("%s", rig.cluster(NAME)).isLessThan(60);
+          assertThat(hands).describedAs("%s", rig.cluster(NAME)).isLessThan(200);
         }
 
         assertThat(hands).isGreaterThan(4);

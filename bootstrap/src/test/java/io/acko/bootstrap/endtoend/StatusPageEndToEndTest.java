@@ -10,7 +10,6 @@ import io.acko.bootstrap.Wiring;
 import io.acko.bootstrap.config.Setting;
 import io.acko.bootstrap.lifecycle.Operator;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -31,8 +30,8 @@ class StatusPageEndToEndTest {
     try (OperatorFixture rig = new OperatorFixture(controlPlane);
         HttpClient http = HttpClient.newHttpClient()) {
       rig.stopOperator();
-      int leading = freePort();
-      int following = freePort();
+      int leading = WebhookFixture.freePort();
+      int following = WebhookFixture.freePort();
       rig.startOperator(settings(rig, leading));
       rig.awaitLeader();
       Operator follower = Wiring.operator(settings(rig, following), rig.clock);
@@ -77,11 +76,5 @@ class StatusPageEndToEndTest {
   private static String page(HttpClient http, int port) throws IOException, InterruptedException {
     URI uri = URI.create("http://localhost:" + port + "/");
     return http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString()).body();
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket free = new ServerSocket(0)) {
-      return free.getLocalPort();
-    }
   }
 }

@@ -150,7 +150,7 @@ class StorageEndToEndTest {
 
   private static void awaitRolled(OperatorFixture rig, String round) {
     await("all pods of the " + round + " round")
-        .atMost(OperatorFixture.TIMEOUT.multipliedBy(2))
+        .atMost(OperatorFixture.TIMEOUT)
         .until(
             () ->
                 pods(rig).stream()

@@ -1,5 +1,6 @@
 package io.acko.bootstrap.endtoend;
 
+import static io.acko.bootstrap.endtoend.OperatorFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,7 +10,6 @@ import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.adapters.testkit.kubelet.PodHooks;
 import io.acko.bootstrap.endtoend.AckoCluster.Feature;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TakeoverEndToEndTest {
   private static final int BEFORE = 15_000;
   private static final int AFTER = 20_000;
-  private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   static Stream<AckoCluster> shapes() {
     return Stream.of(

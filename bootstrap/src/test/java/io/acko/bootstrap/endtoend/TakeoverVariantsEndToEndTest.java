@@ -1,5 +1,6 @@
 package io.acko.bootstrap.endtoend;
 
+import static io.acko.bootstrap.endtoend.OperatorFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,7 +9,6 @@ import io.acko.adapters.testkit.controlplane.AuditLog;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.bootstrap.endtoend.AckoCluster.Feature;
-import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 class TakeoverVariantsEndToEndTest {
   private static final int BEFORE = 15_000;
   private static final int AFTER = 20_000;
-  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private static final AckoCluster RACKED = AckoCluster.racked("racked", 2, 1, Feature.EXPORTER);
   private static final AckoCluster KEPT = AckoCluster.of("kept", 2, Feature.RETAINED_PVC);

@@ -1,6 +1,5 @@
 package io.acko.bootstrap.endtoend;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -34,7 +33,7 @@ class UserRolesEndToEndTest {
         bind(rig, "view", "bob");
 
         await()
-            .atMost(60, SECONDS)
+            .atMost(OperatorFixture.TIMEOUT)
             .untilAsserted(
                 () -> {
                   assertThat(may(rig, "ann", "create", "aerospikeclusters")).isTrue();

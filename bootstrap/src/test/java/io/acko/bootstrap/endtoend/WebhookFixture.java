@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.testkit.cluster.Clusters;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.FreePort;
 import io.acko.adapters.testkit.controlplane.ScratchNamespace;
 import io.acko.bootstrap.CliRunner;
 import io.acko.bootstrap.Wiring;
@@ -25,8 +26,6 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +44,7 @@ import org.awaitility.core.ConditionFactory;
  * {@code acko rbac} prints. No pods run.
  */
 final class WebhookFixture implements AutoCloseable {
-  static final Duration TIMEOUT = Duration.ofSeconds(120);
+  static final Duration TIMEOUT = OperatorFixture.TIMEOUT;
 
   final KubernetesClient client;
   final ScratchNamespace namespace;
@@ -240,11 +239,7 @@ final class WebhookFixture implements AutoCloseable {
   }
 
   static int freePort() {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    } catch (IOException none) {
-      throw new UncheckedIOException(none);
-    }
+    return FreePort.next();
   }
 
   private static ByteArrayInputStream stream(String text) {

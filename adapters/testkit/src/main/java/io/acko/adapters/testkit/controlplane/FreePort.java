@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Finds free ports below the ephemeral range, so that a stopped server can bind its port again. */
-final class FreePort {
+public final class FreePort {
   private static final int LOWEST = 20_000;
   private static final int BEYOND = 30_000;
   private static final int ATTEMPTS = 200;
@@ -18,7 +18,8 @@ final class FreePort {
 
   private FreePort() {}
 
-  static int next() {
+  /** Returns a port that is free now and that this process has not returned before. */
+  public static int next() {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       int port = ThreadLocalRandom.current().nextInt(LOWEST, BEYOND);
       if (GIVEN.add(port) && isFree(port)) {
