@@ -1,5 +1,5 @@
 # Three Aerospike nodes with one raw block device each. A new device is zeroed before first use.
-# A reused device is wiped first.
+# A reused device is wiped first. The volume "work" keeps index definitions and UDFs.
 apiVersion: acko.io/v1alpha1
 kind: AerospikeCluster
 metadata:

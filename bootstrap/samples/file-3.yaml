@@ -12,10 +12,6 @@ spec:
         source:
           persistentVolume: {size: 5Gi}
         aerospike: {path: /opt/aerospike/data}
-      - name: work
-        source:
-          emptyDir: {}
-        aerospike: {path: /opt/aerospike/work}
   aerospikeConfig:
     service:
       cluster-name: file-3

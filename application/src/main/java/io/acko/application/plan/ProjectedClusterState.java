@@ -105,6 +105,7 @@ public final class ProjectedClusterState {
             cluster.resource(), objects, cluster.pods(), cluster.kubernetes().seenUpTo())
         .withPreflightPods(cluster.preflight().pods())
         .withNodes(cluster.aerospike().nodes())
+        .withOpenShift(cluster.kubernetes().openShift())
         .withUnserved(cluster.kubernetes().unserved());
   }
 

@@ -16,15 +16,15 @@ class PodSecurityEndToEndTest {
 
   @Test
   @Tag("F086")
-  void podsMeetBaselineAndWithRunAsUserMeetRestricted(ControlPlane controlPlane) {
+  void podsMeetRestrictedAndAsRootMeetBaseline(ControlPlane controlPlane) {
     try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
       enforce(rig, "baseline");
-      rig.applyText(yaml("usual", ""));
-      rig.awaitPhase("usual", "Completed");
+      rig.applyText(yaml("root", "podSpec: {securityContext: {runAsUser: 0}}"));
+      rig.awaitPhase("root", "Completed");
 
       enforce(rig, "restricted");
-      rig.applyText(yaml("bound", "podSpec: {securityContext: {runAsUser: 1000, fsGroup: 1000}}"));
-      rig.awaitPhase("bound", "Completed");
+      rig.applyText(yaml("usual", ""));
+      rig.awaitPhase("usual", "Completed");
 
       assertThat(pods(rig)).hasSize(4).allMatch(PodSecurityEndToEndTest::gainsNothing);
     }

@@ -1,5 +1,8 @@
 package io.acko.domain.manifest;
 
+import io.acko.domain.state.topology.PodProfile;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -8,13 +11,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Builds the default security context of the operator's containers.
+ * Builds the default security contexts of a pod and of the operator's containers (ADR 0066).
  *
- * <p>The server and exporter images run as root unless the spec sets a user, so {@code
- * runAsNonRoot} is set only in that case. Root keeps the file capabilities, because the server's
- * directories in the image belong to another user. Other users get no capabilities.
+ * <p>The server and exporter images run as root unless a user is set. Root keeps the file
+ * capabilities, because the server's directories in the image belong to another user. Other users
+ * get no capabilities. The user is set per container, so that it does not apply to sidecars.
+ *
+ * @param openShift whether admission assigns the user and group IDs, and rejects others
  */
-final class DefaultSecurityContext {
+public record DefaultSecurityContext(PodProfile profile, boolean openShift) {
+  /** The default user and group. Changing it would make existing data unreadable. */
+  private static final JsonValue NON_ROOT_ID = JsonValue.of(65_532);
+
   /**
    * Needed by root to access other users' files, switch users or bind privileged ports. Without
    * KILL, the start script cannot pass SIGTERM to a server that has switched to {@code
@@ -28,24 +36,55 @@ final class DefaultSecurityContext {
 
   private static final JsonValue RUNTIME_DEFAULT = JsonObject.of("type", "RuntimeDefault");
 
-  private DefaultSecurityContext() {}
+  /** Returns the defaults for the next pods of a rack. */
+  public static DefaultSecurityContext of(ObservedCluster observed, Rack rack) {
+    return new DefaultSecurityContext(
+        PodProfile.of(observed, rack), observed.kubernetes().openShift());
+  }
+
+  /** Returns the security context of the pod. With {@code fsGroup}, its PVCs are writable. */
+  JsonObject ofPod(PodSettings pod) {
+    return setsIds()
+        ? orElse(pod.securityContext(), JsonObject.EMPTY, "fsGroup", NON_ROOT_ID)
+        : pod.securityContext();
+  }
 
   /**
    * Returns the security context of a container.
    *
    * @param own the user's context for the container; its fields take precedence
    */
-  static JsonObject of(PodSettings pod, JsonObject own) {
-    if (mayGainPrivileges(own)) {
-      return own; // The API server rejects this together with allowPrivilegeEscalation: false.
-    }
+  JsonObject ofContainer(PodSettings pod, JsonObject own) {
     JsonObject podContext = pod.securityContext();
-    boolean nonRoot = isNonRoot(own, podContext);
+    boolean nonRoot = isNonRoot(pod, own);
     JsonObject context = own;
+    if (nonRoot && setsIds()) {
+      context = orElse(context, podContext, "runAsUser", NON_ROOT_ID);
+      context = orElse(context, podContext, "runAsGroup", NON_ROOT_ID);
+    }
+    // The API server rejects privileges together with allowPrivilegeEscalation: false. Neither
+    // restricted-v2 nor anyuid admits the defaults for root, and each applies its own.
+    if (mayGainPrivileges(own) || (openShift && !nonRoot)) {
+      return context;
+    }
     context = orElse(context, JsonObject.EMPTY, "allowPrivilegeEscalation", JsonValue.of(false));
     context = orElse(context, JsonObject.EMPTY, "capabilities", capabilities(nonRoot));
     context = orElse(context, podContext, "seccompProfile", RUNTIME_DEFAULT);
     return nonRoot ? orElse(context, podContext, "runAsNonRoot", JsonValue.of(true)) : context;
+  }
+
+  /** Returns whether the server is certain to have write access to the directories of its image. */
+  boolean canWriteToImage(PodSettings pod) {
+    JsonObject own = pod.serverSecurityContext();
+    return !openShift && !isNonRoot(pod, own) && !own.isTrue("readOnlyRootFilesystem");
+  }
+
+  private boolean setsIds() {
+    return profile == PodProfile.NON_ROOT && !openShift;
+  }
+
+  private boolean isNonRoot(PodSettings pod, JsonObject own) {
+    return pod.runsAsNonRoot(own).orElse(profile == PodProfile.NON_ROOT);
   }
 
   /** Defaults a field only as a whole, because merged values could contradict the user's. */
@@ -59,18 +98,6 @@ final class DefaultSecurityContext {
     return own.isTrue("privileged")
         || own.map("capabilities").list("add").texts().stream()
             .anyMatch(PRIVILEGED_CAPABILITIES::contains);
-  }
-
-  private static boolean isNonRoot(JsonObject own, JsonObject podContext) {
-    return own.text("runAsUser")
-        .or(() -> podContext.text("runAsUser"))
-        .map(user -> !user.equals("0"))
-        .or(
-            () ->
-                own.text("runAsNonRoot")
-                    .or(() -> podContext.text("runAsNonRoot"))
-                    .map("true"::equals))
-        .orElse(false);
   }
 
   private static JsonObject capabilities(boolean nonRoot) {

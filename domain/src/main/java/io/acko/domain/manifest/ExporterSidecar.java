@@ -1,5 +1,7 @@
 package io.acko.domain.manifest;
 
+import io.acko.domain.state.topology.PodProfile;
+import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -22,6 +24,9 @@ import java.util.stream.Collectors;
  */
 final class ExporterSidecar {
 
+  private static final JsonObject DEFAULT_RESOURCES =
+      JsonObject.build().put("cpu", "200m").put("memory", "256Mi").build();
+
   private ExporterSidecar() {}
 
   /**
@@ -29,7 +34,7 @@ final class ExporterSidecar {
    *
    * @param servicePort the server's port for clients
    */
-  static JsonObject of(ClusterSpec spec, int servicePort) {
+  static JsonObject of(ClusterSpec spec, int servicePort, DefaultSecurityContext security) {
     MonitoringSettings monitoring = spec.monitoring();
     JsonObject request =
         JsonObject.build()
@@ -47,9 +52,28 @@ final class ExporterSidecar {
         .put("ports", JsonArray.of(ManifestFragments.containerPort("metrics", monitoring.port())))
         .put("env", environment(monitoring, servicePort))
         .put("livenessProbe", probe)
-        .putUnlessEmpty("resources", monitoring.resources())
-        .put("securityContext", DefaultSecurityContext.of(spec.pod(), JsonObject.EMPTY))
+        .putUnlessEmpty("resources", resources(spec, security.profile()))
+        .putUnlessEmpty("securityContext", security.ofContainer(spec.pod(), JsonObject.EMPTY))
         .build();
+  }
+
+  /**
+   * Defaults the requests and limits that the server has, so that the pod passes the same
+   * ResourceQuota and keeps its QoS class. A legacy pod might no longer fit its Kubernetes node.
+   */
+  private static JsonObject resources(ClusterSpec spec, PodProfile profile) {
+    if (!spec.monitoring().resources().isEmpty() || profile == PodProfile.LEGACY) {
+      return spec.monitoring().resources();
+    }
+    JsonObjectBuilder resources = JsonObject.build();
+    for (String bound : List.of("requests", "limits")) {
+      JsonObjectBuilder amounts = JsonObject.build();
+      for (String name : spec.pod().serverResources().map(bound).entries().keySet()) {
+        amounts.put(name, DEFAULT_RESOURCES.get(name));
+      }
+      resources.putUnlessEmpty(bound, amounts.build());
+    }
+    return resources.build();
   }
 
   /** The operator's variables, then the user's, which replace those of the same name. */

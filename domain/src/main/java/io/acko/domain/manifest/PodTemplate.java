@@ -6,6 +6,7 @@ import static io.acko.domain.manifest.ManifestFragments.envFromField;
 import static io.acko.domain.manifest.ManifestFragments.exec;
 import static io.acko.domain.manifest.ManifestFragments.strings;
 
+import io.acko.domain.state.topology.PodProfile;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.config.ServerPort;
 import io.acko.domain.json.JsonArray;
@@ -31,7 +32,7 @@ import java.util.Optional;
  * @param mark present if the rack has PVCs that are initialized or wiped before the server starts
  */
 public record PodTemplate(
-    ObjectNames names, ClusterSpec spec, Rack rack, Optional<VolumeInitMarker> mark) {
+    ObjectNames names, ClusterSpec spec, Rack rack, Optional<VolumeInitMarker> mark, DefaultSecurityContext security) {
 
   /** The value of {@code spec.template} in the StatefulSet. */
   public JsonObject build() {
@@ -71,7 +72,13 @@ public record PodTemplate(
             rack.id(),
             !config.injectedAddresses(spec).isEmpty(),
             mark);
+    ServerDirectories directories =
+        new ServerDirectories(
+            config.withoutSeeds(names, spec), spec.storageOf(rack), security.canWriteToImage(pod));
     JsonObjectBuilder podSpec = JsonObject.build();
+    if (!mayUseToken()) {
+      podSpec.put("automountServiceAccountToken", false);
+    }
     if (pod.hostNetwork()) {
       // An explicit dnsPolicy replaces this default below.
       podSpec.put("hostNetwork", true).put("dnsPolicy", "ClusterFirstWithHostNet");
@@ -82,8 +89,8 @@ public record PodTemplate(
           JsonArray.of(JsonObject.of("conditionType", ObjectNames.READINESS_GATE)));
     }
     return podSpec
-        .put("initContainers", initContainers(layout))
-        .put("containers", containers(layout, config))
+        .put("initContainers", initContainers(layout, directories))
+        .put("containers", containers(layout, config, directories))
         .put("volumes", layout.podVolumes())
         .put("terminationGracePeriodSeconds", pod.terminationGracePeriod().toSeconds())
         .putUnlessEmpty("affinity", PodScheduling.affinity(names, spec, rack))
@@ -92,14 +99,23 @@ public record PodTemplate(
             "nodeSelector", rack.podOverrides().nodeSelector().orElse(pod.nodeSelector()))
         .putUnlessEmpty("topologySpreadConstraints", pod.topologySpreadConstraints())
         .putUnlessEmpty("imagePullSecrets", pod.imagePullSecrets())
-        .putUnlessEmpty("securityContext", pod.securityContext())
+        .putUnlessEmpty("securityContext", security.ofPod(pod))
         .putText("serviceAccountName", pod.serviceAccountName())
         .putText("priorityClassName", pod.priorityClassName())
         .putText("dnsPolicy", pod.dnsPolicy())
         .build();
   }
 
-  private JsonArray initContainers(VolumeLayout layout) {
+  /** The operator's containers never call the Kubernetes API, but added or injected ones may. */
+  private boolean mayUseToken() {
+    PodSettings pod = spec.pod();
+    return security.profile() == PodProfile.LEGACY
+        || pod.serviceAccountName().isPresent()
+        || !pod.sidecars().isEmpty()
+        || !pod.initContainers().isEmpty();
+  }
+
+  private JsonArray initContainers(VolumeLayout layout, ServerDirectories directories) {
     List<JsonValue> containers = new ArrayList<>();
     containers.add(configContainer(layout));
     if (mark.isPresent()) {
@@ -115,14 +131,20 @@ public record PodTemplate(
               .build());
     }
     spec.pod().initContainers().forEach(user -> containers.add(layout.attachToInit(user)));
+    // Runs last, because the other init containers may erase a volume or change its owner.
+    directories
+        .command()
+        .map(command -> withServerImage(ObjectNames.DIRECTORIES_CONTAINER, command.toArray(String[]::new)))
+        .map(container -> container.put("volumeMounts", JsonArray.of(layout.dataMounts())).build())
+        .ifPresent(containers::add);
     return JsonArray.of(containers);
   }
 
-  private JsonArray containers(VolumeLayout layout, ServerConfig config) {
+  private JsonArray containers(VolumeLayout layout, ServerConfig config, ServerDirectories directories) {
     List<JsonValue> containers = new ArrayList<>();
-    containers.add(serverContainer(layout, config));
+    containers.add(serverContainer(layout, config, directories));
     if (spec.monitoring().isEnabled()) {
-      containers.add(ExporterSidecar.of(spec, config.servicePort()));
+      containers.add(ExporterSidecar.of(spec, config.servicePort(), security));
     }
     spec.pod().sidecars().forEach(user -> containers.add(layout.attachToSidecar(user)));
     return JsonArray.of(containers);
@@ -146,8 +168,9 @@ public record PodTemplate(
     return withServerImage(name, "bash", "/configmap/aerospike-volumes.sh", task);
   }
 
-  private JsonObject serverContainer(VolumeLayout layout, ServerConfig config) {
+  private JsonObject serverContainer(VolumeLayout layout, ServerConfig config, ServerDirectories directories) {
     int port = config.servicePort();
+    PodSettings.Probes probes = spec.pod().probes();
     List<JsonObject> ports =
         Arrays.stream(ServerPort.values())
             .map(one -> containerPort(one.text(), config.number(one)))
@@ -157,24 +180,28 @@ public record PodTemplate(
         .put("ports", JsonArray.of(ports))
         // Gives clients time to notice that the node is leaving.
         .put("lifecycle", JsonObject.of("preStop", JsonObject.of("exec", exec("sleep", "15"))))
-        .put("startupProbe", ServerProbes.startup(port))
-        .put("readinessProbe", ServerProbes.readiness(names, port))
-        .put("livenessProbe", ServerProbes.liveness(port))
+        .put("startupProbe", ServerProbes.startup(port, probes))
+        .put("readinessProbe", ServerProbes.readiness(names, port, probes))
+        .put("livenessProbe", ServerProbes.liveness(port, probes))
         .put("env", JsonArray.of(envFromField("POD_NAME", "metadata.name")))
-        .put("volumeMounts", layout.serverMounts())
+        .put("volumeMounts", layout.serverMounts(directories))
         .putUnlessEmpty("volumeDevices", layout.serverDevices())
-        .putUnlessEmpty("resources", spec.pod().serverResources())
         .build();
   }
 
-  /** These containers share a security context, so that each can read what the others write. */
+  /**
+   * These containers share a security context, so that each can read what the others write. They
+   * also share the resources, which a ResourceQuota requires of each. Init containers run one at a
+   * time, so the pod's total does not grow.
+   */
   private JsonObjectBuilder withServerImage(String name, String... command) {
     return container(name, spec.image())
         .put("command", strings(command))
         // For failures that the scripts do not report themselves.
         .put("terminationMessagePolicy", "FallbackToLogsOnError")
+        .putUnlessEmpty("resources", spec.pod().serverResources())
         .putUnlessEmpty(
             "securityContext",
-            DefaultSecurityContext.of(spec.pod(), spec.pod().serverSecurityContext()));
+            security.ofContainer(spec.pod(), spec.pod().serverSecurityContext()));
   }
 }

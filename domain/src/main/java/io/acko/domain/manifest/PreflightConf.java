@@ -41,32 +41,6 @@ record PreflightConf(List<String> scratchMounts, boolean hostNetwork) {
         .change(this::logFile, "logging", "file");
   }
 
-  /**
-   * Returns the directories on replaced volumes that the server needs. They may exist on the real
-   * volumes, so their absence must not fail the preflight.
-   */
-  List<String> directories(ConfFile conf) {
-    Stream<String> work =
-        values(conf.blocks("service").stream(), "work-directory")
-            .map(path -> path.replaceAll("/+$", ""));
-    Stream<String> files =
-        Stream.concat(
-            values(children(conf, "namespace", "storage-engine"), "file"),
-            children(conf, "logging", "file").flatMap(sink -> sink.label().stream()));
-    return Stream.of(
-            Stream.concat(work, Stream.of("/opt/aerospike"))
-                .limit(1)
-                .flatMap(path -> Stream.of(path + "/smd", path + "/usr/udf/lua")),
-            values(conf.blocks("mod-lua").stream(), "user-path"),
-            Stream.concat(files, values(conf.blocks("service").stream(), "pidfile"))
-                .map(file -> file.substring(0, Math.max(0, file.lastIndexOf('/')))))
-        .flatMap(paths -> paths)
-        .filter(path -> !scratchMounts.contains(path))
-        .filter(path -> scratchMounts.stream().anyMatch(mount -> Volume.containsPath(mount, path)))
-        .distinct()
-        .toList();
-  }
-
   private ConfBlock service(ConfBlock service) {
     ConfBlock own =
         without(
@@ -129,20 +103,5 @@ record PreflightConf(List<String> scratchMounts, boolean hostNetwork) {
             .filter(item -> !(item instanceof ConfSetting setting && removed.test(setting)))
             .map(item -> item instanceof ConfBlock inner ? without(inner, removed) : item)
             .toList());
-  }
-
-  private static Stream<ConfBlock> children(ConfFile conf, String parent, String name) {
-    return conf.blocks(parent).stream()
-        .flatMap(block -> new ConfFile(block.items()).blocks(name).stream());
-  }
-
-  private static Stream<String> values(Stream<ConfBlock> blocks, String name) {
-    return blocks
-        .flatMap(block -> block.items().stream())
-        .flatMap(
-            item ->
-                item instanceof ConfSetting setting && setting.name().equals(name)
-                    ? setting.values().stream()
-                    : Stream.empty());
   }
 }

@@ -5,6 +5,7 @@ import static io.acko.domain.manifest.ManifestFragments.append;
 import static io.acko.domain.manifest.ManifestFragments.mount;
 import static io.acko.domain.manifest.ManifestFragments.volume;
 
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.failure.FailureReason;
@@ -38,7 +39,6 @@ public final class PreflightPodManifest {
   private static final Duration DEADLINE = Duration.ofMinutes(10);
 
   private static final String SCRATCH_VOLUME = "aerospike-preflight";
-  private static final String DIRECTORIES_CONTAINER = "aerospike-preflight-directories";
 
   /** With these, the pod could evict a database pod, take its place or wait for the operator. */
   private static final List<String> OMITTED_POD_FIELDS =
@@ -68,22 +68,24 @@ public final class PreflightPodManifest {
 
   private final ClusterResource owner;
   private final Rack rack;
+  private final DefaultSecurityContext security;
   private final ServerConfig config;
   private final List<Volume> replaced;
 
-  private PreflightPodManifest(ClusterResource owner, Rack rack) {
-    this.owner = owner;
+  private PreflightPodManifest(ObservedCluster observed, Rack rack) {
+    this.owner = observed.resource();
+    this.security = DefaultSecurityContext.of(observed, rack);
     this.rack = rack;
     this.config = ServerConfig.of(owner.spec(), rack);
     this.replaced =
         owner.spec().storageOf(rack).volumes().stream()
-            .filter(volume -> volume.source() instanceof VolumeSource.PvcTemplate || isHost(volume))
+            .filter(volume -> volume.source() instanceof VolumeSource.PvcTemplate || volume.isHostPath())
             .toList();
   }
 
   /** The desired pod. The spec must be valid. */
-  public static Manifest of(ClusterResource owner, Rack rack) {
-    return new PreflightPodManifest(owner, rack).build();
+  public static Manifest of(ObservedCluster observed, Rack rack) {
+    return new PreflightPodManifest(observed, rack).build();
   }
 
   /**
@@ -92,10 +94,10 @@ public final class PreflightPodManifest {
    */
   public static boolean lacksVolumes(ClusterResource owner, Rack rack, PodProblem problem) {
     List<Volume> volumes = owner.spec().storageOf(rack).volumes();
-    if (Set.of(ObjectNames.SERVER_CONTAINER, DIRECTORIES_CONTAINER).contains(problem.container())) {
+    if (Set.of(ObjectNames.SERVER_CONTAINER, ObjectNames.DIRECTORIES_CONTAINER).contains(problem.container())) {
       // An empty directory cannot replace a file or a socket, such as /etc/localtime or /dev/log.
       return volumes.stream()
-          .filter(PreflightPodManifest::isHost)
+          .filter(Volume::isHostPath)
           .flatMap(volume -> volume.aerospike().stream())
           .anyMatch(
               mount ->
@@ -103,20 +105,15 @@ public final class PreflightPodManifest {
                       || problem.text().contains(mount.path() + ":"));
     }
     return volumes.stream()
-        .filter(volume -> volume.isBlock() || isHost(volume))
+        .filter(volume -> volume.isBlock() || volume.isHostPath())
         .flatMap(
             volume -> Stream.concat(volume.sidecars().stream(), volume.initContainers().stream()))
         .anyMatch(mount -> mount.containerName().equals(problem.container()));
   }
 
-  private static boolean isHost(Volume volume) {
-    return volume.source() instanceof VolumeSource.PassedThrough(String type, var _)
-        && type.equals("hostPath");
-  }
-
   private Manifest build() {
     ObjectNames names = owner.names();
-    JsonObject template = new PodTemplate(names, owner.spec(), rack, Optional.empty()).build();
+    JsonObject template = new PodTemplate(names, owner.spec(), rack, Optional.empty(), security).build();
     JsonObject real = template.map("spec");
     PreflightConf adapter =
         new PreflightConf(
@@ -144,7 +141,7 @@ public final class PreflightPodManifest {
             .with("containers", JsonArray.of(containers))
             .with(
                 "initContainers",
-                initContainers(real, containers.getFirst(), adapter.directories(conf)))
+                initContainers(real))
             .with("volumes", volumes(real, files));
     String digest = JsonDigest.of(JsonArray.of(spec, annotations));
     JsonObject placed =
@@ -184,23 +181,13 @@ public final class PreflightPodManifest {
    * Omits the user's privileged init containers. One that prepares the devices of its host would
    * erase the data of a database pod there.
    */
-  private JsonArray initContainers(JsonObject real, JsonObject server, List<String> directories) {
+  private JsonArray initContainers(JsonObject real) {
     List<JsonObject> containers = new ArrayList<>();
     for (JsonObject init : real.list("initContainers").maps()) {
-      if (name(init).equals(ObjectNames.INIT_CONTAINER)
+      if (Set.of(ObjectNames.INIT_CONTAINER, ObjectNames.DIRECTORIES_CONTAINER).contains(name(init))
           || !init.map("securityContext").isTrue("privileged")) {
         containers.add(container(init));
       }
-    }
-    if (!directories.isEmpty()) {
-      // If a directory cannot be created, the server reports it.
-      Stream<String> command = Stream.of("bash", "-c", "mkdir -p -- \"$@\" || true", "mkdir");
-      containers.add(
-          without(server, List.of("readinessProbe", "args"))
-              .with("name", JsonValue.of(DIRECTORIES_CONTAINER))
-              .with(
-                  "command",
-                  JsonArray.ofTexts(Stream.concat(command, directories.stream()).toList())));
     }
     return JsonArray.of(containers);
   }

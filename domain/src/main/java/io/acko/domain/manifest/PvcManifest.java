@@ -1,5 +1,7 @@
 package io.acko.domain.manifest;
 
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.state.topology.PodProfile;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
@@ -20,7 +22,10 @@ public final class PvcManifest {
   private PvcManifest() {}
 
   /** The desired state of a PVC. It never shrinks, and it can grow only once it is bound. */
-  public static Manifest of(ClusterResource owner, Pvc pvc) {
+  public static Manifest of(ObservedCluster observed, Pvc pvc) {
+    ClusterResource owner = observed.resource();
+    PodProfile profile =
+        PodProfile.on(observed.object(owner.names().statefulSet(pvc.rack())).orElse(pvc.object()));
     CustomMetadata user = CustomMetadata.NONE;
     String size = pvc.requested();
     if (pvc.volumeIn(owner.spec()).map(Volume::source).orElse(null)
@@ -34,7 +39,7 @@ public final class PvcManifest {
             .put("name", ref.name())
             .put("namespace", owner.key().namespace())
             .put("labels", labels(owner, pvc.rack(), pvc.volume(), user))
-            .put("annotations", annotations(user, pvc.isCascadeDeleted(owner.spec())))
+            .put("annotations", annotations(user, pvc.isCascadeDeleted(owner.spec()), profile))
             .build();
     return new Manifest(
         ref,
@@ -55,9 +60,10 @@ public final class PvcManifest {
   }
 
   /** Omits the volume state, which is changed only by a separate write with a precondition. */
-  static JsonObject annotations(CustomMetadata user, boolean cascadeDelete) {
+  static JsonObject annotations(CustomMetadata user, boolean cascadeDelete, PodProfile profile) {
     return user.annotations()
         .without(ObjectNames.VOLUME_STATE)
+        .overlaidBy(profile.annotations())
         .with(ObjectNames.CASCADE_DELETE, JsonValue.of(String.valueOf(cascadeDelete)));
   }
 

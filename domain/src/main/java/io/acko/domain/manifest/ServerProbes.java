@@ -3,6 +3,7 @@ package io.acko.domain.manifest;
 import static io.acko.domain.manifest.ManifestFragments.exec;
 import static io.acko.domain.manifest.ManifestFragments.probe;
 
+import io.acko.domain.spec.PodSettings.Probes;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectNames;
 
@@ -26,7 +27,7 @@ public final class ServerProbes {
         local length line
         printf -v length '\\\\x%02x' $((${#1} + 1))
         printf "\\2\\1\\0\\0\\0\\0\\0$length%s\\n" "$1" >&3
-        while IFS= read -r -t 4 line <&3; do
+        while IFS= read -r -t READ_TIMEOUT line <&3; do
           [[ $line == *"$1"$'\\t'* ]] && value=${line##*$'\\t'} && return
         done
         echo "no response to $1"
@@ -83,46 +84,58 @@ public final class ServerProbes {
       : > "$joined"
       """;
 
+  private static final int TIMEOUT_SECONDS = 5;
+
   private ServerProbes() {}
 
   /** Allows an hour, because rebuilding the index at a cold start can take that long. */
-  public static JsonObject startup(int port) {
-    return responds(port, 2, 1_800);
+  public static JsonObject startup(int port, Probes tuning) {
+    return responds(port, timing(2, 1_800, tuning.startup()));
   }
 
   /** Fails if the server has not responded for more than two minutes. */
-  public static JsonObject liveness(int port) {
-    return responds(port, 30, 5);
+  public static JsonObject liveness(int port, Probes tuning) {
+    return responds(port, timing(30, 5, tuning.liveness()));
   }
 
   /**
    * Succeeds once the server has joined its cluster and its first migration has ended. From then
    * on, it requires only a partition map.
    */
-  public static JsonObject readiness(ObjectNames names, int port) {
+  public static JsonObject readiness(ObjectNames names, int port, Probes tuning) {
+    JsonObject timing = timing(2, 5, tuning.readiness());
     JsonObject handler =
         exec(
             "bash",
             "-c",
-            INFO + READINESS,
+            info(timing) + READINESS,
             "probe",
             String.valueOf(port),
             JOINED_FILE,
             "/configmap/aerospike.conf",
             names.podAddress(""));
-    return probe(2, 5, 5).put("exec", handler).build();
+    return timing.with("exec", handler);
   }
 
   /** Succeeds once the server of a preflight pod, which has no cluster to join, serves. */
   static JsonObject serving(int port) {
-    String script = INFO + "info partition-generation\n[[ $value == [0-9]* ]]\n";
-    return probe(1, 5, 1)
-        .put("exec", exec("bash", "-c", script, "probe", String.valueOf(port)))
-        .build();
+    JsonObject timing = timing(1, 1, JsonObject.EMPTY);
+    String script = info(timing) + "info partition-generation\n[[ $value == [0-9]* ]]\n";
+    return timing.with("exec", exec("bash", "-c", script, "probe", String.valueOf(port)));
   }
 
-  private static JsonObject responds(int port, int periodSeconds, int failures) {
-    JsonObject handler = exec("bash", "-c", INFO + "info build\n", "probe", String.valueOf(port));
-    return probe(periodSeconds, 5, failures).put("exec", handler).build();
+  private static JsonObject responds(int port, JsonObject timing) {
+    String script = info(timing) + "info build\n";
+    return timing.with("exec", exec("bash", "-c", script, "probe", String.valueOf(port)));
+  }
+
+  private static JsonObject timing(int periodSeconds, int failures, JsonObject tuning) {
+    return probe(periodSeconds, TIMEOUT_SECONDS, failures).build().overlaidBy(tuning);
+  }
+
+  /** The script stops waiting before the kubelet does, so that the event names the request. */
+  private static String info(JsonObject timing) {
+    int timeout = timing.integer("timeoutSeconds").orElse(TIMEOUT_SECONDS);
+    return INFO.replace("READ_TIMEOUT", String.valueOf(Math.max(1, timeout - 1)));
   }
 }

@@ -1,5 +1,6 @@
 package io.acko.domain.manifest;
 
+import io.acko.domain.state.topology.PodProfile;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
@@ -34,19 +35,20 @@ public final class StatefulSetManifest {
       int replicas,
       JsonObject annotations,
       Optional<VolumeInitMarker> mark,
+      DefaultSecurityContext security,
       JsonArray claimTemplates) {
     ObjectNames names = owner.names();
     return ManifestFragments.owned(
         owner,
         names.statefulSet(rack.id()),
-        new CustomMetadata(new TreeMap<>(), annotations),
+        new CustomMetadata(new TreeMap<>(), annotations.overlaidBy(security.profile().annotations())),
         JsonObject.build()
             .put("serviceName", names.headlessService().name())
             .put("replicas", replicas)
             .put("podManagementPolicy", owner.spec().pod().podManagementPolicy().text())
             .put("updateStrategy", JsonObject.of("type", "OnDelete"))
             .put("selector", ManifestFragments.podSelector(names))
-            .put("template", new PodTemplate(names, owner.spec(), rack, mark).build())
+            .put("template", new PodTemplate(names, owner.spec(), rack, mark, security).build())
             .putUnlessEmpty("volumeClaimTemplates", claimTemplates));
   }
 
@@ -58,7 +60,7 @@ public final class StatefulSetManifest {
    * its pods without a controller for a moment.
    */
   public static JsonArray claimTemplates(
-      ClusterResource owner, Rack rack, Optional<ObservedObject> existing) {
+      ClusterResource owner, Rack rack, Optional<ObservedObject> existing, PodProfile profile) {
     Optional<VolumeInitMarker> mark = VolumeInitMarker.of(owner, rack, existing);
     List<JsonValue> templates = new ArrayList<>();
     for (Volume volume : owner.spec().storageOf(rack).volumes()) {
@@ -82,7 +84,7 @@ public final class StatefulSetManifest {
               "labels", PvcManifest.labels(owner, rack.id(), volume.name(), pvc.metadata()));
           metadata.put(
               "annotations",
-              PvcManifest.annotations(pvc.metadata(), volume.cascadeDelete()).overlaidBy(state));
+              PvcManifest.annotations(pvc.metadata(), volume.cascadeDelete(), profile).overlaidBy(state));
         }
         templates.add(claimTemplate(metadata.build(), pvc, size));
       }

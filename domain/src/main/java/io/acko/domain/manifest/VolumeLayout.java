@@ -59,6 +59,7 @@ record VolumeLayout(
         volume(
             CONFIG_MAP_VOLUME, "configMap", JsonObject.of("name", names.configMap(rack).name())));
     volumes.add(volume(CONFIG_VOLUME, "emptyDir", JsonObject.EMPTY));
+    volumes.add(volume(ObjectNames.WRITABLE_VOLUME, "emptyDir", JsonObject.EMPTY));
     // The kubelet updates a downward API file as soon as the annotation changes.
     if (needsAddresses) {
       JsonObject field = annotationRef(ObjectNames.ADVERTISED_ADDRESSES);
@@ -72,8 +73,14 @@ record VolumeLayout(
     return JsonArray.of(volumes);
   }
 
-  JsonArray serverMounts() {
-    List<JsonValue> mounts = mounts(Volume::aerospike);
+  /** The mounts of the user's volumes in the server container. */
+  List<JsonValue> dataMounts() {
+    return mounts(Volume::aerospike);
+  }
+
+  JsonArray serverMounts(ServerDirectories directories) {
+    List<JsonValue> mounts = new ArrayList<>(directories.mounts());
+    mounts.addAll(dataMounts());
     mounts.add(CONFIG_MOUNT);
     mounts.add(CONFIG_MAP_MOUNT);
     return JsonArray.of(mounts);

@@ -21,6 +21,7 @@ import java.util.TreeMap;
  * @param hosts the Kubernetes node addresses of pods that wait for their access addresses, by pod
  *     name
  * @param unwatched the resources that were read directly because they have no informer
+ * @param openShift whether the API server has the security context constraints of OpenShift
  */
 public record KubernetesState(
     SortedMap<ObjectRef, ObservedObject> objects,
@@ -29,7 +30,8 @@ public record KubernetesState(
     Set<ObjectKind> unserved,
     SortedMap<String, Reading<KubernetesNodeAddresses>> hosts,
     UnwatchedResources unwatched,
-    ObservedPreflight preflight) {
+    ObservedPreflight preflight,
+    boolean openShift) {
 
   public KubernetesState {
     objects = ImmutableSortedMap.copyOf(objects);
@@ -40,15 +42,15 @@ public record KubernetesState(
   }
 
   KubernetesState withPods(List<ObservedPod> others) {
-    return new KubernetesState(objects, others, seenUpTo, unserved, hosts, unwatched, preflight);
+    return new KubernetesState(objects, others, seenUpTo, unserved, hosts, unwatched, preflight, openShift);
   }
 
   KubernetesState withUnserved(Set<ObjectKind> kinds) {
-    return new KubernetesState(objects, pods, seenUpTo, kinds, hosts, unwatched, preflight);
+    return new KubernetesState(objects, pods, seenUpTo, kinds, hosts, unwatched, preflight, openShift);
   }
 
   KubernetesState withHosts(SortedMap<String, Reading<KubernetesNodeAddresses>> addresses) {
-    return new KubernetesState(objects, pods, seenUpTo, unserved, addresses, unwatched, preflight);
+    return new KubernetesState(objects, pods, seenUpTo, unserved, addresses, unwatched, preflight, openShift);
   }
 
   KubernetesState withUnwatched(UnwatchedResources read) {
@@ -60,10 +62,14 @@ public record KubernetesState(
                 all.put(ref, object);
               }
             });
-    return new KubernetesState(all, pods, seenUpTo, unserved, hosts, read, preflight);
+    return new KubernetesState(all, pods, seenUpTo, unserved, hosts, read, preflight, openShift);
+  }
+
+  KubernetesState withOpenShift(boolean value) {
+    return new KubernetesState(objects, pods, seenUpTo, unserved, hosts, unwatched, preflight, value);
   }
 
   KubernetesState withPreflight(ObservedPreflight other) {
-    return new KubernetesState(objects, pods, seenUpTo, unserved, hosts, unwatched, other);
+    return new KubernetesState(objects, pods, seenUpTo, unserved, hosts, unwatched, other, openShift);
   }
 }

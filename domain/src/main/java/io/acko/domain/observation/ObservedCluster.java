@@ -30,7 +30,8 @@ public record ObservedCluster(
             Set.of(),
             Collections.emptySortedMap(),
             UnwatchedResources.NOT_QUERIED,
-            ObservedPreflight.NONE),
+            ObservedPreflight.NONE,
+ /* openShift= */ false),
         AerospikeState.NOT_QUERIED);
   }
 
@@ -117,6 +118,10 @@ public record ObservedCluster(
 
   public ObservedCluster withUnserved(Set<ObjectKind> kinds) {
     return new ObservedCluster(resource, kubernetes.withUnserved(kinds), aerospike);
+  }
+
+  public ObservedCluster withOpenShift(boolean openShift) {
+    return new ObservedCluster(resource, kubernetes.withOpenShift(openShift), aerospike);
   }
 
   public ObservedCluster withHosts(SortedMap<String, Reading<KubernetesNodeAddresses>> addresses) {

@@ -39,6 +39,7 @@ public record PodProblem(FailureReason reason, String container, String text) {
       Set.of(
           ObjectNames.SERVER_CONTAINER,
           ObjectNames.INIT_CONTAINER,
+          ObjectNames.DIRECTORIES_CONTAINER,
           ObjectNames.VOLUMES_CONTAINER,
           ObjectNames.WAIT_VOLUMES_CONTAINER);
   private static final Pattern MOUNT = Pattern.compile("(?i)mount|subPath");

@@ -1,5 +1,6 @@
 package io.acko.domain.policy;
 
+import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.admission.ValidatedSpec;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.json.JsonArray;
@@ -61,11 +62,12 @@ public sealed interface Computation<T> {
       int replicas,
       JsonObject annotations,
       Optional<VolumeInitMarker> mark,
+      DefaultSecurityContext security,
       JsonArray claimTemplates)
       implements Computation<Manifest> {
     @Override
     public Manifest compute() {
-      return StatefulSetManifest.of(owner, rack, replicas, annotations, mark, claimTemplates);
+      return StatefulSetManifest.of(owner, rack, replicas, annotations, mark, security, claimTemplates);
     }
   }
 

@@ -30,6 +30,9 @@ public record ObjectNames(ClusterKey cluster) {
   /** The label with which Kubernetes identifies a pod of a StatefulSet. */
   public static final String POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name";
 
+  /** StatefulSet and PVC annotation: whether the server runs as root unless the spec sets a user. */
+  public static final String POD_PROFILE = "acko.io/pod-profile";
+
   /** PVC annotation: whether a server may have written to the volume. */
   public static final String VOLUME_STATE = "acko.io/volume-state";
 
@@ -89,6 +92,12 @@ public record ObjectNames(ClusterKey cluster) {
    * ready.
    */
   public static final String WAIT_VOLUMES_CONTAINER = "aerospike-wait-volumes";
+
+  /** The init container that creates the server's directories on its volumes. */
+  public static final String DIRECTORIES_CONTAINER = "aerospike-directories";
+
+  /** The emptyDir for the directories that the server writes to and that no other volume has. */
+  public static final String WRITABLE_VOLUME = "aerospike-writable";
 
   public static final String EXPORTER_CONTAINER = "aerospike-prometheus-exporter";
   public static final String NAME_LABEL = "app.kubernetes.io/name";

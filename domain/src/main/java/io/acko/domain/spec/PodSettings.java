@@ -11,6 +11,7 @@ import java.util.Optional;
  *
  * @param serverResources {@code aerospikeContainer.resources}
  * @param serverSecurityContext {@code aerospikeContainer.securityContext}
+ * @param probes the timing of the server's probes
  * @param multiPodPerHost whether two pods may share a Kubernetes node; true unless set to false
  * @param readinessGate whether a pod becomes Ready only after the operator has seen it join
  */
@@ -18,6 +19,7 @@ public record PodSettings(
     CustomMetadata metadata,
     JsonObject serverResources,
     JsonObject serverSecurityContext,
+    Probes probes,
     List<JsonObject> sidecars,
     List<JsonObject> initContainers,
     JsonObject affinity,
@@ -54,9 +56,35 @@ public record PodSettings(
     }
   }
 
+  /** The fields of each Kubernetes probe that replace the operator's defaults. */
+  public record Probes(JsonObject startup, JsonObject readiness, JsonObject liveness) {
+    /** The operator's defaults. */
+    public static final Probes DEFAULT = read(JsonObject.EMPTY);
+
+    static Probes read(JsonObject container) {
+      return new Probes(
+          container.map("startupProbe"),
+          container.map("readinessProbe"),
+          container.map("livenessProbe"));
+    }
+  }
+
   public PodSettings {
     sidecars = List.copyOf(sidecars);
     initContainers = List.copyOf(initContainers);
+  }
+
+  /**
+   * Returns whether the spec runs a container as a user other than root; empty if it does not say.
+   *
+   * @param own the security context of the container, which overrides that of the pod
+   */
+  public Optional<Boolean> runsAsNonRoot(JsonObject own) {
+    JsonObject context = securityContext.overlaidBy(own);
+    return context
+        .text("runAsUser")
+        .map(user -> !user.equals("0"))
+        .or(() -> context.text("runAsNonRoot").map("true"::equals));
   }
 
   static PodSettings read(JsonObject pod) {
@@ -64,6 +92,7 @@ public record PodSettings(
         CustomMetadata.read(pod.map("metadata")),
         pod.map("aerospikeContainer").map("resources"),
         pod.map("aerospikeContainer").map("securityContext"),
+        Probes.read(pod.map("aerospikeContainer")),
         pod.list("sidecars").maps(),
         pod.list("initContainers").maps(),
         pod.map("affinity"),

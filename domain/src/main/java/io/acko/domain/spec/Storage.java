@@ -47,6 +47,11 @@ public record Storage(
     return pvcVolumes().stream().filter(volume -> volume.name().equals(name)).findFirst();
   }
 
+  /** Returns the PVC volumes on which the server can create files. */
+  public List<Volume> writablePvcVolumes() {
+    return pvcVolumes().stream().filter(Volume::isWritable).toList();
+  }
+
   /** Returns the volume that contains a file: the one with the longest matching mount path. */
   public Optional<Volume> volumeContaining(String file) {
     return volumes.stream()

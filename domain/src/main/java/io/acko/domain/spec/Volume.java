@@ -79,6 +79,23 @@ public record Volume(
     return source instanceof VolumeSource.PvcTemplate claim && claim.isBlock();
   }
 
+  /** Returns whether the volume is a path on the Kubernetes node. */
+  public boolean isHostPath() {
+    return source instanceof VolumeSource.PassedThrough(String type, var _)
+        && type.equals("hostPath");
+  }
+
+  /** Returns whether the server can create files on the volume. */
+  public boolean isWritable() {
+    return aerospike.filter(mount -> !mount.options().isTrue("readOnly")).isPresent()
+        && switch (source) {
+          case VolumeSource.PvcTemplate claim -> !claim.isBlock();
+          case VolumeSource.PassedThrough(String type, var _) ->
+              isHostPath() || type.equals("emptyDir");
+          case VolumeSource.Missing _ -> false;
+        };
+  }
+
   /** Returns the mount path in the server container, or the empty string. */
   public String mount() {
     return aerospike

@@ -44,7 +44,6 @@ class EveryRuleTest {
   @Tag("B059")
   @Tag("B060")
   @Tag("B061")
-  @Tag("F066")
   @Tag("F067")
   void reportsOnlyTheInvalidExample(RuleExample example) {
     List<ValidationFinding> ofRule =
@@ -137,7 +136,6 @@ class EveryRuleTest {
         "rack-batch-malformed | {size: 5, rackConfig: {racks: [{id: 1}, {id: 2}, {id:"
             + " 3}], rollingUpdateBatchSize: \"50%\"}}",
         "mount-sub-path-malformed | {storage: {volumes: [{name: a, source: {emptyDir: {}}, aerospike: {path: /d, subPath: ..a/b..}}]}}",
-        "work-directory-hidden | {storage: {volumes: [{name: a, source: {emptyDir: {}}, aerospike: {path: /opt/aerospike-data}}]}}",
         "pod-management-changed | {before: {templateRef: {name: t}}, spec: {podSpec: {podManagementPolicy: OrderedReady}, templateRef: {name: t}}, template: unknown}",
       })
   void acceptsValidEdgeCases(String rule, String text) {

@@ -2,6 +2,7 @@ package io.acko.domain.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.state.topology.PodProfile;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonObject;
@@ -25,7 +26,7 @@ class DefaultSecurityContextTest {
               + " {drop: [ALL]}}");
 
   private static JsonObject context(String pod, String own) {
-    return DefaultSecurityContext.of(
+    return new DefaultSecurityContext(PodProfile.LEGACY, /* openShift= */ false).ofContainer(
         ClusterSpec.read(JsonObject.of("podSpec", Doc.of(pod))).pod(), Doc.of(own));
   }
 

@@ -2,6 +2,7 @@ package io.acko.domain.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.state.topology.PodProfile;
 import io.acko.domain.Doc;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -18,7 +19,7 @@ class ExporterTest {
   }
 
   private static JsonObject container(JsonObject monitoring) {
-    return ExporterSidecar.of(ClusterSpec.read(JsonObject.of("monitoring", monitoring)), 3010);
+    return ExporterSidecar.of(ClusterSpec.read(JsonObject.of("monitoring", monitoring)), 3010, new DefaultSecurityContext(PodProfile.NON_ROOT, false));
   }
 
   private static String variable(JsonObject container, String name) {

@@ -157,7 +157,7 @@ public final class KubernetesModule extends AbstractModule {
   @Singleton
   static InformerClusterObserver observer(
       InformerClusterWatch watch, ConversionCache conversions, UncachedReader reader) {
-    return new InformerClusterObserver(watch, conversions, new NodeAddressReader(reader));
+    return new InformerClusterObserver(watch, conversions, reader);
   }
 
   @Provides

@@ -82,7 +82,7 @@ class UnreachableServerTest {
         new InformerClusterObserver(
             watch,
             conversions,
-            new NodeAddressReader(new UncachedReader(api, new KubernetesFailureMapper())));
+            new UncachedReader(api, new KubernetesFailureMapper()));
   }
 
   @AfterEach

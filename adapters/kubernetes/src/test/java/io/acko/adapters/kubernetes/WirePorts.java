@@ -56,7 +56,7 @@ final class WirePorts implements KubernetesPorts {
     templates = new InformerTemplateRepository(client);
     observer =
         new InformerClusterObserver(
-            clusters, conversions, new NodeAddressReader(new UncachedReader(api, mapper)));
+            clusters, conversions, new UncachedReader(api, mapper));
     watch = new CompositeWatch(clusters, templates);
     watch.start(onChange::accept);
   }

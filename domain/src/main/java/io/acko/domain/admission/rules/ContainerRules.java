@@ -16,6 +16,7 @@ final class ContainerRules {
       Set.of(
           ObjectNames.SERVER_CONTAINER,
           ObjectNames.INIT_CONTAINER,
+          ObjectNames.DIRECTORIES_CONTAINER,
           ObjectNames.VOLUMES_CONTAINER,
           ObjectNames.WAIT_VOLUMES_CONTAINER,
           "aerospike-prometheus-exporter");

@@ -1,5 +1,7 @@
 package io.acko.domain.admission.rules;
 
+import io.acko.domain.spec.VolumeSource;
+import io.acko.domain.spec.Storage;
 import io.acko.domain.aerospike.validation.ConfigValue;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.Volume;
@@ -59,18 +61,11 @@ final class DataPathRules {
           ValidationRule.warning(
               "work-directory-without-volume",
               DIRECTORY,
-              "'{}' is not on a volume, so index definitions and UDFs stored there are lost"
-                  + " when the pod is recreated",
-              "add a volume whose aerospike.path is this directory or a parent, or set "
+              "no PVC stores the system metadata in '{}', so index definitions and UDFs are"
+                  + " lost when all pods stop",
+              "mount a PVC with volumeMode: Filesystem there, or set "
                   + "spec.validationPolicy.skipWorkDirValidate: true",
-              DataPathRules::directoryWithoutVolume),
-          ValidationRule.warning(
-              "work-directory-hidden",
-              "spec.storage.volumes[*].aerospike.path",
-              "a mount at '{}' hides the image's smd and usr/udf/lua directories, and the "
-                  + "server fails to start unless the volume contains them",
-              "mount the volume in a subdirectory, such as {}/data",
-              DataPathRules::hidden));
+              DataPathRules::directoryWithoutVolume));
 
   private DataPathRules() {}
 
@@ -99,35 +94,35 @@ final class DataPathRules {
   private static Stream<RuleMatch> directoryWithoutVolume(ValidationInput input) {
     return input.cluster().skipWorkDirValidate()
         ? Stream.empty()
-        : layouts(input)
-            .flatMap(
-                layout ->
-                    directory(layout)
-                        .filter(entry -> layout.storage().volumeContaining(entry.text()).isEmpty())
-                        .map(
-                            entry ->
-                                RuleMatch.of(layout.path(entry.path()), JsonValue.of(entry.text())))
-                        .stream())
-            .distinct();
+        : layouts(input).flatMap(layout -> lostMetadata(layout).stream()).distinct();
   }
 
-  private static Optional<ConfigValue> directory(RackStorageLayout layout) {
-    return layout.root().stanza("service").flatMap(service -> service.entry("work-directory"));
+  /** Metadata that no volume contains is stored on a PVC of the pod, if there is a writable one. */
+  private static Optional<RuleMatch> lostMetadata(RackStorageLayout layout) {
+    Storage storage = layout.storage();
+    Optional<ConfigValue> entry = layout.entry(List.of("service"), "work-directory");
+    String directory = entry.map(ConfigValue::text).orElse(DEFAULT_DIRECTORY);
+    boolean isKept =
+        storage
+            .volumeContaining(directory + "/smd")
+            .map(DataPathRules::outlivesPod)
+            .orElseGet(() -> !storage.writablePvcVolumes().isEmpty());
+    boolean keepsRecords =
+        Stream.of("file", "device")
+            .flatMap(parameter -> layout.dataPaths(parameter).stream())
+            .flatMap(data -> storage.volumeContaining(data.name()).stream())
+            .anyMatch(DataPathRules::outlivesPod);
+    boolean isExpected =
+        keepsRecords || (entry.isPresent() && storage.volumeContaining(directory).isEmpty());
+    return isKept || !isExpected
+        ? Optional.empty()
+        : Optional.of(
+            RuleMatch.of(
+                entry.map(one -> layout.path(one.path())).orElse(DIRECTORY),
+                JsonValue.of(directory)));
   }
 
-  private static Stream<RuleMatch> hidden(ValidationInput input) {
-    List<String> directories =
-        RackStorageLayout.of(input)
-            .map(layout -> directory(layout).map(ConfigValue::text).orElse(DEFAULT_DIRECTORY))
-            .distinct()
-            .toList();
-    return input
-        .storages()
-        .flatMap(storage -> storage.select("volumes[*].aerospike.path"))
-        .filter(
-            path ->
-                directories.stream()
-                    .anyMatch(directory -> Volume.containsPath(path.text().orElse(""), directory)))
-        .map(path -> path.invalid(path.text().orElse("")));
+  private static boolean outlivesPod(Volume volume) {
+    return volume.source() instanceof VolumeSource.PvcTemplate || volume.isHostPath();
   }
 }

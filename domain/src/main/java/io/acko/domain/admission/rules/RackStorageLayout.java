@@ -92,12 +92,7 @@ record RackStorageLayout(
   boolean hasDevice(String name) {
     return storage.volumes().stream()
             .anyMatch(volume -> volume.isBlock() && volume.mount().equals(name))
-        || storage.volumeContaining(name).filter(RackStorageLayout::isHostPath).isPresent();
-  }
-
-  private static boolean isHostPath(Volume volume) {
-    return volume.source() instanceof VolumeSource.PassedThrough(String field, _)
-        && field.equals("hostPath");
+        || storage.volumeContaining(name).filter(Volume::isHostPath).isPresent();
   }
 
   /** Returns the total size of an engine's files in bytes. */

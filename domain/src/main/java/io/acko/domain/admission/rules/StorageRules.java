@@ -6,6 +6,7 @@ import static io.acko.domain.admission.rules.FieldCheck.ifMissingOr;
 import static io.acko.domain.admission.rules.FieldCheck.ifText;
 import static io.acko.domain.admission.rules.FieldCheck.ifTrue;
 
+import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -16,7 +17,7 @@ final class StorageRules {
   private static final List<String> SOURCES =
       List.of("persistentVolume", "emptyDir", "secret", "configMap", "hostPath");
   private static final Set<String> RESERVED =
-      Set.of("aerospike-config", "aerospike-config-map", "aerospike-order");
+      Set.of("aerospike-config", "aerospike-config-map", ObjectNames.WRITABLE_VOLUME, "aerospike-order");
 
   static final List<ValidationRule> ALL =
       List.of(

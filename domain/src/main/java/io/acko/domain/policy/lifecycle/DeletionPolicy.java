@@ -120,7 +120,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
             .<WriteStep>map(
                 pvc ->
                     new WriteStep.Apply(
-                        PvcManifest.of(context.resource(), pvc), Optional.of(pvc.object().uid())))
+                        PvcManifest.of(context.observed(), pvc), Optional.of(pvc.object().uid())))
             .toList();
     return steps.isEmpty() ? Optional.empty() : Optional.of(new PolicyResult.Apply(steps));
   }

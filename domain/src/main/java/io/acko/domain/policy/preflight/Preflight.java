@@ -60,7 +60,7 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
       if (topology.forRack(rack.id()).isPresent()
           ? isUntested(observed, topology, rack)
           : replacesRacks) {
-        Manifest pod = PreflightPodManifest.of(resource, rack);
+        Manifest pod = PreflightPodManifest.of(observed, rack);
         byName.putIfAbsent(pod.ref().name(), new Preflight(observed, rack, pod));
       }
     }

@@ -57,7 +57,7 @@ public final class PvcPolicy implements ReconcilePolicy {
   private static List<WriteStep> keep(ObservedCluster observed) {
     return ClusterPvcs.of(observed).all().stream()
         .filter(pvc -> hasPod(observed, pvc) && !pvc.object().terminating())
-        .flatMap(pvc -> keep(observed.resource(), pvc).stream())
+        .flatMap(pvc -> keep(observed, pvc).stream())
         .toList();
   }
 
@@ -87,8 +87,8 @@ public final class PvcPolicy implements ReconcilePolicy {
         new WritePrecondition(pvc.uid(), pvc.version()));
   }
 
-  private static Optional<WriteStep> keep(ClusterResource resource, Pvc pvc) {
-    Manifest desired = PvcManifest.of(resource, pvc);
+  private static Optional<WriteStep> keep(ObservedCluster observed, Pvc pvc) {
+    Manifest desired = PvcManifest.of(observed, pvc);
     return desired.matches(pvc.object())
         ? Optional.empty()
         : Optional.of(new WriteStep.Apply(desired, Optional.of(pvc.object().uid())));

@@ -1,5 +1,7 @@
 package io.acko.domain.policy.resources;
 
+import io.acko.domain.state.topology.PodProfile;
+import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -55,7 +57,7 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
     Optional<RackStatefulSet> set = RackTopology.of(context.observed()).forRack(rack.id());
     JsonArray pvcs =
         StatefulSetManifest.claimTemplates(
-            context.resource(), rack, set.map(RackStatefulSet::object));
+            context.resource(), rack, set.map(RackStatefulSet::object), PodProfile.of(context.observed(), rack));
     JsonObject spec = JsonObject.build().putUnlessEmpty("volumeClaimTemplates", pvcs).build();
     Manifest known = new Manifest(ref, JsonObject.of("spec", spec));
     return set.filter(one -> known.matches(one.object()))
@@ -75,6 +77,7 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
   private static Manifest statefulSet(ReconcileContext context, Rack rack, int size) {
     ClusterResource owner = context.resource().withoutObservedState();
     Optional<ObservedObject> existing = context.owned(context.names().statefulSet(rack.id()));
+    DefaultSecurityContext security = DefaultSecurityContext.of(context.observed(), rack);
     return context
         .cache()
         .get(
@@ -84,7 +87,8 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
                 size,
                 annotations(context, rack, size),
                 VolumeInitMarker.of(owner, rack, existing),
-                StatefulSetManifest.claimTemplates(owner, rack, existing)));
+                security,
+ StatefulSetManifest.claimTemplates(owner, rack, existing, security.profile())));
   }
 
   /** The hibernated replica count is removed in the same write that restores the replicas. */

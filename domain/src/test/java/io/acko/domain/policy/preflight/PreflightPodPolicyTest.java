@@ -120,7 +120,7 @@ class PreflightPodPolicyTest {
     assertThat(pod.map("spec").list("volumes").maps())
         .contains(Doc.of("{name: work, emptyDir: {}}"));
     assertThat(pod.map("spec").list("initContainers").maps().getLast().list("command").texts())
-        .endsWith("/state/smd", "/state/usr/udf/lua");
+        .endsWith("/state/smd");
   }
 
   @Test

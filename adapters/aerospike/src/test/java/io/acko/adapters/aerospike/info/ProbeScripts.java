@@ -3,6 +3,7 @@ package io.acko.adapters.aerospike.info;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.spec.PodSettings.Probes;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.observation.AerospikeEndpoint;
@@ -30,15 +31,15 @@ record ProbeScripts(AerospikeEndpoint server, Path folder) {
   /** Runs the readiness probe of a pod with the given DNS name. */
   String readiness(String name, List<String> seeds) throws IOException, InterruptedException {
     Files.writeString(conf(), ServerConfFile.of("A1", "", server.host(), seeds, ""));
-    return run(ServerProbes.readiness(NAMES, server.port()), name);
+    return run(ServerProbes.readiness(NAMES, server.port(), Probes.DEFAULT), name);
   }
 
   String startup() throws IOException, InterruptedException {
-    return run(ServerProbes.startup(server.port()), "");
+    return run(ServerProbes.startup(server.port(), Probes.DEFAULT), "");
   }
 
   String liveness() throws IOException, InterruptedException {
-    return run(ServerProbes.liveness(server.port()), "");
+    return run(ServerProbes.liveness(server.port(), Probes.DEFAULT), "");
   }
 
   private Path conf() {

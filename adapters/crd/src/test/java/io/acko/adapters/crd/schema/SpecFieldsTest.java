@@ -2,6 +2,8 @@ package io.acko.adapters.crd.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.state.topology.PodProfile;
+import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.domain.Doc;
 import io.acko.domain.json.JsonArray;
@@ -164,7 +166,7 @@ class SpecFieldsTest {
 
   /** The pod template without the hashes, which would change even if nothing else did. */
   private static JsonObject podTemplate(ClusterSpec spec, Rack rack) {
-    JsonObject template = new PodTemplate(NAMES, spec, rack, Optional.empty()).build();
+    JsonObject template = new PodTemplate(NAMES, spec, rack, Optional.empty(), new DefaultSecurityContext(PodProfile.NON_ROOT, /* openShift= */ false)).build();
     JsonObject metadata = template.map("metadata");
     JsonObject annotations =
         metadata

@@ -1,5 +1,7 @@
 package io.acko.adapters.kubernetes.informer;
 
+import io.acko.adapters.kubernetes.client.UncachedReader;
+import io.acko.adapters.kubernetes.read.OpenShiftDetector;
 import io.acko.adapters.kubernetes.read.NodeAddressReader;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.domain.failure.ReadResult;
@@ -31,12 +33,14 @@ public final class InformerClusterObserver implements ClusterObserver {
   private final InformerClusterWatch watch;
   private final ConversionCache conversions;
   private final NodeAddressReader nodeAddresses;
+  private final OpenShiftDetector openShift;
 
   public InformerClusterObserver(
-      InformerClusterWatch watch, ConversionCache conversions, NodeAddressReader nodeAddresses) {
+      InformerClusterWatch watch, ConversionCache conversions, UncachedReader reader) {
     this.watch = watch;
     this.conversions = conversions;
-    this.nodeAddresses = nodeAddresses;
+    this.nodeAddresses = new NodeAddressReader(reader);
+    this.openShift = new OpenShiftDetector(reader);
   }
 
   @Override
@@ -44,7 +48,7 @@ public final class InformerClusterObserver implements ClusterObserver {
     try {
       return watch
           .of(key)
-          .map(caches -> observe(key, caches))
+          .map(caches -> openShift.addTo(observe(key, caches)))
           .orElseGet(
               () ->
                   new ReadResult.Unknown<>("the namespace " + key.namespace() + " is not watched"));

@@ -37,9 +37,11 @@ import java.util.stream.Collectors;
  */
 public final class ListingClusterObserver implements ClusterObserver {
   private final UncachedReader reader;
+  private final OpenShiftDetector openShift;
 
   public ListingClusterObserver(UncachedReader reader) {
     this.reader = reader;
+    this.openShift = new OpenShiftDetector(reader);
   }
 
   @Override
@@ -54,11 +56,11 @@ public final class ListingClusterObserver implements ClusterObserver {
         }
       }
     }
-    return ReadResult.of(
+    return openShift.addTo(ReadResult.of(
             items(lists, ObjectKind.AEROSPIKE_CLUSTER).stream()
                 .filter(cluster -> cluster.text("metadata", "name").equals(Optional.of(key.name())))
                 .findFirst())
-        .map(cluster -> assemble(resource(cluster), lists));
+        .map(cluster -> assemble(resource(cluster), lists)));
   }
 
   /** Selects the same objects as the informers. */

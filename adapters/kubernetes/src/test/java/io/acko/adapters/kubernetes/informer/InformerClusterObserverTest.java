@@ -74,10 +74,10 @@ class InformerClusterObserverTest extends ClusterObserverContract {
         new InformerClusterObserver(
             watch,
             conversions,
-            new NodeAddressReader(
+            
                 new UncachedReader(
                     new RestClient(client, Duration.ofSeconds(10)),
-                    new KubernetesFailureMapper())));
+                    new KubernetesFailureMapper()));
   }
 
   @AfterEach

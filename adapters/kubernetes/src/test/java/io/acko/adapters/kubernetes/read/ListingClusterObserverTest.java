@@ -76,9 +76,9 @@ class ListingClusterObserverTest extends ClusterObserverContract {
           new InformerClusterObserver(
               watch,
               conversions,
-              new NodeAddressReader(
+              
                   new UncachedReader(
-                      new RestClient(client, TIMEOUT), new KubernetesFailureMapper())));
+                      new RestClient(client, TIMEOUT), new KubernetesFailureMapper()));
 
       await()
           .atMost(Duration.ofSeconds(30))

@@ -33,6 +33,8 @@ public final class UsedVerbs {
               .map(line -> AuditLog.entry(AuditLog.parse(line)))
               // The CLI has the same user agent but uses the user's credentials.
               .filter(entry -> entry.user().startsWith("system:serviceaccount:"))
+              // Kubernetes grants API discovery to every authenticated user.
+              .filter(entry -> !entry.resource().isEmpty())
               .flatMap(UsedVerbs::texts)
               .collect(Collectors.toCollection(TreeSet::new));
       Files.createDirectories(FOLDER);

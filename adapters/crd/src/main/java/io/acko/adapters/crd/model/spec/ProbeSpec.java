@@ -1,0 +1,15 @@
+package io.acko.adapters.crd.model.spec;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Min;
+import org.jspecify.annotations.Nullable;
+
+/** The timing of a probe of the Aerospike container. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record ProbeSpec(
+    @JsonPropertyDescription("Seconds between two probes.") @Min(1) @Nullable Integer periodSeconds,
+    @JsonPropertyDescription("Seconds after which a probe fails. Defaults to 5.") @Min(1)
+        @Nullable Integer timeoutSeconds,
+    @JsonPropertyDescription("Consecutive failures after which the kubelet acts.") @Min(1)
+        @Nullable Integer failureThreshold) {}

@@ -1,0 +1,150 @@
+package io.acko.domain.manifest;
+
+import static io.acko.domain.manifest.ManifestFragments.mount;
+
+import io.acko.domain.aerospike.conffile.ConfBlock;
+import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.conffile.ConfSetting;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Storage;
+import io.acko.domain.spec.Volume;
+import io.acko.domain.spec.VolumeMount;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Provides the directories that the server writes to. The server creates none of them.
+ *
+ * <p>A directory on one of the user's volumes is created there. Otherwise, the system metadata
+ * (index definitions, UDFs, truncations) is mounted from a PVC if there is one, and the other
+ * directories from an emptyDir. The server rewrites its Lua files from the metadata at each start.
+ *
+ * @param canWriteToImage whether the server can use the directories of its image
+ */
+record ServerDirectories(ConfFile conf, Storage storage, boolean canWriteToImage) {
+  private static final String HOME = "/opt/aerospike";
+
+  /** The directory on a PVC that holds the system metadata. */
+  private static final String METADATA = "aerospike-smd";
+
+  /** An empty directory anywhere else could hide programs or devices. */
+  private static final List<String> REPLACEABLE = List.of(HOME, "/var/log", "/var/run", "/run");
+
+  /** If a directory cannot be created, the server reports it. {@code $0} is the server's user. */
+  private static final String SCRIPT =
+      """
+      for path in "$@"; do
+        [ -d "$path" ] || { mkdir -p -- "$path" && chown -- "$0" "$path"; } || true
+      done
+      """;
+
+  /** Returns the command that creates directories on the user's volumes; empty if there are none. */
+  Optional<List<String>> command() {
+    List<String> missing =
+        Stream.of(
+                Stream.of(metadata(), lua()),
+                parentsOfFiles(),
+                metadataVolume().map(volume -> volume.mount() + "/" + METADATA).stream())
+            .flatMap(paths -> paths)
+            .filter(
+                path ->
+                    storage
+                        .volumeContaining(path)
+                        .filter(volume -> volume.isWritable() && !volume.mount().equals(path))
+                        .isPresent())
+            .distinct()
+            .toList();
+    Stream<String> script = Stream.of("bash", "-c", SCRIPT, setting("service", "user").orElse(""));
+    return missing.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Stream.concat(script, missing.stream()).toList());
+  }
+
+  /** Returns the server's mounts for the directories that are on none of the user's volumes. */
+  List<JsonObject> mounts() {
+    Stream<String> replaceable =
+        parentsOfFiles()
+            .filter(path -> REPLACEABLE.stream().anyMatch(root -> Volume.containsPath(root, path)));
+    Stream<String> others =
+        canWriteToImage ? Stream.empty() : Stream.concat(Stream.of(lua()), replaceable);
+    SortedMap<String, JsonObject> mounts = new TreeMap<>();
+    Stream.concat(Stream.of(metadata()), others)
+        .filter(path -> storage.volumeContaining(path).isEmpty())
+        .forEach(path -> mounts.put(path, temporary(path)));
+    metadataVolume().ifPresent(volume -> mounts.put(metadata(), persistent(volume)));
+    return List.copyOf(mounts.values());
+  }
+
+  private static JsonObject temporary(String path) {
+    return mount(ObjectNames.WRITABLE_VOLUME, path)
+        .with("subPath", JsonValue.of(path.replace('/', '_')));
+  }
+
+  /** Stays inside the part of the volume that the user mounts. */
+  private JsonObject persistent(Volume volume) {
+    JsonObject options = volume.aerospike().map(VolumeMount::options).orElse(JsonObject.EMPTY);
+    String field = options.get("subPathExpr").isPresent() ? "subPathExpr" : "subPath";
+    String parent = options.text(field).map(path -> path + "/").orElse("");
+    return mount(volume.name(), metadata()).with(field, JsonValue.of(parent + METADATA));
+  }
+
+  /** Prefers a volume with records, so that both are kept, wiped and restored together. */
+  private Optional<Volume> metadataVolume() {
+    List<Volume> withRecords =
+        dataFiles().flatMap(file -> storage.volumeContaining(file).stream()).toList();
+    return storage.writablePvcVolumes().stream()
+        .filter(_ -> storage.volumeContaining(metadata()).isEmpty())
+        .min(
+            Comparator.comparing((Volume volume) -> !withRecords.contains(volume))
+                .thenComparing(Volume::name));
+  }
+
+  private String metadata() {
+    return directory("service", "work-directory", HOME) + "/smd";
+  }
+
+  /** The default does not follow {@code work-directory}. */
+  private String lua() {
+    return directory("mod-lua", "user-path", HOME + "/usr/udf/lua");
+  }
+
+  private String directory(String block, String name, String defaultPath) {
+    return setting(block, name).orElse(defaultPath).replaceAll("/+$", "");
+  }
+
+  /** Omits a file that is a volume itself. */
+  private Stream<String> parentsOfFiles() {
+    return Stream.of(
+            dataFiles(),
+            children("logging", "file").flatMap(sink -> sink.label().stream()),
+            setting("service", "pidfile").stream())
+        .flatMap(files -> files)
+        .filter(file -> storage.volumes().stream().noneMatch(one -> one.mount().equals(file)))
+        .map(file -> file.substring(0, Math.max(0, file.lastIndexOf('/'))));
+  }
+
+  private Stream<String> dataFiles() {
+    return children("namespace", "storage-engine")
+        .flatMap(engine -> engine.items().stream())
+        .flatMap(
+            item ->
+                item instanceof ConfSetting setting && setting.name().equals("file")
+                    ? setting.values().stream()
+                    : Stream.empty());
+  }
+
+  private Optional<String> setting(String block, String name) {
+    return conf.block(block).flatMap(one -> one.values(name)).flatMap(all -> all.stream().findFirst());
+  }
+
+  private Stream<ConfBlock> children(String parent, String name) {
+    return conf.blocks(parent).stream()
+        .flatMap(block -> new ConfFile(block.items()).blocks(name).stream());
+  }
+}

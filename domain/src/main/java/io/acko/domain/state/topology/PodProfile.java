@@ -1,0 +1,101 @@
+package io.acko.domain.state.topology;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.config.ServerPort;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.spec.Volume;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * Selects the defaults of a rack's pods, above all the user that the server runs as (ADR 0066).
+ *
+ * <p>Only its owner can read a file that the server has created, so a rack that may have run as
+ * root stays root until the spec sets another user. The profile is an annotation of the StatefulSet
+ * and of its PVCs, so it lasts as long as the data.
+ */
+public enum PodProfile {
+  /** The rack predates the annotation. Its pods get no default that could stop them from running. */
+  LEGACY(""),
+  /** The spec needs root, or has needed it. */
+  ROOT("root"),
+  /** The pods meet the restricted Pod Security Standard. */
+  NON_ROOT("non-root");
+
+  private static final int FIRST_UNPRIVILEGED_PORT = 1024;
+
+  private final String text;
+
+  PodProfile(String text) {
+    this.text = text;
+  }
+
+  /** Returns the profile for the next pods of a rack. */
+  public static PodProfile of(ObservedCluster observed, Rack rack) {
+    PodProfile recorded =
+        observed
+            .object(observed.resource().names().statefulSet(rack.id()))
+            .map(PodProfile::on)
+            .orElseGet(() -> inherited(observed));
+    if (recorded == LEGACY) {
+      return LEGACY;
+    }
+    ClusterSpec spec = observed.resource().spec();
+    return spec.pod()
+        .runsAsNonRoot(spec.pod().serverSecurityContext())
+        .map(nonRoot -> nonRoot ? NON_ROOT : ROOT)
+        .orElseGet(() -> needsRoot(spec, rack) ? ROOT : recorded);
+  }
+
+  /** Returns the profile that a StatefulSet or a PVC records. */
+  public static PodProfile on(ObservedObject object) {
+    String text = object.body().text("metadata", "annotations", ObjectNames.POD_PROFILE).orElse("");
+    return Arrays.stream(values()).filter(one -> one.text.equals(text)).findFirst().orElse(LEGACY);
+  }
+
+  /** Returns the annotation that records this profile; none for {@link #LEGACY}. */
+  public JsonObject annotations() {
+    return JsonObject.build()
+        .putText(ObjectNames.POD_PROFILE, Optional.of(text).filter(_ -> this != LEGACY))
+        .build();
+  }
+
+  /** A new StatefulSet may reuse any PVC with the cluster's name, and runs like the other racks. */
+  private static PodProfile inherited(ObservedCluster observed) {
+    return observed.objects().values().stream()
+        .filter(
+            object ->
+                object.ref().kind() == ObjectKind.STATEFUL_SET
+                    || (object.ref().kind() == ObjectKind.PERSISTENT_VOLUME_CLAIM
+                        && !object.terminating()))
+        .map(PodProfile::on)
+        .min(Comparator.naturalOrder())
+        .orElse(NON_ROOT);
+  }
+
+  private static boolean needsRoot(ClusterSpec spec, Rack rack) {
+    JsonObject context = spec.pod().serverSecurityContext();
+    ServerConfig config = ServerConfig.of(spec, rack);
+    JsonObject service = config.document().orElse(JsonObject.EMPTY).map("service");
+    return context.isTrue("privileged")
+        || !context.map("capabilities").list("add").isEmpty()
+        || spec.storageOf(rack).volumes().stream().anyMatch(PodProfile::isOwnedByRoot)
+        || service.get("user").isPresent()
+        || service.get("group").isPresent()
+        || !service.text("auto-pin").orElse("none").equals("none")
+        || Arrays.stream(ServerPort.values())
+            .anyMatch(port -> config.number(port) < FIRST_UNPRIVILEGED_PORT);
+  }
+
+  /** The kubelet applies {@code fsGroup} neither to a device nor to a directory of the host. */
+  private static boolean isOwnedByRoot(Volume volume) {
+    return volume.isBlock() || (volume.isHostPath() && volume.isWritable());
+  }
+}
