@@ -101,7 +101,7 @@ class DefaultSecurityContextTest {
             .toList();
     assertThat(found)
         .extracting(one -> one.map("securityContext"))
-        .containsExactly(nonRoot("{runAsNonRoot: true}"));
+        .containsExactly(nonRoot("{runAsNonRoot: true, runAsGroup: 65532}"));
   }
 
   private static JsonObject template(TestCluster cluster) {
