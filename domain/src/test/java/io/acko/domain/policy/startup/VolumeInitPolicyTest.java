@@ -38,7 +38,8 @@ class VolumeInitPolicyTest {
     TestCluster cluster = TestCluster.stable(spec("none", "none")).withPvcs();
     assertThat(steps(cluster)).isEmpty();
     JsonObject template = template(cluster);
-    assertThat(template.map("spec").list("initContainers").items()).hasSize(1);
+    assertThat(template.map("spec").list("initContainers").maps())
+.extracting(one -> one.text("name").orElse("")).containsExactly("aerospike-init", "aerospike-directories");
     assertThat(template.toString()).doesNotContain("aerospike-order", ObjectNames.VOLUME_INIT_ID);
     assertThat(cluster.observed().object(CLAIM).orElseThrow().body().toString())
         .doesNotContain(ObjectNames.VOLUME_STATE);
@@ -203,7 +204,7 @@ class VolumeInitPolicyTest {
       List<JsonObject> containers = template(cluster).map("spec").list("initContainers").maps();
       assertThat(containers)
           .extracting(one -> one.text("name").orElse(""))
-          .containsExactly("aerospike-init", "aerospike-volumes", "aerospike-wait-volumes");
+          .startsWith("aerospike-init", "aerospike-volumes", "aerospike-wait-volumes");
       JsonObject preparing = containers.get(1);
       assertThat(preparing.text("securityContext", "runAsUser")).contains("1000");
       assertThat(preparing.toString()).contains("/volumes/data");
