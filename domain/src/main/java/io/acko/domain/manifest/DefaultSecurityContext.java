@@ -1,12 +1,12 @@
 package io.acko.domain.manifest;
 
-import io.acko.domain.state.topology.PodProfile;
-import io.acko.domain.spec.Rack;
-import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.PodSettings;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.PodProfile;
 import java.util.List;
 import java.util.Set;
 

@@ -1,13 +1,13 @@
 package io.acko.domain.manifest;
 
-import io.acko.domain.state.topology.PodProfile;
-import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.MonitoringSettings;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.state.topology.PodProfile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,6 @@ import static io.acko.domain.manifest.ManifestFragments.envFromField;
 import static io.acko.domain.manifest.ManifestFragments.exec;
 import static io.acko.domain.manifest.ManifestFragments.strings;
 
-import io.acko.domain.state.topology.PodProfile;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.config.ServerPort;
 import io.acko.domain.json.JsonArray;
@@ -20,6 +19,7 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.PodSettings;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.VolumeInitMarker;
+import io.acko.domain.state.topology.PodProfile;
 import io.acko.domain.state.topology.PodSpecHash;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,7 +32,11 @@ import java.util.Optional;
  * @param mark present if the rack has PVCs that are initialized or wiped before the server starts
  */
 public record PodTemplate(
-    ObjectNames names, ClusterSpec spec, Rack rack, Optional<VolumeInitMarker> mark, DefaultSecurityContext security) {
+    ObjectNames names,
+    ClusterSpec spec,
+    Rack rack,
+    Optional<VolumeInitMarker> mark,
+    DefaultSecurityContext security) {
 
   /** The value of {@code spec.template} in the StatefulSet. */
   public JsonObject build() {
@@ -134,13 +138,16 @@ public record PodTemplate(
     // Runs last, because the other init containers may erase a volume or change its owner.
     directories
         .command()
-        .map(command -> withServerImage(ObjectNames.DIRECTORIES_CONTAINER, command.toArray(String[]::new)))
+        .map(
+            command ->
+                withServerImage(ObjectNames.DIRECTORIES_CONTAINER, command.toArray(String[]::new)))
         .map(container -> container.put("volumeMounts", JsonArray.of(layout.dataMounts())).build())
         .ifPresent(containers::add);
     return JsonArray.of(containers);
   }
 
-  private JsonArray containers(VolumeLayout layout, ServerConfig config, ServerDirectories directories) {
+  private JsonArray containers(
+      VolumeLayout layout, ServerConfig config, ServerDirectories directories) {
     List<JsonValue> containers = new ArrayList<>();
     containers.add(serverContainer(layout, config, directories));
     if (spec.monitoring().isEnabled()) {
@@ -168,7 +175,8 @@ public record PodTemplate(
     return withServerImage(name, "bash", "/configmap/aerospike-volumes.sh", task);
   }
 
-  private JsonObject serverContainer(VolumeLayout layout, ServerConfig config, ServerDirectories directories) {
+  private JsonObject serverContainer(
+      VolumeLayout layout, ServerConfig config, ServerDirectories directories) {
     int port = config.servicePort();
     PodSettings.Probes probes = spec.pod().probes();
     List<JsonObject> ports =

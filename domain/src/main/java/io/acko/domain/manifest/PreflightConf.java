@@ -5,13 +5,11 @@ import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.conffile.ConfItem;
 import io.acko.domain.aerospike.conffile.ConfSetting;
 import io.acko.domain.json.JsonDigest;
-import io.acko.domain.spec.Volume;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Adapts {@code aerospike.conf} to a preflight pod. It changes only what could reach the cluster or

@@ -5,15 +5,14 @@ import static io.acko.domain.manifest.ManifestFragments.append;
 import static io.acko.domain.manifest.ManifestFragments.mount;
 import static io.acko.domain.manifest.ManifestFragments.volume;
 
-import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.ObjectNames;
@@ -79,7 +78,9 @@ public final class PreflightPodManifest {
     this.config = ServerConfig.of(owner.spec(), rack);
     this.replaced =
         owner.spec().storageOf(rack).volumes().stream()
-            .filter(volume -> volume.source() instanceof VolumeSource.PvcTemplate || volume.isHostPath())
+            .filter(
+                volume ->
+                    volume.source() instanceof VolumeSource.PvcTemplate || volume.isHostPath())
             .toList();
   }
 
@@ -94,7 +95,8 @@ public final class PreflightPodManifest {
    */
   public static boolean lacksVolumes(ClusterResource owner, Rack rack, PodProblem problem) {
     List<Volume> volumes = owner.spec().storageOf(rack).volumes();
-    if (Set.of(ObjectNames.SERVER_CONTAINER, ObjectNames.DIRECTORIES_CONTAINER).contains(problem.container())) {
+    if (Set.of(ObjectNames.SERVER_CONTAINER, ObjectNames.DIRECTORIES_CONTAINER)
+        .contains(problem.container())) {
       // An empty directory cannot replace a file or a socket, such as /etc/localtime or /dev/log.
       return volumes.stream()
           .filter(Volume::isHostPath)
@@ -113,7 +115,8 @@ public final class PreflightPodManifest {
 
   private Manifest build() {
     ObjectNames names = owner.names();
-    JsonObject template = new PodTemplate(names, owner.spec(), rack, Optional.empty(), security).build();
+    JsonObject template =
+        new PodTemplate(names, owner.spec(), rack, Optional.empty(), security).build();
     JsonObject real = template.map("spec");
     PreflightConf adapter =
         new PreflightConf(
@@ -139,9 +142,7 @@ public final class PreflightPodManifest {
                     .put("terminationGracePeriodSeconds", 1)
                     .build())
             .with("containers", JsonArray.of(containers))
-            .with(
-                "initContainers",
-                initContainers(real))
+            .with("initContainers", initContainers(real))
             .with("volumes", volumes(real, files));
     String digest = JsonDigest.of(JsonArray.of(spec, annotations));
     JsonObject placed =

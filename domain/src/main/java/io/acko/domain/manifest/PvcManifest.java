@@ -1,10 +1,9 @@
 package io.acko.domain.manifest;
 
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.state.topology.PodProfile;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.CustomMetadata;
 import io.acko.domain.spec.ObjectNames;
@@ -13,6 +12,7 @@ import io.acko.domain.spec.Quantity;
 import io.acko.domain.spec.Volume;
 import io.acko.domain.spec.VolumeSource;
 import io.acko.domain.state.storage.Pvc;
+import io.acko.domain.state.topology.PodProfile;
 import java.math.BigDecimal;
 import java.util.SortedMap;
 

@@ -44,7 +44,9 @@ record ServerDirectories(ConfFile conf, Storage storage, boolean canWriteToImage
       done
       """;
 
-  /** Returns the command that creates directories on the user's volumes; empty if there are none. */
+  /**
+   * Returns the command that creates directories on the user's volumes; empty if there are none.
+   */
   Optional<List<String>> command() {
     List<String> missing =
         Stream.of(
@@ -140,7 +142,9 @@ record ServerDirectories(ConfFile conf, Storage storage, boolean canWriteToImage
   }
 
   private Optional<String> setting(String block, String name) {
-    return conf.block(block).flatMap(one -> one.values(name)).flatMap(all -> all.stream().findFirst());
+    return conf.block(block)
+        .flatMap(one -> one.values(name))
+        .flatMap(all -> all.stream().findFirst());
   }
 
   private Stream<ConfBlock> children(String parent, String name) {

@@ -3,9 +3,9 @@ package io.acko.domain.manifest;
 import static io.acko.domain.manifest.ManifestFragments.exec;
 import static io.acko.domain.manifest.ManifestFragments.probe;
 
-import io.acko.domain.spec.PodSettings.Probes;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.PodSettings.Probes;
 
 /**
  * The probes of the server container (ADR 0061).

@@ -1,6 +1,5 @@
 package io.acko.domain.manifest;
 
-import io.acko.domain.state.topology.PodProfile;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
@@ -14,6 +13,7 @@ import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Volume;
 import io.acko.domain.spec.VolumeSource;
 import io.acko.domain.state.storage.VolumeInitMarker;
+import io.acko.domain.state.topology.PodProfile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +41,8 @@ public final class StatefulSetManifest {
     return ManifestFragments.owned(
         owner,
         names.statefulSet(rack.id()),
-        new CustomMetadata(new TreeMap<>(), annotations.overlaidBy(security.profile().annotations())),
+        new CustomMetadata(
+            new TreeMap<>(), annotations.overlaidBy(security.profile().annotations())),
         JsonObject.build()
             .put("serviceName", names.headlessService().name())
             .put("replicas", replicas)
@@ -84,7 +85,8 @@ public final class StatefulSetManifest {
               "labels", PvcManifest.labels(owner, rack.id(), volume.name(), pvc.metadata()));
           metadata.put(
               "annotations",
-              PvcManifest.annotations(pvc.metadata(), volume.cascadeDelete(), profile).overlaidBy(state));
+              PvcManifest.annotations(pvc.metadata(), volume.cascadeDelete(), profile)
+                  .overlaidBy(state));
         }
         templates.add(claimTemplate(metadata.build(), pvc, size));
       }

@@ -42,15 +42,18 @@ public record KubernetesState(
   }
 
   KubernetesState withPods(List<ObservedPod> others) {
-    return new KubernetesState(objects, others, seenUpTo, unserved, hosts, unwatched, preflight, openShift);
+    return new KubernetesState(
+        objects, others, seenUpTo, unserved, hosts, unwatched, preflight, openShift);
   }
 
   KubernetesState withUnserved(Set<ObjectKind> kinds) {
-    return new KubernetesState(objects, pods, seenUpTo, kinds, hosts, unwatched, preflight, openShift);
+    return new KubernetesState(
+        objects, pods, seenUpTo, kinds, hosts, unwatched, preflight, openShift);
   }
 
   KubernetesState withHosts(SortedMap<String, Reading<KubernetesNodeAddresses>> addresses) {
-    return new KubernetesState(objects, pods, seenUpTo, unserved, addresses, unwatched, preflight, openShift);
+    return new KubernetesState(
+        objects, pods, seenUpTo, unserved, addresses, unwatched, preflight, openShift);
   }
 
   KubernetesState withUnwatched(UnwatchedResources read) {
@@ -66,10 +69,12 @@ public record KubernetesState(
   }
 
   KubernetesState withOpenShift(boolean value) {
-    return new KubernetesState(objects, pods, seenUpTo, unserved, hosts, unwatched, preflight, value);
+    return new KubernetesState(
+        objects, pods, seenUpTo, unserved, hosts, unwatched, preflight, value);
   }
 
   KubernetesState withPreflight(ObservedPreflight other) {
-    return new KubernetesState(objects, pods, seenUpTo, unserved, hosts, unwatched, other, openShift);
+    return new KubernetesState(
+        objects, pods, seenUpTo, unserved, hosts, unwatched, other, openShift);
   }
 }

@@ -31,7 +31,7 @@ public record ObservedCluster(
             Collections.emptySortedMap(),
             UnwatchedResources.NOT_QUERIED,
             ObservedPreflight.NONE,
- /* openShift= */ false),
+            /* openShift= */ false),
         AerospikeState.NOT_QUERIED);
   }
 

@@ -1,11 +1,11 @@
 package io.acko.domain.policy;
 
-import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.admission.ValidatedSpec;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.ConfigMapManifest;
+import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.ServiceManifests;
 import io.acko.domain.manifest.StatefulSetManifest;
 import io.acko.domain.observation.ClusterResource;
@@ -67,7 +67,8 @@ public sealed interface Computation<T> {
       implements Computation<Manifest> {
     @Override
     public Manifest compute() {
-      return StatefulSetManifest.of(owner, rack, replicas, annotations, mark, security, claimTemplates);
+      return StatefulSetManifest.of(
+          owner, rack, replicas, annotations, mark, security, claimTemplates);
     }
   }
 

@@ -30,7 +30,9 @@ public record ObjectNames(ClusterKey cluster) {
   /** The label with which Kubernetes identifies a pod of a StatefulSet. */
   public static final String POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name";
 
-  /** StatefulSet and PVC annotation: whether the server runs as root unless the spec sets a user. */
+  /**
+   * StatefulSet and PVC annotation: whether the server runs as root unless the spec sets a user.
+   */
   public static final String POD_PROFILE = "acko.io/pod-profile";
 
   /** PVC annotation: whether a server may have written to the volume. */

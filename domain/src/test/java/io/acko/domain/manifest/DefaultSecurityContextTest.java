@@ -2,11 +2,11 @@ package io.acko.domain.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.state.topology.PodProfile;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.topology.PodProfile;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,8 +26,8 @@ class DefaultSecurityContextTest {
               + " {drop: [ALL]}}");
 
   private static JsonObject context(String pod, String own) {
-    return new DefaultSecurityContext(PodProfile.LEGACY, /* openShift= */ false).ofContainer(
-        ClusterSpec.read(JsonObject.of("podSpec", Doc.of(pod))).pod(), Doc.of(own));
+    return new DefaultSecurityContext(PodProfile.LEGACY, /* openShift= */ false)
+        .ofContainer(ClusterSpec.read(JsonObject.of("podSpec", Doc.of(pod))).pod(), Doc.of(own));
   }
 
   private static JsonObject nonRoot(String more) {

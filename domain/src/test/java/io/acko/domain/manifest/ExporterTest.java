@@ -2,11 +2,11 @@ package io.acko.domain.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.state.topology.PodProfile;
 import io.acko.domain.Doc;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.topology.PodProfile;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +19,10 @@ class ExporterTest {
   }
 
   private static JsonObject container(JsonObject monitoring) {
-    return ExporterSidecar.of(ClusterSpec.read(JsonObject.of("monitoring", monitoring)), 3010, new DefaultSecurityContext(PodProfile.NON_ROOT, false));
+    return ExporterSidecar.of(
+        ClusterSpec.read(JsonObject.of("monitoring", monitoring)),
+        3010,
+        new DefaultSecurityContext(PodProfile.NON_ROOT, false));
   }
 
   private static String variable(JsonObject container, String name) {

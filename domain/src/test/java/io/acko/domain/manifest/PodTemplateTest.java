@@ -40,7 +40,8 @@ class PodTemplateTest {
 
   @Test
   void openShiftAssignsUserAndGroup() {
-    JsonObject database = pod(EVERY_CONTAINER, new DefaultSecurityContext(PodProfile.NON_ROOT, true));
+    JsonObject database =
+        pod(EVERY_CONTAINER, new DefaultSecurityContext(PodProfile.NON_ROOT, true));
     for (JsonObject pod : List.of(database, preflight(true))) {
       assertThat(pod.get("securityContext")).isEmpty();
       assertThat(contexts(pod)).containsOnly(RESTRICTED);
@@ -119,7 +120,8 @@ class PodTemplateTest {
             PodProfile.LEGACY);
 
     assertThat(server(pod).list("volumeMounts").maps())
-        .contains(Doc.of("{name: data, mountPath: /opt/aerospike/smd, subPath: own/aerospike-smd}"));
+        .contains(
+            Doc.of("{name: data, mountPath: /opt/aerospike/smd, subPath: own/aerospike-smd}"));
     assertThat(created(pod)).containsExactly("/opt/aerospike/data/aerospike-smd");
   }
 

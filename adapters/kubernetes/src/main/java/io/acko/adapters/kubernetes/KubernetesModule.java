@@ -28,7 +28,6 @@ import io.acko.adapters.kubernetes.read.KubernetesLiveVersionReader;
 import io.acko.adapters.kubernetes.read.KubernetesUnwatchedResourceReader;
 import io.acko.adapters.kubernetes.read.ListingClusterObserver;
 import io.acko.adapters.kubernetes.read.ListingTemplateRepository;
-import io.acko.adapters.kubernetes.read.NodeAddressReader;
 import io.acko.adapters.kubernetes.webhook.ApiWebhookInstaller;
 import io.acko.adapters.kubernetes.webhook.KubernetesWebhookCertificateStore;
 import io.acko.adapters.kubernetes.webhook.WebhookInstaller;

@@ -13,7 +13,6 @@ import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.adapters.kubernetes.informer.ConversionCache;
 import io.acko.adapters.kubernetes.informer.InformerClusterObserver;
 import io.acko.adapters.kubernetes.informer.InformerClusterWatch;
-import io.acko.adapters.kubernetes.read.NodeAddressReader;
 import io.acko.adapters.kubernetes.webhook.ApiWebhookInstaller;
 import io.acko.adapters.kubernetes.write.KubernetesEventRecorder;
 import io.acko.adapters.kubernetes.write.KubernetesForceRetryRequester;
@@ -80,9 +79,7 @@ class UnreachableServerTest {
             client, Set.of(), ManagedClusterSelector.ALL, conversions, Instant::now);
     observer =
         new InformerClusterObserver(
-            watch,
-            conversions,
-            new UncachedReader(api, new KubernetesFailureMapper()));
+            watch, conversions, new UncachedReader(api, new KubernetesFailureMapper()));
   }
 
   @AfterEach

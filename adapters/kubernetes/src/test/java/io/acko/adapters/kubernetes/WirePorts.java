@@ -11,7 +11,6 @@ import io.acko.adapters.kubernetes.informer.InformerClusterWatch;
 import io.acko.adapters.kubernetes.informer.InformerTemplateRepository;
 import io.acko.adapters.kubernetes.read.KubernetesLiveVersionReader;
 import io.acko.adapters.kubernetes.read.KubernetesUnwatchedResourceReader;
-import io.acko.adapters.kubernetes.read.NodeAddressReader;
 import io.acko.adapters.kubernetes.write.KubernetesEventRecorder;
 import io.acko.adapters.kubernetes.write.KubernetesResourceWriter;
 import io.acko.adapters.kubernetes.write.KubernetesStatusWriter;
@@ -54,9 +53,7 @@ final class WirePorts implements KubernetesPorts {
     InformerClusterWatch clusters =
         new InformerClusterWatch(client, Set.of(), ManagedClusterSelector.ALL, conversions, time);
     templates = new InformerTemplateRepository(client);
-    observer =
-        new InformerClusterObserver(
-            clusters, conversions, new UncachedReader(api, mapper));
+    observer = new InformerClusterObserver(clusters, conversions, new UncachedReader(api, mapper));
     watch = new CompositeWatch(clusters, templates);
     watch.start(onChange::accept);
   }

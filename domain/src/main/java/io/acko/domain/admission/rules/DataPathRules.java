@@ -1,10 +1,10 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.spec.VolumeSource;
-import io.acko.domain.spec.Storage;
 import io.acko.domain.aerospike.validation.ConfigValue;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.Storage;
 import io.acko.domain.spec.Volume;
+import io.acko.domain.spec.VolumeSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

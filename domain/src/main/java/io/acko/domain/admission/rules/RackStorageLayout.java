@@ -5,7 +5,6 @@ import io.acko.domain.aerospike.validation.ParsedConfigSection;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.spec.Storage;
 import io.acko.domain.spec.Volume;
-import io.acko.domain.spec.VolumeSource;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;

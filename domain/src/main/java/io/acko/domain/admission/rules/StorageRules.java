@@ -17,7 +17,11 @@ final class StorageRules {
   private static final List<String> SOURCES =
       List.of("persistentVolume", "emptyDir", "secret", "configMap", "hostPath");
   private static final Set<String> RESERVED =
-      Set.of("aerospike-config", "aerospike-config-map", ObjectNames.WRITABLE_VOLUME, "aerospike-order");
+      Set.of(
+          "aerospike-config",
+          "aerospike-config-map",
+          ObjectNames.WRITABLE_VOLUME,
+          "aerospike-order");
 
   static final List<ValidationRule> ALL =
       List.of(

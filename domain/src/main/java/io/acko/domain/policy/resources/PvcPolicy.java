@@ -3,7 +3,6 @@ package io.acko.domain.policy.resources;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.SafetyResult;
 import io.acko.domain.manifest.PvcManifest;
-import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Manifest;

@@ -1,10 +1,9 @@
 package io.acko.domain.policy.resources;
 
-import io.acko.domain.state.topology.PodProfile;
-import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.StatefulSetManifest;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
@@ -20,6 +19,7 @@ import io.acko.domain.spec.Rack;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.storage.VolumeInitMarker;
 import io.acko.domain.state.topology.AckoPodSpecHashAlias;
+import io.acko.domain.state.topology.PodProfile;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedRacks;
@@ -57,7 +57,10 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
     Optional<RackStatefulSet> set = RackTopology.of(context.observed()).forRack(rack.id());
     JsonArray pvcs =
         StatefulSetManifest.claimTemplates(
-            context.resource(), rack, set.map(RackStatefulSet::object), PodProfile.of(context.observed(), rack));
+            context.resource(),
+            rack,
+            set.map(RackStatefulSet::object),
+            PodProfile.of(context.observed(), rack));
     JsonObject spec = JsonObject.build().putUnlessEmpty("volumeClaimTemplates", pvcs).build();
     Manifest known = new Manifest(ref, JsonObject.of("spec", spec));
     return set.filter(one -> known.matches(one.object()))
@@ -88,7 +91,7 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
                 annotations(context, rack, size),
                 VolumeInitMarker.of(owner, rack, existing),
                 security,
- StatefulSetManifest.claimTemplates(owner, rack, existing, security.profile())));
+                StatefulSetManifest.claimTemplates(owner, rack, existing, security.profile())));
   }
 
   /** The hibernated replica count is removed in the same write that restores the replicas. */

@@ -39,7 +39,8 @@ class VolumeInitPolicyTest {
     assertThat(steps(cluster)).isEmpty();
     JsonObject template = template(cluster);
     assertThat(template.map("spec").list("initContainers").maps())
-.extracting(one -> one.text("name").orElse("")).containsExactly("aerospike-init", "aerospike-directories");
+        .extracting(one -> one.text("name").orElse(""))
+        .containsExactly("aerospike-init", "aerospike-directories");
     assertThat(template.toString()).doesNotContain("aerospike-order", ObjectNames.VOLUME_INIT_ID);
     assertThat(cluster.observed().object(CLAIM).orElseThrow().body().toString())
         .doesNotContain(ObjectNames.VOLUME_STATE);

@@ -61,7 +61,8 @@ class PodProfileTest {
 
   @Test
   void readOnlyHostPathNeedsNoRoot() {
-    String volume = "{name: t, source: {hostPath: {path: /t}}, aerospike: {path: /t, readOnly: true}}";
+    String volume =
+        "{name: t, source: {hostPath: {path: /t}}, aerospike: {path: /t, readOnly: true}}";
 
     assertThat(nextProfile("{storage: {volumes: [" + volume + "]}}", List.of()))
         .isEqualTo(PodProfile.NON_ROOT);
@@ -114,16 +115,19 @@ class PodProfileTest {
 
   private static List<ObservedObject> applied(ReconcilePolicy policy, ObservedCluster observed) {
     List<WriteStep> steps =
-        ((PolicyResult.Apply) policy.evaluate(new ReconcileContext(observed, Clusters.NOON))).steps();
+        ((PolicyResult.Apply) policy.evaluate(new ReconcileContext(observed, Clusters.NOON)))
+            .steps();
     ObservedCluster after = Clusters.after(observed, steps);
     return steps.stream().map(step -> after.object(step.target()).orElseThrow()).toList();
   }
 
   private static ObservedCluster observed(String change, List<ObservedObject> objects) {
-    ClusterSpec spec = ClusterSpec.read(Clusters.persistent(2).document().overlaidBy(Doc.of(change)));
+    ClusterSpec spec =
+        ClusterSpec.read(Clusters.persistent(2).document().overlaidBy(Doc.of(change)));
     TreeMap<ObjectRef, ObservedObject> byRef = new TreeMap<>();
     objects.forEach(object -> byRef.put(object.ref(), object));
-    ObservedCluster observed = ObservedCluster.of(Clusters.resource(spec), byRef, List.of(), Map.of());
+    ObservedCluster observed =
+        ObservedCluster.of(Clusters.resource(spec), byRef, List.of(), Map.of());
     return objects.isEmpty() ? observed : Clusters.withPods(observed, 2, 2);
   }
 

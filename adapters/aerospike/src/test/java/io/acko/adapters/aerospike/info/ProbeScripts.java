@@ -3,12 +3,12 @@ package io.acko.adapters.aerospike.info;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.spec.PodSettings.Probes;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.PodSettings.Probes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,18 +2,18 @@ package io.acko.adapters.crd.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.state.topology.PodProfile;
-import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.domain.Doc;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.PodTemplate;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.PodProfile;
 import io.acko.domain.state.topology.PodSpecHash;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -166,7 +166,14 @@ class SpecFieldsTest {
 
   /** The pod template without the hashes, which would change even if nothing else did. */
   private static JsonObject podTemplate(ClusterSpec spec, Rack rack) {
-    JsonObject template = new PodTemplate(NAMES, spec, rack, Optional.empty(), new DefaultSecurityContext(PodProfile.NON_ROOT, /* openShift= */ false)).build();
+    JsonObject template =
+        new PodTemplate(
+                NAMES,
+                spec,
+                rack,
+                Optional.empty(),
+                new DefaultSecurityContext(PodProfile.NON_ROOT, /* openShift= */ false))
+            .build();
     JsonObject metadata = template.map("metadata");
     JsonObject annotations =
         metadata

@@ -1,8 +1,8 @@
 package io.acko.adapters.kubernetes.informer;
 
 import io.acko.adapters.kubernetes.client.UncachedReader;
-import io.acko.adapters.kubernetes.read.OpenShiftDetector;
 import io.acko.adapters.kubernetes.read.NodeAddressReader;
+import io.acko.adapters.kubernetes.read.OpenShiftDetector;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;

@@ -56,11 +56,13 @@ public final class ListingClusterObserver implements ClusterObserver {
         }
       }
     }
-    return openShift.addTo(ReadResult.of(
-            items(lists, ObjectKind.AEROSPIKE_CLUSTER).stream()
-                .filter(cluster -> cluster.text("metadata", "name").equals(Optional.of(key.name())))
-                .findFirst())
-        .map(cluster -> assemble(resource(cluster), lists)));
+    return openShift.addTo(
+        ReadResult.of(
+                items(lists, ObjectKind.AEROSPIKE_CLUSTER).stream()
+                    .filter(
+                        cluster -> cluster.text("metadata", "name").equals(Optional.of(key.name())))
+                    .findFirst())
+            .map(cluster -> assemble(resource(cluster), lists)));
   }
 
   /** Selects the same objects as the informers. */

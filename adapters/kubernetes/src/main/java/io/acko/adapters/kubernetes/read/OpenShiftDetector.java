@@ -1,11 +1,11 @@
 package io.acko.adapters.kubernetes.read;
 
-import java.util.Optional;
 import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +34,9 @@ public final class OpenShiftDetector {
       if (groups instanceof ReadResult.Unknown<JsonObject>(String why)) {
         return new ReadResult.Unknown<>("cannot list the API groups: " + why);
       }
-      known = groups.found().orElse(JsonObject.EMPTY).list("groups").maps().stream().anyMatch(group -> group.text("name").equals(SECURITY_GROUP));
+      known =
+          groups.found().orElse(JsonObject.EMPTY).list("groups").maps().stream()
+              .anyMatch(group -> group.text("name").equals(SECURITY_GROUP));
       isOpenShift = known;
     }
     return new ReadResult.Found<>(cluster.withOpenShift(known));

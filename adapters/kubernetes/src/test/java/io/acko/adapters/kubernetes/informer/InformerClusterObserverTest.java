@@ -10,7 +10,6 @@ import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.RequestMetrics;
 import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.adapters.kubernetes.client.UncachedReader;
-import io.acko.adapters.kubernetes.read.NodeAddressReader;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.application.port.ContractEnvironment;
@@ -74,10 +73,8 @@ class InformerClusterObserverTest extends ClusterObserverContract {
         new InformerClusterObserver(
             watch,
             conversions,
-            
-                new UncachedReader(
-                    new RestClient(client, Duration.ofSeconds(10)),
-                    new KubernetesFailureMapper()));
+            new UncachedReader(
+                new RestClient(client, Duration.ofSeconds(10)), new KubernetesFailureMapper()));
   }
 
   @AfterEach

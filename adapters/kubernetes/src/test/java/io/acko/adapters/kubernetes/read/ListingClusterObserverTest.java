@@ -76,9 +76,7 @@ class ListingClusterObserverTest extends ClusterObserverContract {
           new InformerClusterObserver(
               watch,
               conversions,
-              
-                  new UncachedReader(
-                      new RestClient(client, TIMEOUT), new KubernetesFailureMapper()));
+              new UncachedReader(new RestClient(client, TIMEOUT), new KubernetesFailureMapper()));
 
       await()
           .atMost(Duration.ofSeconds(30))

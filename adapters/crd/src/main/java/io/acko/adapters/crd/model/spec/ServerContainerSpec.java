@@ -11,7 +11,8 @@ import tools.jackson.databind.JsonNode;
 /** Settings of the Aerospike container. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record ServerContainerSpec(
-    @JsonPropertyDescription("CPU and memory requests and limits of the Aerospike container and the operator's init containers.")
+    @JsonPropertyDescription(
+            "CPU and memory requests and limits of the Aerospike container and the operator's init containers.")
         @SchemaFrom(type = ResourceRequirements.class)
         @Nullable JsonNode resources,
     @JsonPropertyDescription("Security context of the Aerospike container.")
@@ -19,7 +20,9 @@ record ServerContainerSpec(
         @Nullable JsonNode securityContext,
     @JsonPropertyDescription("Timing of the startup probe. By default, a start may take an hour.")
         @Nullable ProbeSpec startupProbe,
-    @JsonPropertyDescription("Timing of the readiness probe. Defaults to 5 failures, 2 seconds apart.")
+    @JsonPropertyDescription(
+            "Timing of the readiness probe. Defaults to 5 failures, 2 seconds apart.")
         @Nullable ProbeSpec readinessProbe,
-    @JsonPropertyDescription("Timing of the liveness probe. Defaults to 5 failures, 30 seconds apart.")
+    @JsonPropertyDescription(
+            "Timing of the liveness probe. Defaults to 5 failures, 30 seconds apart.")
         @Nullable ProbeSpec livenessProbe) {}
