@@ -510,7 +510,7 @@ public final class ReconcileRun {
   }
 
   private void rememberTrial(ClusterResource resource, ClusterStatus unsaved) {
-    UnsavedTrial.of(storedStatus.breaker(), unsaved.breaker())
+    UnsavedTrial.of(resource.generation(), storedStatus.breaker(), unsaved.breaker())
         .ifPresent(
             trial -> {
               unsavedTrial = Optional.of(trial);
