@@ -22,6 +22,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that each breaker opening emits one event, that no event repeats for an unchanged state,
@@ -40,6 +41,7 @@ public final class EventDedupOracle implements Oracle {
   /** The openings including those of trials whose status write did not succeed (ADR 0062). */
   private final Map<String, Integer> unsavedOpenings = new TreeMap<>();
 
+  private final Map<String, Opening> lastOpening = new TreeMap<>();
   private final Map<String, Long> stateAtLastEvent = new TreeMap<>();
   private final Map<String, Deque<Instant>> recent = new TreeMap<>();
   private final Map<ClusterKey, ResourceVersion> newestSeen = new TreeMap<>();
@@ -118,7 +120,9 @@ public final class EventDedupOracle implements Oracle {
     String uid = about(event.written());
     String message = event.written().text("message").orElse("");
     if (OPENINGS.contains(reason)) {
-      int count = emitted.merge(uid, 1, Integer::sum);
+      Opening opening = new Opening(openings.getOrDefault(uid, 0), message.replaceAll("\\d", ""));
+      Opening previous = lastOpening.put(uid, opening);
+      int count = emitted.merge(uid, opening.replaces(previous) ? 0 : 1, Integer::sum);
       // The event precedes the status update that counts it.
       if (count
           > Math.max(openings.getOrDefault(uid, 0), unsavedOpenings.getOrDefault(uid, 0)) + 1) {
@@ -142,6 +146,19 @@ public final class EventDedupOracle implements Oracle {
     }
     if (times.size() > MOST_OF_ONE_REASON) {
       violations.report(this, reason + " was emitted " + times.size() + " times within an hour");
+    }
+  }
+
+  /**
+   * An opening that was reported by an event.
+   *
+   * @param recorded the number of openings in the stored status at that time
+   * @param cause the message without times and counts
+   */
+  private record Opening(int recorded, String cause) {
+    /** Whether the previous opening was never stored, and this one has another cause. */
+    boolean replaces(@Nullable Opening previous) {
+      return previous != null && previous.recorded == recorded && !previous.cause.equals(cause);
     }
   }
 

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -33,12 +34,20 @@ public final class ReconcileObservations implements OperatorListener {
   private final List<String> formerBuilds = new ArrayList<>();
 
   /** For a stored breaker, the result of its last trial if the status write did not succeed. */
-  private final Map<CircuitBreaker, CircuitBreaker> unsaved =
+  private final SortedMap<CircuitBreaker, CircuitBreaker> unsaved =
       new TreeMap<>(Comparator.comparing(CircuitBreaker::toString));
+
+  /** A result that is not saved applies from the next reconcile on. */
+  private final Map<CircuitBreaker, CircuitBreaker> unsavedInThisReconcile = new TreeMap<>(unsaved);
+
+  /** The operator version in the last status write that did not succeed. */
+  private String writingBuild = "";
 
   @Override
   public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
     if (response instanceof IoResponse.Observed(var sighting)) {
+      unsaved.putAll(unsavedInThisReconcile);
+      unsavedInThisReconcile.clear();
       if (sighting instanceof ReadResult.Found(var cluster)) {
         shown.put(key, cluster);
       } else {
@@ -48,10 +57,11 @@ public final class ReconcileObservations implements OperatorListener {
     if (call instanceof IoRequest.UpdateStatus update
         && response instanceof IoResponse.Executed(var outcome)
         && !outcome.succeeded()) {
+      writingBuild = update.status().operatorVersion();
       of(key)
           .map(resource -> resource.status().breaker())
           .filter(stored -> !stored.equals(update.status().breaker()))
-          .ifPresent(stored -> unsaved.put(stored, update.status().breaker()));
+          .ifPresent(stored -> unsavedInThisReconcile.put(stored, update.status().breaker()));
     }
   }
 
@@ -67,6 +77,7 @@ public final class ReconcileObservations implements OperatorListener {
   public void onCrash() {
     shown.clear();
     unsaved.clear();
+    unsavedInThisReconcile.clear();
   }
 
   /** Whether the breaker is open and no exit condition applies, to its unsaved result either. */
@@ -97,9 +108,10 @@ public final class ReconcileObservations implements OperatorListener {
   }
 
   /** A reset that an upgrade has scheduled is at most a minute away. */
-  private static Duration longestWait(ClusterResource resource) {
-    ReconcileInputHash scheduled = input(resource, resource.status().operatorVersion()).scheduled();
-    return resource.status().breaker().input().equals(scheduled)
+  private Duration longestWait(ClusterResource resource) {
+    return Stream.of(resource.status().operatorVersion(), writingBuild)
+            .map(build -> input(resource, build).scheduled())
+            .anyMatch(resource.status().breaker().input()::equals)
         ? Duration.ofMinutes(1)
         : LONGEST_OPEN;
   }
