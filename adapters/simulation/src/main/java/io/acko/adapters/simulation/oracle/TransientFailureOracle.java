@@ -58,6 +58,9 @@ public final class TransientFailureOracle implements Oracle {
   /** The objects whose failed write the breaker counted last. */
   private final Map<ClusterKey, List<ObjectRef>> countedWrites = new TreeMap<>();
 
+  /** When the backoff of these writes ends. The status has another time if it was not saved. */
+  private final Map<ClusterKey, Instant> countedUntil = new TreeMap<>();
+
   /** The status writes that passed the threshold. Each is checked when its reconcile ends. */
   private final Set<ClusterKey> pastThreshold = new TreeSet<>();
 
@@ -196,7 +199,10 @@ public final class TransientFailureOracle implements Oracle {
             || (decision.mode() instanceof ReconcileMode.Active
                 && !decision.plan().unfinishedWork().isEmpty()),
         "closed although " + (before + 1) + " failures were counted and no other work is left");
-    List<ObjectRef> backingOff = countedWrites.getOrDefault(key, List.of());
+    List<ObjectRef> backingOff =
+        decision.at().isBefore(countedUntil.getOrDefault(key, Instant.MAX))
+            ? countedWrites.getOrDefault(key, List.of())
+            : List.of();
     boolean repeated =
         decision.retries().all().isEmpty()
             || decision.plan().planned().stream()
@@ -212,6 +218,12 @@ public final class TransientFailureOracle implements Oracle {
         .status()
         .filter(status -> !status.breaker().equals(decision.breaker()))
         .isPresent()) {
+      countedUntil.put(
+          key,
+          report.result().get().status().orElseThrow().breaker().state()
+                  instanceof BreakerClosedState closed
+              ? closed.nextAttempt().orElse(Instant.MAX)
+              : Instant.MAX);
       countedWrites.put(
           key,
           report.steps().stream()
