@@ -80,12 +80,12 @@ final class SpecDiffPrinter {
       String path, JsonArray observed, JsonArray desired, List<String> paths) {
     for (int i = 0; i < desired.items().size(); i++) {
       JsonValue item = desired.items().get(i);
-      Optional<String> name = item.asMap().text("name");
+      Optional<String> name = key(item);
       int index = i;
       JsonValue there =
           observed.items().stream()
               .filter(_ -> name.isPresent())
-              .filter(other -> other.asMap().text("name").equals(name))
+              .filter(other -> key(other).equals(name))
               .findFirst()
               .orElseGet(
                   () ->
@@ -94,6 +94,11 @@ final class SpecDiffPrinter {
                           : JsonNull.NULL);
       below(path + "[" + name.orElse(String.valueOf(i)) + "]", there, item, paths);
     }
+  }
+
+  /** A container can mount one volume at several paths. */
+  private static Optional<String> key(JsonValue item) {
+    return item.asMap().text("mountPath").or(() -> item.asMap().text("name"));
   }
 
   /** Converts a JSON Pointer into the spec to the notation of field paths. */
