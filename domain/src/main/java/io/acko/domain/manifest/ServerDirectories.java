@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * Provides the directories that the server writes to. The server creates none of them.
  *
  * <p>A directory on one of the user's volumes is created there. Otherwise, the system metadata
- * (index definitions, UDFs, truncations) is mounted from a PVC if there is one, and the other
- * directories from an emptyDir. The server rewrites its Lua files from the metadata at each start.
+ * (index definitions and UDFs) is mounted from a PVC if there is one, and the other directories
+ * from an emptyDir. The server rewrites its Lua files from the metadata at each start.
  *
  * @param canWriteToImage whether the server can use the directories of its image
  */
