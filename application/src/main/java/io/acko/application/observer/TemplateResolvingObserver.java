@@ -6,11 +6,16 @@ import io.acko.application.port.runtime.TimeSource;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.DefaultClusterName;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.StatusBackup;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.spec.ClusterKey;
 
-/** Fills the unset fields of a cluster's spec from its template. */
+/**
+ * Fills the unset fields of a cluster's spec from its template. It first adds what the cluster's
+ * objects record: the default {@code cluster-name}, and the parts of a lost status.
+ */
 public final class TemplateResolvingObserver implements ClusterObserver {
   private static final ReadResult<JsonObject> NONE = new ReadResult.NotFound<>();
 
@@ -27,7 +32,16 @@ public final class TemplateResolvingObserver implements ClusterObserver {
 
   @Override
   public ReadResult<ObservedCluster> observe(ClusterKey key) {
-    return clusters.observe(key).map(cluster -> cluster.withResource(resolve(cluster.resource())));
+    return clusters
+        .observe(key)
+        .map(cluster -> cluster.withResource(resolve(withRecordedState(cluster))));
+  }
+
+  private static ClusterResource withRecordedState(ObservedCluster cluster) {
+    return cluster
+        .resource()
+        .withStatus(StatusBackup.restore(cluster))
+        .withDefaultClusterName(DefaultClusterName.of(cluster));
   }
 
   /** Returns the resource with its template applied, as a reconcile sees it. */

@@ -7,6 +7,7 @@ import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.DefaultClusterName;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.ReconcileDecision;
@@ -61,7 +62,10 @@ public record RenderedManifests(
   public static RenderedManifests of(
       ReconcilePlanner reconciler, ClusterResource resource, Instant now) {
     ClusterSpec spec = ClusterSpec.read(resource.rawSpec().without("paused"));
-    ClusterResource running = fresh(resource.key(), resource.uid(), spec).with(resource.template());
+    ClusterResource running =
+        fresh(resource.key(), resource.uid(), spec)
+            .withDefaultClusterName(resource.defaultClusterName())
+            .with(resource.template());
     ReconcileDecision decision = reconciler.plan(withoutObjects(running), now);
     List<Manifest> objects =
         decision.plan().steps().stream()
@@ -96,15 +100,16 @@ public record RenderedManifests(
   /** Returns a newly created resource without a status. */
   public static ClusterResource fresh(ClusterKey key, Uid uid, ClusterSpec spec) {
     return new ClusterResource(
-        key,
-        uid,
-        ResourceVersion.ZERO,
-        1,
-        false,
-        Collections.emptySortedSet(),
-        Collections.emptySortedMap(),
-        spec,
-        ClusterStatus.NONE);
+            key,
+            uid,
+            ResourceVersion.ZERO,
+            1,
+            false,
+            Collections.emptySortedSet(),
+            Collections.emptySortedMap(),
+            spec,
+            ClusterStatus.NONE)
+        .withDefaultClusterName(DefaultClusterName.unique(key));
   }
 
   public static ObservedCluster withoutObjects(ClusterResource resource) {

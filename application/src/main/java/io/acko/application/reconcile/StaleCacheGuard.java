@@ -90,9 +90,22 @@ public record StaleCacheGuard(
             step ->
                 hasRegressed(cluster)
                     || step.requiresFreshRead()
+                    || adopts(cluster, step)
                     || (step instanceof WriteStep.Apply apply
                         && ScaleUpCalculator.scalesUpExistingCluster(
                             cluster, apply.target(), apply.manifest().body())));
+  }
+
+  /**
+   * The cache may show an orphaned object before it shows that the cluster is being deleted. The
+   * garbage collector would delete an object that such a cluster adopts.
+   */
+  private static boolean adopts(ObservedCluster cluster, WriteStep step) {
+    return step instanceof WriteStep.Apply
+        && cluster
+            .object(step.target())
+            .filter(object -> object.owner().isEmpty() && cluster.resource().manages(object))
+            .isPresent();
   }
 
   /** An outdated status could hide a pending disruption or a lost node. */

@@ -166,14 +166,15 @@ public final class PlanCluster {
   private static ClusterResource with(ClusterResource stored, ClusterSpec desiredSpec) {
     boolean same = stored.rawSpec().equals(desiredSpec.document());
     return new ClusterResource(
-        stored.key(),
-        stored.uid(),
-        stored.version(),
-        same ? stored.generation() : stored.generation() + 1,
-        stored.deleting(),
-        stored.finalizers(),
-        stored.annotations(),
-        desiredSpec,
-        stored.status());
+            stored.key(),
+            stored.uid(),
+            stored.version(),
+            same ? stored.generation() : stored.generation() + 1,
+            stored.deleting(),
+            stored.finalizers(),
+            stored.annotations(),
+            desiredSpec,
+            stored.status())
+        .withDefaultClusterName(stored.defaultClusterName());
   }
 }

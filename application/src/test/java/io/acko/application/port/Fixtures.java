@@ -33,7 +33,7 @@ public final class Fixtures {
         JsonObject.build()
             .put("name", settings(owner).name())
             .put("namespace", owner.key().namespace())
-            .put("labels", JsonObject.ofTexts(owner.names().labels()))
+            .put("labels", JsonObject.ofTexts(owner.names().selector()))
             .build();
     return new Manifest(
         settings(owner),

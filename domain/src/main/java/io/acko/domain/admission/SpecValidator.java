@@ -71,7 +71,9 @@ public final class SpecValidator {
   private static ValidationInput input(
       AdmissionRequest request, JsonObject object, Optional<ValidationInput> before) {
     return switch (request.kind()) {
-      case CLUSTER -> ValidationInputFactory.ofCluster(object, template(request, object), before);
+      case CLUSTER ->
+          ValidationInputFactory.ofCluster(
+              ValidationInputFactory.names(request), object, template(request, object), before);
       case TEMPLATE -> ValidationInputFactory.ofTemplate(object, before);
     };
   }

@@ -31,7 +31,7 @@ public record ValidatedSpec(
   public static ValidatedSpec of(ClusterResource resource) {
     ValidationInput input =
         ValidationInputFactory.ofCluster(
-            resource.key(), resource.rawSpec(), resource.template().values());
+            resource.names(), resource.rawSpec(), resource.template().values());
     ClusterStatus status = resource.status();
     Optional<ValidationInput> lastValid = earlier(resource, status.lastValidSpec());
     // The last valid spec may ask for a PVC size that was never granted, and must be revertible.
@@ -54,7 +54,7 @@ public record ValidatedSpec(
   private static Optional<ValidationInput> earlier(
       ClusterResource resource, Optional<JsonObject> spec) {
     return spec.filter(one -> !one.equals(resource.spec().document()))
-        .map(one -> ValidationInputFactory.ofEffectiveSpec(resource.key(), one));
+        .map(one -> ValidationInputFactory.ofEffectiveSpec(resource.names(), one));
   }
 
   /** As in admission, a running cluster may keep such an error, but an update may not add it. */
@@ -65,7 +65,7 @@ public record ValidatedSpec(
     }
     // Both sides are effective specs, because a message also names the template of a value.
     ValidationInput after =
-        ValidationInputFactory.ofEffectiveSpec(resource.key(), resource.spec().document());
+        ValidationInputFactory.ofEffectiveSpec(resource.names(), resource.spec().document());
     ValidationRatchet ratchet =
         ValidationRatchet.of(RuleCatalog.findings(before), before.effective());
     return RuleCatalog.findings(after).stream()

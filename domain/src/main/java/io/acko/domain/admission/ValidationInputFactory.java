@@ -5,6 +5,7 @@ import io.acko.domain.admission.rules.ValidationInput;
 import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.DefaultClusterName;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.EffectiveSpec;
@@ -22,8 +23,10 @@ public final class ValidationInputFactory {
 
   /** Creates the input for a cluster in an admission request. */
   public static ValidationInput ofCluster(
-      JsonObject object, ReadResult<JsonObject> template, Optional<ValidationInput> before) {
-    ObjectNames names = names(object);
+      ObjectNames names,
+      JsonObject object,
+      ReadResult<JsonObject> template,
+      Optional<ValidationInput> before) {
     JsonObject below = template.found().orElse(JsonObject.EMPTY).map("spec");
     JsonObject spec = object.map("spec");
     JsonObject effective = EffectiveSpec.of(spec, below, names);
@@ -47,17 +50,21 @@ public final class ValidationInputFactory {
    * @param template the template's values; not found if the spec refers to no template
    */
   public static ValidationInput ofCluster(
-      ClusterKey key, JsonObject spec, ReadResult<JsonObject> template) {
+      ObjectNames names, JsonObject spec, ReadResult<JsonObject> template) {
+    ClusterKey key = names.cluster();
     JsonObject metadata =
         JsonObject.build().put("name", key.name()).put("namespace", key.namespace()).build();
     JsonObject object = JsonObject.build().put("metadata", metadata).put("spec", spec).build();
     return ofCluster(
-        object, template.map(values -> JsonObject.EMPTY.with("spec", values)), Optional.empty());
+        names,
+        object,
+        template.map(values -> JsonObject.EMPTY.with("spec", values)),
+        Optional.empty());
   }
 
   /** Creates the input for an effective spec, which already contains the template's values. */
-  static ValidationInput ofEffectiveSpec(ClusterKey key, JsonObject spec) {
-    return ofCluster(key, spec.without("templateRef").without("overrides"), NO_TEMPLATE);
+  static ValidationInput ofEffectiveSpec(ObjectNames names, JsonObject spec) {
+    return ofCluster(names, spec.without("templateRef").without("overrides"), NO_TEMPLATE);
   }
 
   /** Creates the input for a template in an admission request. */
@@ -72,6 +79,13 @@ public final class ValidationInputFactory {
         new ConfigValidator(NO_CLUSTER, List.of()),
         TemplateConfigValidator.findings(object.map("spec")),
         before);
+  }
+
+  /** Returns the names for both sides of an admission request. */
+  static ObjectNames names(AdmissionRequest request) {
+    ClusterKey key = names(request.after()).cluster();
+    JsonObject before = request.before().orElse(JsonObject.EMPTY);
+    return new ObjectNames(key, DefaultClusterName.ofUpdate(key, before, request.after()));
   }
 
   /** The API server appends five characters to {@code generateName}. */

@@ -4,6 +4,7 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ConfigHash;
+import io.acko.domain.observation.DefaultClusterName;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.VolumeInitMarker;
@@ -19,9 +20,14 @@ public final class ConfigMapManifest {
    *
    * @param conf the text of {@code aerospike.conf}
    * @param mark the rack's marker, if it needs the volume script
+   * @param statusBackup the annotations from {@link StatusBackup#annotations}
    */
   public static Manifest of(
-      ClusterResource owner, Rack rack, String conf, Optional<VolumeInitMarker> mark) {
+      ClusterResource owner,
+      Rack rack,
+      String conf,
+      Optional<VolumeInitMarker> mark,
+      JsonObject statusBackup) {
     JsonObject data =
         JsonObject.build()
             .put("aerospike.conf", conf)
@@ -33,7 +39,7 @@ public final class ConfigMapManifest {
         owner,
         owner.names().configMap(rack.id()),
         owner.names().rackLabels(rack.id()),
-        JsonObject.EMPTY,
+        statusBackup.overlaidBy(DefaultClusterName.annotations(owner)),
         JsonObject.of("data", data));
   }
 }

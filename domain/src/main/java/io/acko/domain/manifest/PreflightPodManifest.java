@@ -124,7 +124,9 @@ public final class PreflightPodManifest {
             owner.spec().pod().hostNetwork());
     ConfFile conf = adapter.adapt(config.withoutSeeds(names, owner.spec()));
     JsonObject files =
-        ConfigMapManifest.of(owner, rack, conf.text(), Optional.empty()).body().map("data");
+        ConfigMapManifest.of(owner, rack, conf.text(), Optional.empty(), JsonObject.EMPTY)
+            .body()
+            .map("data");
 
     JsonObject annotations =
         without(template.map("metadata").map("annotations"), OMITTED_ANNOTATIONS);

@@ -1,8 +1,10 @@
 package io.acko.domain.manifest;
 
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.DefaultClusterName;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.CustomMetadata;
@@ -14,12 +16,43 @@ import io.acko.domain.spec.VolumeSource;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.PodProfile;
 import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.regex.Pattern;
 
 /** Builds the mutable fields of an existing PVC: labels, annotations and requested size. */
 public final class PvcManifest {
 
+  /**
+   * Argo CD takes a PVC for its own if the instance label equals the name of an Application. These
+   * options keep it from deleting the PVC and from reporting it as out of sync.
+   */
+  private static final JsonObject ARGO_CD_OPTIONS =
+      JsonObject.build()
+          .put("argocd.argoproj.io/sync-options", "Prune=false,Delete=false")
+          .put("argocd.argoproj.io/compare-options", "IgnoreExtraneous")
+          .build();
+
   private PvcManifest() {}
+
+  /** Returns the Argo CD annotations, with any options that the given annotations already set. */
+  public static JsonObject argoCdOptions(JsonObject annotations) {
+    JsonObjectBuilder merged = JsonObject.build();
+    ARGO_CD_OPTIONS
+        .texts()
+        .forEach(
+            (name, defaults) -> {
+              Map<String, String> byKey = new LinkedHashMap<>();
+              Pattern.compile(",")
+                  .splitAsStream(annotations.text(name).orElse("") + "," + defaults)
+                  .map(String::strip)
+                  .filter(option -> !option.isEmpty())
+                  .forEach(option -> byKey.putIfAbsent(option.split("=", -1)[0], option));
+              merged.put(name, String.join(",", byKey.values()));
+            });
+    return merged.build();
+  }
 
   /** The desired state of a PVC. It never shrinks, and it can grow only once it is bound. */
   public static Manifest of(ObservedCluster observed, Pvc pvc) {
@@ -39,7 +72,9 @@ public final class PvcManifest {
             .put("name", ref.name())
             .put("namespace", owner.key().namespace())
             .put("labels", labels(owner, pvc.rack(), pvc.volume(), user))
-            .put("annotations", annotations(user, pvc.isCascadeDeleted(owner.spec()), profile))
+            .put(
+                "annotations",
+                annotations(owner, user, pvc.isCascadeDeleted(owner.spec()), profile))
             .build();
     return new Manifest(
         ref,
@@ -60,10 +95,13 @@ public final class PvcManifest {
   }
 
   /** Omits the volume state, which is changed only by a separate write with a precondition. */
-  static JsonObject annotations(CustomMetadata user, boolean cascadeDelete, PodProfile profile) {
+  static JsonObject annotations(
+      ClusterResource owner, CustomMetadata user, boolean cascadeDelete, PodProfile profile) {
     return user.annotations()
         .without(ObjectNames.VOLUME_STATE)
         .overlaidBy(profile.annotations())
+        .overlaidBy(argoCdOptions(user.annotations()))
+        .overlaidBy(DefaultClusterName.annotations(owner))
         .with(ObjectNames.CASCADE_DELETE, JsonValue.of(String.valueOf(cascadeDelete)));
   }
 

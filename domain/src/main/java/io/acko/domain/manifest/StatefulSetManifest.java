@@ -5,6 +5,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.DefaultClusterName;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.CustomMetadata;
@@ -42,7 +43,10 @@ public final class StatefulSetManifest {
         owner,
         names.statefulSet(rack.id()),
         new CustomMetadata(
-            new TreeMap<>(), annotations.overlaidBy(security.profile().annotations())),
+            new TreeMap<>(),
+            annotations
+                .overlaidBy(security.profile().annotations())
+                .overlaidBy(DefaultClusterName.annotations(owner))),
         JsonObject.build()
             .put("serviceName", names.headlessService().name())
             .put("replicas", replicas)
@@ -85,7 +89,7 @@ public final class StatefulSetManifest {
               "labels", PvcManifest.labels(owner, rack.id(), volume.name(), pvc.metadata()));
           metadata.put(
               "annotations",
-              PvcManifest.annotations(pvc.metadata(), volume.cascadeDelete(), profile)
+              PvcManifest.annotations(owner, pvc.metadata(), volume.cascadeDelete(), profile)
                   .overlaidBy(state));
         }
         templates.add(claimTemplate(metadata.build(), pvc, size));

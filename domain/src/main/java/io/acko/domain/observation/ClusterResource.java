@@ -27,6 +27,7 @@ import java.util.TreeSet;
  * @param status the status written by earlier reconciles
  * @param rawSpec the spec as the user wrote it
  * @param template the resolution of {@code spec.templateRef}
+ * @param defaultClusterName see {@link DefaultClusterName}
  */
 public record ClusterResource(
     ClusterKey key,
@@ -39,7 +40,8 @@ public record ClusterResource(
     ClusterSpec spec,
     ClusterStatus status,
     JsonObject rawSpec,
-    TemplateResolution template) {
+    TemplateResolution template,
+    String defaultClusterName) {
 
   /** Creates a resource whose template has not been resolved. */
   public ClusterResource(
@@ -63,7 +65,8 @@ public record ClusterResource(
         spec,
         status,
         spec.document(),
-        unread(spec.document()));
+        unread(spec.document()),
+        key.name());
   }
 
   private static TemplateResolution unread(JsonObject written) {
@@ -79,7 +82,34 @@ public record ClusterResource(
   }
 
   public ObjectNames names() {
-    return new ObjectNames(key);
+    return new ObjectNames(key, defaultClusterName);
+  }
+
+  /**
+   * Returns whether the cluster is the object's controller or may adopt it. The next apply adopts
+   * it, because every manifest has the owner reference (ADR 0072).
+   */
+  public boolean manages(ObservedObject object) {
+    return object
+        .owner()
+        .map(uid::equals)
+        .orElseGet(() -> names().isAdoptable(object.ref().kind(), object.body()));
+  }
+
+  public ClusterResource withDefaultClusterName(String name) {
+    return new ClusterResource(
+        key,
+        uid,
+        version,
+        generation,
+        deleting,
+        finalizers,
+        annotations,
+        spec,
+        status,
+        rawSpec,
+        template,
+        name);
   }
 
   /** Returns the last applied spec. It is parsed only if it differs from the current one. */
@@ -147,7 +177,8 @@ public record ClusterResource(
             .acceptedSpec(status.acceptedSpec())
             .build(),
         rawSpec,
-        template);
+        template,
+        defaultClusterName);
   }
 
   public ClusterResource withoutAnnotation(String annotation) {
@@ -207,6 +238,7 @@ public record ClusterResource(
         otherSpec,
         otherStatus,
         rawSpec,
-        otherTemplate);
+        otherTemplate,
+        defaultClusterName);
   }
 }

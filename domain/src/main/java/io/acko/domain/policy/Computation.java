@@ -40,7 +40,8 @@ public sealed interface Computation<T> {
       Rack rack,
       List<String> surplusPods,
       int quorum,
-      Optional<VolumeInitMarker> mark)
+      Optional<VolumeInitMarker> mark,
+      JsonObject statusBackup)
       implements Computation<Manifest> {
     public ConfigMap {
       surplusPods = List.copyOf(surplusPods);
@@ -51,7 +52,7 @@ public sealed interface Computation<T> {
       String conf =
           ServerConfig.of(owner.spec(), rack)
               .render(owner.names(), owner.spec(), surplusPods, quorum);
-      return ConfigMapManifest.of(owner, rack, conf, mark);
+      return ConfigMapManifest.of(owner, rack, conf, mark, statusBackup);
     }
   }
 

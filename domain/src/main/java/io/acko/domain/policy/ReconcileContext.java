@@ -139,11 +139,9 @@ public record ReconcileContext(
         : List.of(new WriteStep.Apply(desired, current.map(ObservedObject::uid), version));
   }
 
-  /** Returns the object if this AerospikeCluster is its controller. */
+  /** Returns the object if this AerospikeCluster is its controller or may adopt it. */
   public Optional<ObservedObject> owned(ObjectRef ref) {
-    return observed
-        .object(ref)
-        .filter(object -> object.owner().equals(Optional.of(resource().uid())));
+    return observed.object(ref).filter(object -> resource().manages(object));
   }
 
   /** Returns whether the cluster has ever been observed stable. */

@@ -1,5 +1,6 @@
 package io.acko.domain.spec;
 
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Optional;
@@ -10,8 +11,10 @@ import java.util.regex.Pattern;
 /**
  * The names, labels and annotations of a cluster's objects. They must not change, because existing
  * pods and PVCs have them.
+ *
+ * @param defaultClusterName the Aerospike {@code cluster-name} if the spec sets none (ADR 0072)
  */
-public record ObjectNames(ClusterKey cluster) {
+public record ObjectNames(ClusterKey cluster, String defaultClusterName) {
 
   public static final String RACK_LABEL = "acko.io/rack";
 
@@ -106,10 +109,48 @@ public record ObjectNames(ClusterKey cluster) {
   public static final String INSTANCE_LABEL = "app.kubernetes.io/instance";
   public static final String APPLICATION = "aerospike-cluster";
 
+  private static final String MANAGED_BY_LABEL = "app.kubernetes.io/managed-by";
+  private static final String MANAGER = "aerospike-ce-kubernetes-operator";
   private static final String CONFIG_SUFFIX = "-config";
 
   /** The name of a database pod ends with its rack and ordinal, so it never matches. */
   private static final Pattern PREFLIGHT_POD = Pattern.compile(".+-preflight-[0-9a-f]{16}");
+
+  /** Creates the names with ACKO's default {@code cluster-name}, the name of the resource. */
+  public ObjectNames(ClusterKey cluster) {
+    this(cluster, cluster.name());
+  }
+
+  /**
+   * Returns whether the cluster may adopt an object: it has no controller, is not being deleted,
+   * and has the labels and the name that the operator would give it.
+   */
+  public boolean isAdoptable(ObjectKind kind, JsonObject object) {
+    JsonObject metadata = object.map("metadata");
+    JsonObject labels = metadata.map("labels");
+    return metadata.list("ownerReferences").maps().stream()
+            .noneMatch(one -> one.isTrue("controller"))
+        && metadata.text("deletionTimestamp").isEmpty()
+        && labels.text(MANAGED_BY_LABEL).equals(Optional.of(MANAGER))
+        && labels.texts().entrySet().containsAll(selector().entrySet())
+        && isOwnName(new ObjectRef(kind, metadata.text("name").orElse("")));
+  }
+
+  private boolean isOwnName(ObjectRef ref) {
+    return switch (ref.kind()) {
+      case STATEFUL_SET, CONFIG_MAP -> rackOf(ref).isPresent();
+      case SERVICE ->
+          List.of(headlessService(), seedService(), metricsService()).contains(ref)
+              || ref.name().matches(Pattern.quote(cluster.name()) + "-\\d+-\\d+-pod");
+      case POD_DISRUPTION_BUDGET -> // ACKO also creates one per rack.
+          ref.name().matches(Pattern.quote(cluster.name()) + "(-\\d+)?-pdb");
+      case NETWORK_POLICY, CILIUM_NETWORK_POLICY -> ref.equals(networkPolicy(ref.kind()));
+      case SERVICE_MONITOR -> ref.equals(serviceMonitor());
+      case PROMETHEUS_RULE -> ref.equals(prometheusRule());
+      // The StatefulSet controller adopts pods, and PVCs have no owner.
+      case AEROSPIKE_CLUSTER, POD, PERSISTENT_VOLUME_CLAIM -> false;
+    };
+  }
 
   public ObjectRef headlessService() {
     return new ObjectRef(ObjectKind.SERVICE, cluster.name());
@@ -224,7 +265,7 @@ public record ObjectNames(ClusterKey cluster) {
   public SortedMap<String, String> labels() {
     SortedMap<String, String> labels = selector();
     labels.put("app.kubernetes.io/component", "database");
-    labels.put("app.kubernetes.io/managed-by", "aerospike-ce-kubernetes-operator");
+    labels.put(MANAGED_BY_LABEL, MANAGER);
     return labels;
   }
 

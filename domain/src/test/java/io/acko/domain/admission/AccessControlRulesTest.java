@@ -6,6 +6,7 @@ import io.acko.domain.Clusters;
 import io.acko.domain.admission.rules.RuleCatalog;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,9 @@ class AccessControlRulesTest {
         RuleExample.of("", false, "{aerospikeAccessControl: " + acl + "}").request();
     return RuleCatalog.findings(
             ValidationInputFactory.ofCluster(
-                Clusters.KEY, request.after().map("spec"), new ReadResult.NotFound<>()))
+                new ObjectNames(Clusters.KEY),
+                request.after().map("spec"),
+                new ReadResult.NotFound<>()))
         .stream()
         .filter(finding -> finding.rule().startsWith("acl-"))
         .toList();

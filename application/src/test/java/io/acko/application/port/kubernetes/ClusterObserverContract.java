@@ -5,16 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.Fixtures;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ResourceVersion;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link ClusterObserver} implementation. */
@@ -84,6 +87,23 @@ public abstract class ClusterObserverContract {
     sees(other, view -> view.object(others.ref()).isPresent());
 
     assertThat(sees(cluster, _ -> true).objects()).isEmpty();
+  }
+
+  @Test
+  @Tag("B198")
+  void observesOwnerlessStatefulSetAndItsPods() {
+    ClusterResource cluster = world().createCluster();
+    Manifest owned = Fixtures.statefulSet(cluster);
+    JsonObject metadata = owned.body().map("metadata").without("ownerReferences");
+    ObservedObject set =
+        world()
+            .create(
+                cluster.key(), new Manifest(owned.ref(), owned.body().with("metadata", metadata)));
+    world().createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
+
+    ObservedCluster view = sees(cluster, seen -> seen.pods().size() == 1);
+
+    assertThat(view.object(set.ref()).orElseThrow().owner()).isEmpty();
   }
 
   @Test

@@ -149,7 +149,7 @@ public record ServerConfig(Optional<JsonObject> document) {
   }
 
   private EffectiveConfig effective(ObjectNames names, ParameterTable table) {
-    return EffectiveConfig.of(document, names.cluster().name(), table);
+    return EffectiveConfig.of(document, names.defaultClusterName(), table);
   }
 
   private static ParameterTable table(ClusterSpec spec) {

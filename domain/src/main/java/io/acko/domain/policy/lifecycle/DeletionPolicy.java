@@ -18,10 +18,8 @@ import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -37,9 +35,6 @@ public final class DeletionPolicy implements ReconcilePolicy {
       "The cluster was deleted, which cannot be undone, but "
           + "spec.lifecycle.deletionProtection is true. Its pods and PVCs are kept until "
           + "you set it to false";
-
-  private static final Set<String> GARBAGE_COLLECTOR_FINALIZERS =
-      Set.of("foregroundDeletion", "orphan");
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
@@ -70,9 +65,10 @@ public final class DeletionPolicy implements ReconcilePolicy {
     return resource.deleting()
         && resource.lifecycle().isProtected()
         && resource.finalizers().contains(ObjectNames.FINALIZER)
-        && Collections.disjoint(resource.finalizers(), GARBAGE_COLLECTOR_FINALIZERS)
+        && !resource.finalizers().contains("foregroundDeletion")
         && RackTopology.of(observed).statefulSets().stream()
-            .anyMatch(set -> !set.object().terminating());
+            .anyMatch(set -> !set.object().terminating())
+        && !isOrphaning(observed);
   }
 
   /**
@@ -98,12 +94,22 @@ public final class DeletionPolicy implements ReconcilePolicy {
             .filter(pvc -> pvc.isCascadeDeleted(context.spec()))
             .filter(pvc -> isOurs(context, pvc))
             .toList();
-    return toDelete.isEmpty()
+    return toDelete.isEmpty() || isOrphaning(context.observed())
         ? Optional.empty()
         : Optional.of(
             labelPvcs(context, toDelete)
                 .or(() -> deleteStatefulSets(context))
                 .orElseGet(() -> deletePvcs(toDelete)));
+  }
+
+  /**
+   * Returns whether the pods outlive the cluster ({@code --cascade=orphan}) and still need their
+   * PVCs. The garbage collector removes its finalizer once it has removed the owner references.
+   */
+  private static boolean isOrphaning(ObservedCluster observed) {
+    return observed.resource().finalizers().contains("orphan")
+        || RackTopology.of(observed).statefulSets().stream()
+            .anyMatch(set -> set.object().owner().isEmpty());
   }
 
   private static boolean isOurs(ReconcileContext context, Pvc pvc) {

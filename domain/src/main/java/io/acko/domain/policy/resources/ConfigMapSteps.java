@@ -1,7 +1,9 @@
 package io.acko.domain.policy.resources;
 
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.StatusBackup;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.ReconcileContext;
@@ -22,6 +24,8 @@ final class ConfigMapSteps {
     ClusterResource owner = context.resource().withoutObservedState();
     List<String> surplusPods = surplusPods(context);
     int quorum = MinClusterSize.of(context.observed());
+    JsonObject backup =
+        StatusBackup.annotations(context.observed(), context.operatorState().operation());
     List<WriteStep> steps = new ArrayList<>();
     List<Rack> racks = new ArrayList<>(context.spec().racks());
     racks.addAll(RemovedRacks.of(context.observed()));
@@ -29,7 +33,7 @@ final class ConfigMapSteps {
       Optional<ObservedObject> set = context.owned(context.names().statefulSet(rack.id()));
       Computation.ConfigMap configMap =
           new Computation.ConfigMap(
-              owner, rack, surplusPods, quorum, VolumeInitMarker.of(owner, rack, set));
+              owner, rack, surplusPods, quorum, VolumeInitMarker.of(owner, rack, set), backup);
       steps.addAll(context.apply(context.cache().get(configMap)));
     }
     return steps;

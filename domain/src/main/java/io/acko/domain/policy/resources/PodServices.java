@@ -46,7 +46,7 @@ final class PodServices {
                             ServiceManifests.forPod(context.resource(), how, pod, port)))));
     context.observed().objects().values().stream()
         .filter(object -> object.ref().kind() == ObjectKind.SERVICE)
-        .filter(object -> object.owner().equals(Optional.of(context.resource().uid())))
+        .filter(object -> context.resource().manages(object))
         .filter(
             object ->
                 podOf(object)

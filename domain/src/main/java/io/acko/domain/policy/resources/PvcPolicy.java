@@ -2,6 +2,7 @@ package io.acko.domain.policy.resources;
 
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.SafetyResult;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.PvcManifest;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
@@ -13,6 +14,7 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.scaleup.StalePvcCheck;
 import io.acko.domain.state.storage.ClusterPvcs;
@@ -20,6 +22,7 @@ import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.storage.VolumeInitState;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -50,7 +53,33 @@ public final class PvcPolicy implements ReconcilePolicy {
         Stream.concat(
             PendingPvcDeletions.of(context).stream(),
             over ? Stream.concat(remove(left), discarded.stream()) : Stream.of());
-    return PolicyResult.of(Stream.concat(kept.stream(), gone).toList());
+    List<WriteStep> steps = new ArrayList<>(Stream.concat(kept.stream(), gone).toList());
+    List<ObjectRef> written = steps.stream().map(WriteStep::target).toList();
+    pvcs.all().stream()
+        .filter(pvc -> !left.contains(pvc) && !written.contains(pvc.object().ref()))
+        .flatMap(pvc -> protectUnused(context, pvc).stream())
+        .forEach(steps::add);
+    return PolicyResult.of(steps);
+  }
+
+  /**
+   * Adds a missing Argo CD annotation to the PVC of a hibernated or scaled-down pod. Applying the
+   * manifest would also add the cluster UID label, which allows the deletion of the PVC.
+   */
+  private static Optional<WriteStep> protectUnused(ReconcileContext context, Pvc pvc) {
+    ObservedObject object = pvc.object();
+    boolean ofOtherCluster =
+        ClusterPvcs.clusterUid(object).isPresent() && !pvc.isMarkedBy(context.resource().uid());
+    if (hasPod(context.observed(), pvc) || object.terminating() || ofOtherCluster) {
+      return Optional.empty();
+    }
+    JsonObject annotations = object.body().map("metadata").map("annotations");
+    WritePrecondition seen = new WritePrecondition(object.uid(), object.version());
+    return PvcManifest.argoCdOptions(annotations).texts().entrySet().stream()
+        .filter(one -> !annotations.text(one.getKey()).equals(Optional.of(one.getValue())))
+        .<WriteStep>map(
+            one -> new WriteStep.Annotate(object.ref(), one.getKey(), one.getValue(), seen))
+        .findFirst();
   }
 
   private static List<WriteStep> keep(ObservedCluster observed) {

@@ -44,7 +44,7 @@ final class RemovedRackCleanup {
         object.ref().kind() == ObjectKind.CONFIG_MAP
             ? context.names().rackOf(object.ref())
             : Optional.empty();
-    boolean ours = object.owner().equals(Optional.of(context.resource().uid()));
+    boolean ours = context.resource().manages(object);
     return ours
         && rack.filter(id -> context.spec().rack(id).isEmpty())
             .filter(id -> topology.forRack(id).isEmpty())

@@ -103,7 +103,7 @@ record ClusterHealth(
     ClusterResource resource = observed.resource();
     List<Integer> listed = resource.spec().racks().stream().map(Rack::id).toList();
     return observed.objects().values().stream()
-        .filter(object -> object.owner().equals(Optional.of(resource.uid())))
+        .filter(object -> resource.manages(object))
         .map(ObservedObject::ref)
         .filter(ref -> OF_A_RACK.contains(ref.kind()))
         .filter(ref -> resource.names().rackOf(ref).filter(id -> !listed.contains(id)).isPresent())

@@ -39,7 +39,7 @@ record MonitoringCondition(Status status, String reason, String message) {
         .anyMatch(
             entry ->
                 entry.getValue() instanceof ObjectLookup.Found(ObservedObject object)
-                    && object.owner().equals(Optional.of(resource.uid())));
+                    && resource.manages(object));
   }
 
   /** Reports the first missing object, or success. Empty if the objects were not read. */
@@ -70,7 +70,7 @@ record MonitoringCondition(Status status, String reason, String message) {
   private static Optional<MonitoringCondition> missing(ObservedCluster observed, ObjectRef ref) {
     return switch (observed.kubernetes().unwatched().of(ref)) {
       case ObjectLookup.Found(ObservedObject object) ->
-          object.owner().equals(Optional.of(observed.resource().uid()))
+          observed.resource().manages(object)
               ? Optional.empty()
               : Optional.of(
                   new MonitoringCondition(

@@ -10,7 +10,6 @@ import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -48,10 +47,7 @@ record NetworkConditions(Status status, String reason, String message) {
               + "spec.networkPolicyConfig.type to kubernetes.");
     }
     boolean exists =
-        observed
-            .object(ref)
-            .filter(object -> object.owner().equals(Optional.of(observed.resource().uid())))
-            .isPresent();
+        observed.object(ref).filter(object -> observed.resource().manages(object)).isPresent();
     return exists
         ? new NetworkConditions(Status.TRUE, "Applied", ref + " exists")
         : new NetworkConditions(Status.FALSE, "Pending", ref + " has not been created yet");

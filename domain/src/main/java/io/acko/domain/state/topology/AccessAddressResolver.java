@@ -112,7 +112,7 @@ public final class AccessAddressResolver {
   private Reading<JsonObject> service(ObservedPod pod) {
     return observed
         .object(ObjectNames.podService(pod.name()))
-        .filter(object -> object.owner().equals(Optional.of(observed.resource().uid())))
+        .filter(object -> observed.resource().manages(object))
         .filter(object -> !object.terminating())
         .map(ObservedObject::body)
         .<Reading<JsonObject>>map(Reading.Known::new)

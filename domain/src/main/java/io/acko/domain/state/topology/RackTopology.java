@@ -31,7 +31,7 @@ public record RackTopology(List<RackStatefulSet> statefulSets) {
         observed.resource().status().operatorState().hibernation();
     List<RackStatefulSet> sets = new ArrayList<>();
     for (ObservedObject object : observed.objects().values()) {
-      boolean ours = object.owner().equals(Optional.of(observed.resource().uid()));
+      boolean ours = observed.resource().manages(object);
       if (ours && object.ref().kind() == ObjectKind.STATEFUL_SET) {
         names
             .rackOf(object.ref())

@@ -102,6 +102,10 @@ class OnDemandRestartPolicyTest {
     TestCluster cluster = asked(3);
     assertThat(taken(cluster.reconcile())).isEmpty();
     assertThat(run(cluster).pendingPods()).containsOnlyKeys("demo-0-0", "demo-0-1", "demo-0-2");
+    assertThat(cluster.operatorState().disruption().current())
+        .as("the ConfigMap gets its copy of the operation first")
+        .isEmpty();
+    assertThat(taken(cluster.reconcile())).isEmpty();
     assertThat(cluster.operatorState().disruption().current().orElseThrow().pods())
         .containsOnlyKeys("demo-0-2");
   }

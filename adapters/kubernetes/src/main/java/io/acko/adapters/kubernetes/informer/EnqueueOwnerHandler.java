@@ -60,7 +60,8 @@ final class EnqueueOwnerHandler implements ResourceEventHandler<HasMetadata> {
     if (isCluster(object.getApiVersion(), object.getKind())) {
       return Optional.of(new ClusterKey(meta.getNamespace(), meta.getName()));
     }
-    if (ObjectKind.PERSISTENT_VOLUME_CLAIM.kind().equals(object.getKind())) {
+    if (ObjectKind.PERSISTENT_VOLUME_CLAIM.kind().equals(object.getKind())
+        || ControllingOwner.of(object).isEmpty()) {
       return byLabel(meta);
     }
     return ControllingOwner.of(object)

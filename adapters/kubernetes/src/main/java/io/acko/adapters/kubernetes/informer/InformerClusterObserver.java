@@ -13,9 +13,7 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
-import io.acko.domain.spec.Uid;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -23,9 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * Reads a cluster from the informer caches, selecting its objects by owner UID.
+ * Reads a cluster from the informer caches, with the objects that it controls or may adopt.
  *
  * <p>PVCs are selected by label. They have no owner reference, so that they outlive the cluster.
  */
@@ -74,21 +73,18 @@ public final class InformerClusterObserver implements ClusterObserver {
       GenericKubernetesResource cluster, NamespaceInformers caches, ConversionCache conversions) {
     ClusterResource resource = conversions.cluster(cluster);
     return ObservedCluster.of(
-        resource,
-        Collections.emptySortedMap(),
-        pods(resource.uid(), caches, conversions),
-        Map.of());
+        resource, Collections.emptySortedMap(), pods(resource, caches, conversions), Map.of());
   }
 
   private ObservedCluster assemble(
       ClusterResource resource,
       NamespaceInformers caches,
       Map<ObjectKind, ResourceVersion> seenUpTo) {
-    List<ObservedPod> pods = pods(resource.uid(), caches, conversions);
+    List<ObservedPod> pods = pods(resource, caches, conversions);
     return ObservedCluster.of(resource, objects(resource, caches), pods, seenUpTo)
         .withPreflightPods(
             caches
-                .preflightPodsOf(resource.uid())
+                .podsOf(resource.uid())
                 .map(conversions::pod)
                 .sorted(Comparator.comparing(ObservedPod::name))
                 .toList())
@@ -100,25 +96,31 @@ public final class InformerClusterObserver implements ClusterObserver {
       ClusterResource cluster, NamespaceInformers caches) {
     SortedMap<ObjectRef, ObservedObject> objects = new TreeMap<>();
     for (ObjectKind kind : ObjectKind.watched()) {
-      if (kind == ObjectKind.POD) {
+      if (kind == ObjectKind.POD || kind == ObjectKind.AEROSPIKE_CLUSTER) {
         continue;
       }
-      for (HasMetadata object : caches.ownedBy(cluster.uid(), kind)) {
-        ObservedObject observed = conversions.read(kind, object);
-        objects.put(observed.ref(), observed);
-      }
-    }
-    for (HasMetadata pvc : caches.pvcsOf(cluster.key())) {
-      ObservedObject observed = conversions.read(ObjectKind.PERSISTENT_VOLUME_CLAIM, pvc);
-      objects.put(observed.ref(), observed);
+      objects(cluster, kind, caches, conversions).forEach(one -> objects.put(one.ref(), one));
     }
     return objects;
   }
 
-  private static List<ObservedPod> pods(
-      Uid cluster, NamespaceInformers caches, ConversionCache conversions) {
+  private static Stream<ObservedObject> objects(
+      ClusterResource cluster,
+      ObjectKind kind,
+      NamespaceInformers caches,
+      ConversionCache conversions) {
     return caches
-        .podsOf(cluster)
+        .candidatesOf(cluster, kind)
+        .map(object -> conversions.read(kind, object))
+        .filter(object -> kind == ObjectKind.PERSISTENT_VOLUME_CLAIM || cluster.manages(object));
+  }
+
+  private static List<ObservedPod> pods(
+      ClusterResource cluster, NamespaceInformers caches, ConversionCache conversions) {
+    return objects(cluster, ObjectKind.STATEFUL_SET, caches, conversions)
+        .map(ObservedObject::uid)
+        .distinct()
+        .flatMap(caches::podsOf)
         .map(conversions::pod)
         .sorted(Comparator.comparing(ObservedPod::name))
         .toList();

@@ -2,6 +2,7 @@ package io.acko.adapters.kubernetes.informer;
 
 import io.acko.adapters.crd.mapping.ClusterMapping;
 import io.acko.adapters.kubernetes.read.ControllingOwner;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
@@ -48,7 +49,6 @@ final class NamespaceInformers {
   private final SharedIndexInformer<GenericKubernetesResource> clusters;
   private final SharedIndexInformer<StatefulSet> statefulSets;
   private final SharedIndexInformer<Pod> pods;
-  private final SharedIndexInformer<PersistentVolumeClaim> claims;
 
   private final InformerFactory factory;
   private final ApiDiscovery served;
@@ -64,7 +64,7 @@ final class NamespaceInformers {
     clusters = factory.clusters();
     statefulSets = factory.owned(StatefulSet.class);
     pods = factory.owned(Pod.class);
-    claims = factory.owned(PersistentVolumeClaim.class);
+
     informers = new EnumMap<>(ObjectKind.class);
     for (ObjectKind kind : ObjectKind.watched()) {
       informers.put(
@@ -73,7 +73,7 @@ final class NamespaceInformers {
             case AEROSPIKE_CLUSTER -> clusters;
             case STATEFUL_SET -> statefulSets;
             case POD -> pods;
-            case PERSISTENT_VOLUME_CLAIM -> claims;
+            case PERSISTENT_VOLUME_CLAIM -> factory.owned(PersistentVolumeClaim.class);
             case SERVICE -> factory.owned(Service.class);
             case CONFIG_MAP -> factory.owned(ConfigMap.class);
             case POD_DISRUPTION_BUDGET -> factory.owned(PodDisruptionBudget.class);
@@ -98,8 +98,7 @@ final class NamespaceInformers {
         cluster ->
             TemplateResolver.nameIn(ClusterMapping.read(cluster).rawSpec()).stream().toList();
     clusters.addIndexers(Map.of(BY_TEMPLATE, template));
-    Function<PersistentVolumeClaim, List<String>> instance = NamespaceInformers::instance;
-    claims.addIndexers(Map.of(BY_INSTANCE, instance));
+
     // Runs before the informers start, so that their lists reuse its connection.
     discoverOptionalKinds(handler);
     informers.keySet().stream().filter(served::isServed).forEach(this::begin);
@@ -143,9 +142,10 @@ final class NamespaceInformers {
       ManagedFieldsStrippingStore<T> store,
       ResourceEventHandler<HasMetadata> handler) {
     Function<T, List<String>> owner = ControllingOwner::indexKey;
+    Function<T, List<String>> instance = NamespaceInformers::instance;
     informer
         .itemStore(store)
-        .addIndexers(Map.of(BY_OWNER, owner))
+        .addIndexers(Map.of(BY_OWNER, owner, BY_INSTANCE, instance))
         // By default, an informer stops if the API server is down at startup.
         .exceptionHandler((started, failure) -> true)
         .addEventHandler(handler);
@@ -293,37 +293,31 @@ final class NamespaceInformers {
         statefulSets.getIndexer().getByKey(Cache.namespaceKeyFunc(namespace, name)));
   }
 
-  /** Returns the objects of a kind that a cluster controls. */
-  List<? extends HasMetadata> ownedBy(Uid cluster, ObjectKind kind) {
+  /** Returns the objects of a kind that have the cluster as controller, or its instance label. */
+  Stream<HasMetadata> candidatesOf(ClusterResource cluster, ObjectKind kind) {
     SharedIndexInformer<? extends HasMetadata> informer = informers.get(kind);
     return informer == null || !served.isServed(kind)
-        ? List.of()
-        : informer.getIndexer().byIndex(BY_OWNER, cluster.text());
+        ? Stream.empty()
+        : Stream.concat(
+            informer.getIndexer().byIndex(BY_OWNER, cluster.uid().text()).stream(),
+            informer
+                .getIndexer()
+                .byIndex(
+                    BY_INSTANCE,
+                    Cache.namespaceKeyFunc(cluster.key().namespace(), cluster.key().name()))
+                .stream());
   }
 
-  /** Returns the PVCs with the cluster's instance label. The caller must verify ownership. */
-  List<PersistentVolumeClaim> pvcsOf(ClusterKey cluster) {
-    return claims
-        .getIndexer()
-        .byIndex(BY_INSTANCE, Cache.namespaceKeyFunc(cluster.namespace(), cluster.name()));
-  }
-
-  private static List<String> instance(PersistentVolumeClaim claim) {
-    return Optional.ofNullable(claim.getMetadata().getLabels())
+  private static List<String> instance(HasMetadata object) {
+    return Optional.ofNullable(object.getMetadata().getLabels())
         .map(labels -> labels.get(ObjectNames.INSTANCE_LABEL))
-        .map(name -> Cache.namespaceKeyFunc(claim.getMetadata().getNamespace(), name))
+        .map(name -> Cache.namespaceKeyFunc(object.getMetadata().getNamespace(), name))
         .stream()
         .toList();
   }
 
-  /** Returns the pods that a cluster controls directly. */
-  Stream<Pod> preflightPodsOf(Uid cluster) {
-    return pods.getIndexer().byIndex(BY_OWNER, cluster.text()).stream();
-  }
-
-  /** Returns the pods that a cluster's StatefulSets control. */
-  Stream<Pod> podsOf(Uid cluster) {
-    return statefulSets.getIndexer().byIndex(BY_OWNER, cluster.text()).stream()
-        .flatMap(set -> pods.getIndexer().byIndex(BY_OWNER, set.getMetadata().getUid()).stream());
+  /** Returns the pods that a StatefulSet or a cluster controls directly. */
+  Stream<Pod> podsOf(Uid owner) {
+    return pods.getIndexer().byIndex(BY_OWNER, owner.text()).stream();
   }
 }

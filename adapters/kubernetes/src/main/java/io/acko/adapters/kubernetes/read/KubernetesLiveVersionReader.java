@@ -92,7 +92,10 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
 
   private Result stored(
       ClusterKey key, JsonObject cluster, List<JsonObject> sets, List<JsonObject> pods) {
-    List<JsonObject> own = ownedBy(List.of(cluster), sets);
+    List<JsonObject> own = new ArrayList<>(ownedBy(List.of(cluster), sets));
+    sets.stream()
+        .filter(set -> new ObjectNames(key).isAdoptable(ObjectKind.STATEFUL_SET, set))
+        .forEach(own::add);
     TreeMap<ObjectRef, ResourceVersion> versions = new TreeMap<>();
     versions.put(new ObjectNames(key).self(), version(cluster));
     own.forEach(set -> versions.put(ref(ObjectKind.STATEFUL_SET, set), version(set)));

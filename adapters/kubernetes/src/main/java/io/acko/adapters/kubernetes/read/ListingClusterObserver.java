@@ -102,7 +102,7 @@ public final class ListingClusterObserver implements ClusterObserver {
     return kind == ObjectKind.PERSISTENT_VOLUME_CLAIM
         ? item.text("metadata", "labels", ObjectNames.INSTANCE_LABEL)
             .equals(Optional.of(resource.key().name()))
-        : ControllingOwner.uid(item).equals(Optional.of(resource.uid()));
+        : resource.manages(object(kind, item));
   }
 
   private List<ObservedPod> pods(

@@ -160,10 +160,11 @@ class InformerClusterObserverTest extends ClusterObserverContract {
   }
 
   @Test
-  void unownedObjectEnqueuesNothing() {
+  @Tag("B198")
+  void ownerlessObjectWithTheLabelsEnqueuesCluster() {
     ClusterResource cluster = world.createCluster();
     marks(cluster);
-    var stranger =
+    var ownerless =
         new ConfigMapBuilder()
             .withNewMetadata()
             .withName(cluster.names().configMap(0).name())
@@ -172,12 +173,10 @@ class InformerClusterObserverTest extends ClusterObserverContract {
             .endMetadata()
             .withData(Map.of("a", "b"))
             .build();
-    world.client().resource(stranger).create();
-    ClusterResource later = world.createCluster();
 
-    marks(later);
+    world.client().resource(ownerless).create();
 
-    assertThat(dirty).doesNotContain(cluster.key());
+    marks(cluster);
   }
 
   @Test

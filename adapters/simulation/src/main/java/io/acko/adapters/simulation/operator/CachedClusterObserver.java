@@ -90,7 +90,16 @@ final class CachedClusterObserver implements ClusterObserver {
     return part.key().kind().equals(Kinds.PVC)
         ? part.key().namespace().equals(cluster.key().namespace())
             && part.label(ObjectNames.INSTANCE_LABEL).equals(Optional.of(cluster.key().name()))
-        : part.owner().equals(Optional.of(cluster.uid()));
+        : part.owner().map(cluster.uid()::equals).orElseGet(() -> isAdoptable(part, cluster));
+  }
+
+  private static boolean isAdoptable(StoredObject part, StoredObject cluster) {
+    ObjectNames names = cluster.as(RESOURCE).names();
+    return part.key().namespace().equals(cluster.key().namespace())
+        && Kinds.OWNED.stream()
+            .anyMatch(
+                kind ->
+                    kind.kind().equals(part.key().kind()) && names.isAdoptable(kind, part.body()));
   }
 
   private static boolean isOfOneOf(Map<ObjectRef, ObservedObject> objects, StoredObject pod) {

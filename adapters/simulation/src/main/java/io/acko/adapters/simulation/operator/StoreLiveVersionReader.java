@@ -45,7 +45,10 @@ final class StoreLiveVersionReader implements LiveVersionReader {
   private ObservedResourceVersions versions(ClusterKey key, StoredObject cluster) {
     TreeMap<ObjectRef, ResourceVersion> all = new TreeMap<>();
     all.put(new ObjectNames(key).self(), cluster.resourceVersion());
-    List<StoredObject> sets = ownedBy(Set.of(cluster.uid()), ObjectKind.STATEFUL_SET.kind());
+    List<StoredObject> sets =
+        store.list(Kinds.STATEFUL_SET).stream()
+            .filter(set -> CachedClusterObserver.belongs(set, cluster))
+            .toList();
     sets.forEach(set -> put(all, ObjectKind.STATEFUL_SET, set));
     Set<Uid> owners = sets.stream().map(StoredObject::uid).collect(Collectors.toSet());
     ownedBy(owners, Kinds.POD).forEach(pod -> put(all, ObjectKind.POD, pod));

@@ -13,8 +13,8 @@ import java.util.Set;
 
 /**
  * Checks that the operator writes only to objects that a cluster owns and leaves nothing behind. It
- * may adopt the PVCs of a former cluster with the same name. A stale read may cause writes for a
- * deleted cluster; garbage collection removes those objects.
+ * may adopt the PVCs and the ownerless objects of a former cluster with the same name. A stale read
+ * may cause writes for a deleted cluster; garbage collection removes those objects.
  */
 public final class OwnershipOracle implements Oracle {
   private final ObjectStore store;
@@ -36,10 +36,24 @@ public final class OwnershipOracle implements Oracle {
         change.isOf(Kinds.PVC)
             ? isOfACluster(change.before())
                 || (change.kind() == StoreChange.Kind.MODIFIED && isTakenOver(change))
-            : isOwned(change.before()) || isLate(change);
+            : isOwned(change.before()) || isLate(change) || isAdopted(change);
     if (part && change.by() == StoreWriter.OPERATOR && !owned) {
       violations.report(this, change.kind() + " of " + change.key() + ", which no cluster owns");
     }
+  }
+
+  /** Whether an existing cluster becomes the owner of an ownerless object with its label. */
+  private boolean isAdopted(StoreChange change) {
+    return change.before().owner().isEmpty()
+        && store.list(Kinds.CLUSTER).stream()
+            .filter(cluster -> !cluster.terminating())
+            .anyMatch(
+                cluster ->
+                    change.after().owner().equals(Optional.of(cluster.uid()))
+                        && change
+                            .before()
+                            .label(ObjectNames.INSTANCE_LABEL)
+                            .equals(Optional.of(cluster.key().name())));
   }
 
   private boolean isLate(StoreChange change) {

@@ -3,17 +3,23 @@ package io.acko.adapters.simulation.scenario;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStatus;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
+import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.Uid;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** A user who edits the cluster and its objects, as with kubectl. */
 public final class SimulatedUser {
@@ -85,6 +91,44 @@ public final class SimulatedUser {
   public void deleteCluster() {
     world.addTrace("user", "deletes", key.toString());
     store.delete(StoreWriter.USER, ObjectKey.of(key), WriteCondition.ANY);
+  }
+
+  /**
+   * Deletes the cluster as {@code kubectl delete --cascade=orphan} does. The garbage collector's
+   * finalizer stays until the owner references are removed.
+   */
+  public void deleteClusterOrphaningObjects() {
+    Optional<Uid> owner = cluster().map(StoredObject::uid);
+    editFinalizers(finalizers -> finalizers.add("orphan"));
+    deleteCluster();
+    store.everything().stream()
+        .filter(object -> object.owner().equals(owner))
+        .forEach(
+            object ->
+                store.edit(
+                    StoreWriter.GARBAGE_COLLECTOR,
+                    object.key(),
+                    WriteCondition.ANY,
+                    whole ->
+                        whole.with("metadata", whole.map("metadata").without("ownerReferences"))));
+    editFinalizers(finalizers -> finalizers.remove("orphan"));
+  }
+
+  private void editFinalizers(Consumer<Set<String>> change) {
+    edit(
+        whole -> {
+          JsonObject metadata = whole.map("metadata");
+          Set<String> finalizers = new TreeSet<>(metadata.list("finalizers").texts());
+          change.accept(finalizers);
+          return whole.with("metadata", metadata.with("finalizers", JsonArray.ofTexts(finalizers)));
+        });
+  }
+
+  /** Removes the status, as a restore from a backup does. */
+  public void wipeStatus() {
+    world.addTrace("user", "wipes the status of", key.toString());
+    store.updateStatus(
+        StoreWriter.USER, ObjectKey.of(key), WriteCondition.ANY, ObjectStatus.OfCluster.EMPTY);
   }
 
   public boolean isGone() {

@@ -20,6 +20,7 @@ public final class SpecBuilder {
   private String registry = "";
   private String sidecar = "";
   private String serviceAddress = "";
+  private Optional<String> clusterName = Optional.of("demo");
   private int protoFdMax = 15_000;
   private int port = 3000;
   private boolean enterprise;
@@ -100,6 +101,12 @@ public final class SpecBuilder {
   /** Sets the address that the client port binds to; empty for the default. */
   SpecBuilder serviceAddress(String address) {
     serviceAddress = address;
+    return this;
+  }
+
+  /** Leaves {@code cluster-name} to the operator's default. */
+  SpecBuilder withoutClusterName() {
+    clusterName = Optional.empty();
     return this;
   }
 
@@ -263,7 +270,7 @@ public final class SpecBuilder {
             .put(
                 "service",
                 JsonObject.build()
-                    .put("cluster-name", "demo")
+                    .putText("cluster-name", clusterName)
                     .put("proto-fd-max", protoFdMax)
                     .build())
             .put("network", network())

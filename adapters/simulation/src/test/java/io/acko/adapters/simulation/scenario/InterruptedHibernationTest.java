@@ -3,11 +3,7 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.kubernetes.ObjectStatus;
-import io.acko.adapters.simulation.kubernetes.ObjectStore;
-import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -69,12 +65,7 @@ class InterruptedHibernationTest {
     cluster.hibernate();
 
     cluster.env.operator().lease().setHeld(operated);
-    ObjectStore store = cluster.env.kubernetes().store();
-    store.updateStatus(
-        StoreWriter.USER,
-        ObjectKey.of(SimulationEnvironment.CLUSTER),
-        WriteCondition.ANY,
-        ObjectStatus.OfCluster.EMPTY);
+    cluster.env.user().wipeStatus();
     cluster.env.engine().run(Duration.ofMinutes(1));
     cluster.spec().size(2);
     cluster.setHibernated(false);

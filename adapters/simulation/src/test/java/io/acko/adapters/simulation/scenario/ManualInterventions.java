@@ -3,7 +3,6 @@ package io.acko.adapters.simulation.scenario;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.kubernetes.ObjectStatus;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
@@ -98,7 +97,7 @@ final class ManualInterventions {
     switch (action) {
       case SCALE_UP -> scale(1);
       case SCALE_DOWN -> scale(-1);
-      case WIPE_STATUS -> wipeStatus();
+      case WIPE_STATUS -> env.user().wipeStatus();
       case STRIP_POD -> editMetadata(any(env.user().pods()).key(), "annotations");
       case DELETE_DURING_CONFIRMATION ->
           env.user().delete(Kinds.POD, any(env.user().pods()).key().name());
@@ -137,17 +136,6 @@ final class ManualInterventions {
 
   private List<StoredObject> sets() {
     return List.copyOf(env.kubernetes().store().list(Kinds.STATEFUL_SET));
-  }
-
-  private void wipeStatus() {
-    var _ =
-        env.kubernetes()
-            .store()
-            .updateStatus(
-                StoreWriter.USER,
-                ObjectKey.of(SimulationEnvironment.CLUSTER),
-                WriteCondition.ANY,
-                ObjectStatus.OfCluster.EMPTY);
   }
 
   private void scale(int by) {

@@ -18,6 +18,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
@@ -27,6 +28,8 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scenarios with cluster templates. */
 class TemplateTest {
@@ -136,6 +139,31 @@ class TemplateTest {
                 .get(TemplateResolver.RESYNC))
         .as("the resync annotation is removed")
         .isEmpty();
+  }
+
+  @ParameterizedTest(name = "recreated: {0}")
+  @ValueSource(booleans = {false, true})
+  void statusLossAppliesNoTemplateChange(boolean recreated) {
+    create(SMALL, VALUES);
+    createCluster();
+    await("the cluster", status -> isComplete(status, 3));
+    edit(SMALL, template -> template.with("spec", VALUES.with("size", JsonValue.of(4))));
+    await("drift reported", status -> !status.templateSnapshot().orElseThrow().synced());
+    List<String> pods = pods();
+    Optional<TemplateSnapshot> snapshot = status().templateSnapshot();
+    SimulatedUser user = new SimulatedUser(world, kubernetes.store(), CLUSTER, new SpecBuilder());
+
+    if (recreated) {
+      user.deleteClusterOrphaningObjects();
+      createCluster();
+    } else {
+      user.wipeStatus();
+    }
+    world.run(Duration.ofMinutes(10));
+
+    assertThat(isComplete(status(), 3)).as(status().phaseReason()).isTrue();
+    assertThat(status().templateSnapshot()).isEqualTo(snapshot);
+    assertThat(pods()).isEqualTo(pods);
   }
 
   @Test

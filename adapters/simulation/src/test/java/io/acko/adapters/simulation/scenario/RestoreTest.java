@@ -1,0 +1,215 @@
+package io.acko.adapters.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.oracle.OracleViolations;
+import io.acko.domain.Doc;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.OperationState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Clusters that lose their status, or whose resource is recreated beside its objects. */
+class RestoreTest {
+  private static final String UNIQUE = "demo.default";
+
+  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(5), 300);
+  private final ObjectStore store = env.kubernetes().store();
+  private final SimulatedUser user = env.user();
+  private final OracleViolations violations = new OracleSet(env).violations();
+  private final List<String> createdPods = new ArrayList<>();
+
+  private void start() {
+    user.spec().size(3).pvcs(true);
+    env.operator().start();
+    apply(ClusterPhase.COMPLETED);
+    store.listen(
+        change -> {
+          if (change.isOf(Kinds.POD) && change.kind() == StoreChange.Kind.ADDED) {
+            createdPods.add(change.key().name());
+          }
+        });
+  }
+
+  private void apply(ClusterPhase expected) {
+    user.applySpec();
+    settle(expected);
+  }
+
+  private void settle(ClusterPhase expected) {
+    env.engine().run(Duration.ofMinutes(10));
+    assertThat(status().phase()).as(status().phaseReason()).contains(expected);
+  }
+
+  private ClusterStatus status() {
+    return user.cluster().orElseThrow().clusterStatus();
+  }
+
+  private void await(SimulationEngine.Condition condition) {
+    assertThat(env.engine().runUntil(condition, Duration.ofMinutes(10))).isTrue();
+  }
+
+  private void orphan() {
+    user.deleteClusterOrphaningObjects();
+    await(user::isGone);
+    env.engine().run(Duration.ofMinutes(1));
+  }
+
+  private void assertClusterName(String name) {
+    assertThat(status().pods().values())
+        .hasSize(3)
+        .allSatisfy(pod -> assertThat(pod.clusterName()).contains(name));
+  }
+
+  @ParameterizedTest(name = "hibernated: {0}")
+  @ValueSource(booleans = {false, true})
+  @Tag("B198")
+  void adoptsOrphanedObjectsAndKeepsTheirPvcs(boolean hibernated) {
+    start();
+    ClusterPhase phase = hibernated ? ClusterPhase.HIBERNATED : ClusterPhase.COMPLETED;
+    user.spec().hibernated(hibernated);
+    apply(phase);
+    List<ObjectKey> owned = ownedObjects();
+
+    orphan();
+    apply(phase);
+
+    assertThat(ownedObjects()).isNotEmpty().containsExactlyInAnyOrderElementsOf(owned);
+    assertThat(store.list(Kinds.PVC)).hasSize(3).noneMatch(StoredObject::terminating);
+    assertThat(createdPods).isEmpty();
+    user.spec().hibernated(false).protoFdMax(20_000);
+    apply(ClusterPhase.COMPLETED);
+    assertThat(createdPods).contains("demo-0-0", "demo-0-1", "demo-0-2");
+    assertThat(violations.all()).isEmpty();
+  }
+
+  private List<ObjectKey> ownedObjects() {
+    Optional<Uid> uid = user.cluster().map(StoredObject::uid);
+    return store.everything().stream()
+        .filter(object -> object.owner().equals(uid))
+        .map(StoredObject::key)
+        .toList();
+  }
+
+  @Test
+  @Tag("B198")
+  void deletedClusterInStaleCacheAdoptsNothing() {
+    start();
+    env.kubernetes().watches().drop(Kinds.CLUSTER, Duration.ofSeconds(30));
+
+    orphan();
+
+    assertThat(store.list(Kinds.STATEFUL_SET))
+        .singleElement()
+        .matches(set -> set.owner().isEmpty());
+    assertThat(user.pods()).hasSize(3);
+  }
+
+  @ParameterizedTest(name = "after {0} restarts")
+  @ValueSource(ints = {1, 2, 3})
+  void statusLossRestartsEachPodOfAnOperationOnce(int restarts) {
+    start();
+    user.spec().operation("PodRestart", "one");
+    user.applySpec();
+    await(() -> createdPods.size() == restarts);
+
+    user.wipeStatus();
+    settle(ClusterPhase.COMPLETED);
+    user.wipeStatus();
+    settle(ClusterPhase.COMPLETED);
+    orphan();
+    apply(ClusterPhase.COMPLETED);
+
+    assertThat(createdPods).containsExactlyInAnyOrder("demo-0-0", "demo-0-1", "demo-0-2");
+    assertThat(status().operatorState().operation().map(OperationState::stage))
+        .contains(OperationState.Stage.COMPLETED);
+  }
+
+  /** A cluster of an earlier version has the same objects as one that sets the former default. */
+  @ParameterizedTest
+  @ValueSource(strings = {"demo", UNIQUE})
+  void keepsItsDefaultClusterName(String name) {
+    if (name.equals(UNIQUE)) {
+      user.spec().withoutClusterName();
+    }
+    start();
+    user.spec().withoutClusterName();
+    apply(ClusterPhase.COMPLETED);
+    assertClusterName(name);
+
+    user.spec().hibernated(true);
+    apply(ClusterPhase.HIBERNATED);
+    user.wipeStatus();
+    user.delete("ConfigMap", "demo-0-config");
+    user.spec().hibernated(false);
+    apply(ClusterPhase.COMPLETED);
+    assertClusterName(name);
+
+    orphan();
+    user.delete("ConfigMap", "demo-0-config");
+    user.delete(Kinds.STATEFUL_SET, "demo-0");
+    await(() -> user.pods().isEmpty());
+    apply(ClusterPhase.COMPLETED);
+    assertClusterName(name);
+  }
+
+  @Test
+  void rejectsTheFormerDefaultOnANewCluster() {
+    user.spec().withoutClusterName();
+    start();
+
+    JsonObject renamed = Doc.of("{aerospikeConfig: {service: {cluster-name: demo}}}");
+    user.spec().override(user.spec().build().overlaidBy(renamed));
+    apply(ClusterPhase.BACKOFF_ACTIVE);
+
+    assertThat(status().lastReconcileError()).contains("cluster-name", UNIQUE);
+    assertThat(createdPods).isEmpty();
+  }
+
+  @ParameterizedTest(name = "hibernated: {0}")
+  @ValueSource(booleans = {false, true})
+  @Tag("B199")
+  void protectsExistingPvcsFromArgoCd(boolean hibernated) {
+    start();
+    ClusterPhase phase = hibernated ? ClusterPhase.HIBERNATED : ClusterPhase.COMPLETED;
+    user.spec().hibernated(hibernated);
+    apply(phase);
+
+    for (StoredObject pvc : List.copyOf(store.list(Kinds.PVC))) {
+      JsonObject old = JsonObject.of(ObjectNames.CASCADE_DELETE, "true");
+      store.edit(
+          StoreWriter.USER,
+          pvc.key(),
+          WriteCondition.ANY,
+          whole -> whole.with("metadata", whole.map("metadata").with("annotations", old)));
+    }
+    settle(phase);
+
+    assertThat(store.list(Kinds.PVC))
+        .hasSize(3)
+        .allSatisfy(
+            pvc ->
+                assertThat(pvc.metadata().map("annotations").texts())
+                    .containsEntry("argocd.argoproj.io/sync-options", "Prune=false,Delete=false")
+                    .containsEntry("argocd.argoproj.io/compare-options", "IgnoreExtraneous"));
+  }
+}

@@ -1,0 +1,95 @@
+package io.acko.domain.observation;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.json.JsonDigest;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.status.ClusterStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Selects the Aerospike {@code cluster-name} of a cluster whose spec sets none (ADR 0072).
+ *
+ * <p>Nodes with the same name merge if a pod IP is reused, so a new cluster gets {@code
+ * NAME.NAMESPACE}, and its StatefulSets, ConfigMaps and PVCs are annotated. A cluster with objects
+ * that lack the annotation keeps ACKO's default, {@code NAME}: a rename would split it.
+ */
+public final class DefaultClusterName {
+  /** The annotation on the objects of a cluster that uses the unique name. */
+  public static final String ANNOTATION = "acko.io/unique-cluster-name";
+
+  /** The server's limit. */
+  private static final int MAX_LENGTH = 63;
+
+  private DefaultClusterName() {}
+
+  /** Returns the name for a new cluster. Neither part can contain a dot, so it is unambiguous. */
+  public static String unique(ClusterKey key) {
+    String name = key.name() + "." + key.namespace();
+    if (name.length() <= MAX_LENGTH) {
+      return name;
+    }
+    String suffix = "." + JsonDigest.of(name);
+    return name.substring(0, MAX_LENGTH - suffix.length()) + suffix;
+  }
+
+  /** Returns the default of an observed cluster. */
+  public static String of(ObservedCluster observed) {
+    ClusterKey key = observed.resource().key();
+    ClusterStatus status = observed.resource().status();
+    List<String> reported =
+        status.pods().values().stream().flatMap(pod -> pod.clusterName().stream()).toList();
+    // PVCs count last, because they may be left over from a former cluster.
+    boolean isUnique =
+        reported.contains(unique(key))
+            || isAnnotated(observed, Set.of(ObjectKind.STATEFUL_SET, ObjectKind.CONFIG_MAP))
+                .or(() -> Optional.of(false).filter(_ -> reported.contains(key.name())))
+                .or(() -> isAnnotated(observed, Set.of(ObjectKind.PERSISTENT_VOLUME_CLAIM)))
+                .orElseGet(() -> status.appliedSpec().isEmpty());
+    return isUnique ? unique(key) : key.name();
+  }
+
+  /**
+   * Returns the default during an update, in which only the resource is known. If no node has
+   * reported its name, a spec that spells out either default passes, and the reconcile decides.
+   */
+  public static String ofUpdate(ClusterKey key, JsonObject before, JsonObject after) {
+    Stream<String> reported =
+        before.map("status").map("pods").entries().values().stream()
+            .flatMap(pod -> pod.asMap().text("clusterName").stream());
+    Stream<String> configured =
+        Stream.of(before, after)
+            .flatMap(
+                one -> one.text("spec", "aerospikeConfig", "service", "cluster-name").stream());
+    return Stream.concat(reported, configured)
+        .filter(List.of(unique(key), key.name())::contains)
+        .findFirst()
+        .orElse(key.name());
+  }
+
+  /** Returns the annotation if the cluster uses the unique name; otherwise an empty object. */
+  public static JsonObject annotations(ClusterResource resource) {
+    String unique = unique(resource.key());
+    ClusterSpec spec = resource.spec();
+    boolean used =
+        resource.defaultClusterName().equals(unique)
+            && spec.racks().stream()
+                .flatMap(rack -> ServerConfig.of(spec, rack).document().stream())
+                .flatMap(config -> config.map("service").nonEmptyText("cluster-name").stream())
+                .allMatch(unique::equals);
+    return used ? JsonObject.of(ANNOTATION, "true") : JsonObject.EMPTY;
+  }
+
+  /** Returns whether any object of these kinds has the annotation; empty if there is no object. */
+  private static Optional<Boolean> isAnnotated(ObservedCluster observed, Set<ObjectKind> kinds) {
+    return observed.objects().values().stream()
+        .filter(object -> kinds.contains(object.ref().kind()))
+        .map(object -> object.body().at("metadata", "annotations", ANNOTATION).isPresent())
+        .reduce(Boolean::logicalOr);
+  }
+}

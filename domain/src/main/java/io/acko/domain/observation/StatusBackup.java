@@ -1,0 +1,161 @@
+package io.acko.domain.observation;
+
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
+import io.acko.domain.json.JsonParser;
+import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.OnDemandOperation;
+import io.acko.domain.spec.TemplateSnapshot;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.OperationState;
+import io.acko.domain.status.PersistedOperatorState;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Copies the template snapshot and the on-demand operation to annotations of the ConfigMaps, and
+ * restores them if the status lacks them (ADR 0072). Without the copies, losing the status would
+ * apply the current template and repeat the operation.
+ *
+ * <p>No pod is restarted before the ConfigMaps are written, so a copy is never too late.
+ */
+public final class StatusBackup {
+  /** ConfigMap annotation: the template snapshot from which the ConfigMap was built. */
+  public static final String TEMPLATE = "acko.io/template-snapshot";
+
+  /** ConfigMap annotation: the state of the operation at its start or its end. */
+  public static final String OPERATION = "acko.io/operation-state";
+
+  /** The API server limits the annotations of an object to 256 KiB. */
+  private static final int MAX_LENGTH = 200_000;
+
+  private StatusBackup() {}
+
+  /** Returns the annotations for the ConfigMaps. */
+  public static JsonObject annotations(ObservedCluster observed, Optional<OperationState> run) {
+    return JsonObject.build()
+        .putText(
+            TEMPLATE,
+            observed
+                .resource()
+                .template()
+                .snapshotToStore(Optional.empty())
+                .map(StatusBackup::print)
+                .filter(text -> text.length() <= MAX_LENGTH))
+        .putText(OPERATION, run.map(now -> print(withoutProgress(observed, now))))
+        .build();
+  }
+
+  /** Returns the status, with the copies in place of the parts that it lacks. */
+  public static ClusterStatus restore(ObservedCluster observed) {
+    ClusterStatus status = observed.resource().status();
+    PersistedOperatorState state = status.operatorState();
+    return status.toBuilder()
+        .templateSnapshot(status.templateSnapshot().or(() -> template(observed)))
+        .operatorState(state.withOperation(state.operation().or(() -> operation(observed))))
+        .build();
+  }
+
+  /** A restarted pod has a new UID, so the copy needs no write after each pod. */
+  private static OperationState withoutProgress(ObservedCluster observed, OperationState now) {
+    return operation(observed)
+        .filter(copy -> now.isInProgress() && copy.isInProgress() && pods(copy).equals(pods(now)))
+        .orElse(now);
+  }
+
+  private static Set<String> pods(OperationState run) {
+    Set<String> pods = new TreeSet<>(run.completed());
+    pods.addAll(run.pendingPods().keySet());
+    return pods;
+  }
+
+  private static String print(TemplateSnapshot snapshot) {
+    return JsonPrinter.print(
+        JsonObject.build()
+            .put("name", snapshot.name())
+            .put("resourceVersion", snapshot.resourceVersion())
+            .put("taken", snapshot.taken().toString())
+            .put("spec", snapshot.spec())
+            .build());
+  }
+
+  private static String print(OperationState run) {
+    JsonObjectBuilder pending = JsonObject.build();
+    run.pendingPods().forEach((pod, uid) -> pending.put(pod, uid.text()));
+    return JsonPrinter.print(
+        JsonObject.build()
+            .put("id", run.id())
+            .put("phase", run.stage().text())
+            .put("pendingPods", pending.build())
+            .put("completedPods", JsonArray.ofTexts(run.completed()))
+            .put("failedPods", JsonArray.ofTexts(run.failed()))
+            .put("message", run.message())
+            .build());
+  }
+
+  /** Returns the newest copy of the referenced template. */
+  private static Optional<TemplateSnapshot> template(ObservedCluster observed) {
+    return observed.resource().spec().templateName().stream()
+        .flatMap(name -> copies(observed, TEMPLATE, "name", name))
+        .flatMap(copy -> template(copy).stream())
+        .max(Comparator.comparing(TemplateSnapshot::taken));
+  }
+
+  private static Optional<TemplateSnapshot> template(JsonObject copy) {
+    try {
+      return Optional.of(
+          new TemplateSnapshot(
+              copy.text("name").orElse(""),
+              copy.text("resourceVersion").orElse(""),
+              Instant.parse(copy.text("taken").orElse("")),
+              /* synced= */ true,
+              copy.map("spec")));
+    } catch (DateTimeParseException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the copy of the operation in the spec, preferring a finished one. */
+  private static Optional<OperationState> operation(ObservedCluster observed) {
+    return observed.resource().spec().operation().stream()
+        .flatMap(
+            request ->
+                copies(observed, OPERATION, "id", request.id())
+                    .map(copy -> operation(request, copy)))
+        .min(Comparator.comparing(OperationState::isInProgress));
+  }
+
+  private static OperationState operation(OnDemandOperation request, JsonObject copy) {
+    TreeMap<String, Uid> pending = new TreeMap<>();
+    copy.map("pendingPods").texts().forEach((pod, uid) -> pending.put(pod, new Uid(uid)));
+    return new OperationState(
+        request.id(),
+        request.kind(),
+        copy.text("phase").flatMap(OperationState.Stage::of).orElse(OperationState.Stage.ERROR),
+        pending,
+        new TreeSet<>(copy.list("completedPods").texts()),
+        new TreeSet<>(copy.list("failedPods").texts()),
+        copy.text("message").orElse(""));
+  }
+
+  /** Returns the documents in an annotation of the ConfigMaps whose field has the given value. */
+  private static Stream<JsonObject> copies(
+      ObservedCluster observed, String annotation, String field, String value) {
+    return observed.objects().values().stream()
+        .filter(object -> object.ref().kind() == ObjectKind.CONFIG_MAP)
+        .flatMap(object -> object.body().text("metadata", "annotations", annotation).stream())
+        .flatMap(text -> JsonParser.parse(text).stream())
+        .map(JsonValue::asMap)
+        .filter(copy -> copy.text(field).equals(Optional.of(value)));
+  }
+}
