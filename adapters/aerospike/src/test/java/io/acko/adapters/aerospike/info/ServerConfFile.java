@@ -30,6 +30,7 @@ final class ServerConfFile {
           service {
             address %s
             port 3000
+            %s
           }
           heartbeat {
             mode mesh
@@ -50,7 +51,13 @@ final class ServerConfFile {
         }
         %s
         """
-        .formatted(nodeId, service, address, address, lines(seeds), address, rest);
+        .formatted(
+            nodeId, service, address, accessAddress(address), address, lines(seeds), address, rest);
+  }
+
+  /** The server advertises a loopback address only if it is configured as the access address. */
+  private static String accessAddress(String address) {
+    return address.startsWith("127.") ? "access-address " + address : "";
   }
 
   private static String lines(List<String> seeds) {
