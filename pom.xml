@@ -438,6 +438,14 @@
 
   <profiles>
     <profile>
+      <!-- Runs only the end-to-end suite. No default pattern matches its class names. -->
+      <id>e2e</id>
+      <properties>
+        <test>*E2E</test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+    <profile>
       <!-- A test that is named with -Dtest runs regardless of its tags. -->
       <id>named-test</id>
       <activation>

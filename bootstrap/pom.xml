@@ -416,4 +416,13 @@
     </plugins>
   </build>
 
+  <profiles>
+    <profile>
+      <!-- Each JVM would install the operator again. -->
+      <id>e2e</id>
+      <properties>
+        <test.forks>1</test.forks>
+      </properties>
+    </profile>
+  </profiles>
 </project>

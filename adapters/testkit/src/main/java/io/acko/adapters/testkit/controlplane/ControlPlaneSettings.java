@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The {@code control-plane.*} system properties. */
-final class ControlPlaneSettings {
+public final class ControlPlaneSettings {
   private static final String DEFAULT_K3S_IMAGE = "rancher/k3s:v1.35.4-k3s1";
 
   private ControlPlaneSettings() {}
@@ -46,7 +46,8 @@ final class ControlPlaneSettings {
     return Boolean.getBoolean("control-plane.keep");
   }
 
-  static String k3sImage() {
+  /** Returns the K3s image, which the end-to-end suite also uses. */
+  public static String k3sImage() {
     return text("control-plane.k3s-image").orElse(DEFAULT_K3S_IMAGE);
   }
 

@@ -1,0 +1,13 @@
+package io.acko.bootstrap.blackbox;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Gives each test method a {@link ClusterUnderTest} in a new Kubernetes namespace. */
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@ExtendWith(EndToEndExtension.class)
+@interface EndToEnd {}

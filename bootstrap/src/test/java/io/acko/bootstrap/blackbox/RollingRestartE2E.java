@@ -1,0 +1,23 @@
+package io.acko.bootstrap.blackbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+@EndToEnd
+class RollingRestartE2E {
+  @Test
+  void restartsOnePodAtATimeAndKeepsRecordsInMemory(ClusterUnderTest cluster) {
+    cluster.start("size: 3");
+
+    cluster.patch("aerospikeConfig: {service: {proto-fd-max: 16000}}");
+    cluster.awaitCompleted();
+
+    assertThat(cluster.history().deleted()).containsExactly("db-0-2", "db-0-1", "db-0-0");
+    assertThat(cluster.history().fewestReady()).isEqualTo(2);
+    assertThat(cluster.info("get-config:context=service"))
+        .hasSize(3)
+        .allMatch(one -> one.contains("proto-fd-max=16000;"));
+    cluster.assertNoRecordLost();
+  }
+}
