@@ -79,8 +79,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <!-- Shorter than the production limit, to keep the tests fast. -->
-            <sun.net.httpserver.maxReqTime>3</sun.net.httpserver.maxReqTime>
             <benchmark>${benchmark}</benchmark>
           </systemPropertyVariables>
         </configuration>

@@ -1,12 +1,10 @@
 package io.acko.adapters.webhook.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.acko.domain.json.JsonPrinter;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.Socket;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -198,42 +196,14 @@ class RequestTest {
     }
   }
 
-  /** The tests set the request time limit to three seconds. */
-  @ParameterizedTest
-  @ValueSource(strings = {"headers", "body", "chunks"})
-  void closesSlowConnectionWithoutBlockingOthers(String what) throws Exception {
-    try (SSLSocket slow = RIG.connect()) {
-      OutputStream out = slow.getOutputStream();
-      out.write(beginning(what).getBytes(StandardCharsets.US_ASCII));
-      out.flush();
-      stillAnswers();
-      assertThatThrownBy(
-              () -> {
-                for (int i = 0; i < 60; i++) {
-                  Thread.sleep(500);
-                  out.write(
-                      what.equals("chunks")
-                          ? "1\r\n \r\n".getBytes(StandardCharsets.US_ASCII)
-                          : new byte[] {'a'});
-                  out.flush();
-                }
-              })
-          .as("the server lets the connection go")
-          .isInstanceOf(IOException.class);
+  @Test
+  void incompleteRequestDoesNotBlockOthers() throws IOException {
+    for (String beginning : SlowClientTest.INCOMPLETE_REQUESTS) {
+      try (SSLSocket slow = RIG.connect()) {
+        slow.getOutputStream().write(beginning.getBytes(StandardCharsets.US_ASCII));
+        stillAnswers();
+      }
     }
-    stillAnswers();
-  }
-
-  private static String beginning(String what) {
-    String head =
-        "POST "
-            + WebhookFixture.CLUSTERS
-            + " HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n";
-    return switch (what) {
-      case "headers" -> head + "X-Slow: ";
-      case "body" -> head + "Content-Length: 100000\r\n\r\n{";
-      default -> head + "Transfer-Encoding: chunked\r\n\r\n";
-    };
   }
 
   private static boolean isCutOff(InputStream in) {

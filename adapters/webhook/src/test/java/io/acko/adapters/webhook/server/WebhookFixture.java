@@ -38,7 +38,18 @@ final class WebhookFixture implements AutoCloseable {
   static final String CLUSTERS = "/validate-acko-io-v1alpha1-aerospikecluster";
   static final String CLUSTER_DEFAULTS = "/mutate-acko-io-v1alpha1-aerospikecluster";
   static final String TEMPLATES = "/validate-acko-io-v1alpha1-aerospikeclustertemplate";
-  static final Duration TIMEOUT = Duration.ofSeconds(30);
+  static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  /** The system property with which {@link SlowClientTest} shortens the limit for a request. */
+  static final String REQUEST_SECONDS = "webhook.requestSeconds";
+
+  static {
+    // The production limits would cut off a test's request on a busy machine.
+    String unreached = String.valueOf(TIMEOUT.multipliedBy(2).toSeconds());
+    System.setProperty(
+        "sun.net.httpserver.maxReqTime", System.getProperty(REQUEST_SECONDS, unreached));
+    System.setProperty("sun.net.httpserver.maxRspTime", unreached);
+  }
 
   final SimulatedWebhookCertificateStore registry = new SimulatedWebhookCertificateStore();
   final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
@@ -51,7 +62,7 @@ final class WebhookFixture implements AutoCloseable {
   }
 
   WebhookFixture(AdmitResource admission) {
-    this(admission, ServerLimits.REVIEW_TIMEOUT);
+    this(admission, TIMEOUT);
   }
 
   /**
