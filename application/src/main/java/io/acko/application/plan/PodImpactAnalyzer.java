@@ -8,6 +8,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.DesiredRevision;
 import io.acko.domain.status.OperationState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -109,16 +110,19 @@ public final class PodImpactAnalyzer {
 
   /** Returns why the pod's template is outdated, or empty if it is up to date. */
   private Optional<String> template(ObservedPod pod, ObjectRef set) {
-    if (!pod.revision().image().isEmpty() && !pod.revision().image().equals(desired.image())) {
-      return Optional.of("image " + pod.revision().image() + " → " + desired.image());
+    Optional<DesiredRevision> revision = observed.object(set).map(DesiredRevision::of);
+    String image =
+        revision
+            .map(one -> one.requestedImage(observed.resource(), pod))
+            .orElse(pod.revision().image());
+    if (!image.isEmpty() && !image.equals(desired.image())) {
+      return Optional.of("image " + image + " → " + desired.image());
     }
     if (!before.podSpecHash(set).equals(after.podSpecHash(set))) {
       return Optional.of("its pod template changes");
     }
-    return observed
-        .object(set)
-        .flatMap(object -> RenderedManifests.podSpecHash(object.body()))
-        .filter(hash -> !hash.equals(pod.revision().podSpecHash()))
+    return revision
+        .filter(one -> !one.podSpecHash().isEmpty() && !one.hasPodSpecOf(pod))
         .map(_ -> "its pod template is older than that of its StatefulSet");
   }
 

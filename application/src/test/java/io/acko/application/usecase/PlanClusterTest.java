@@ -33,6 +33,7 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -81,6 +82,30 @@ class PlanClusterTest {
     assertThat(preview.pods()).extracting(PodImpact::action).containsOnly(Action.UNCHANGED);
     assertThat(preview.configuration()).isEmpty();
     assertThat(preview.risks()).isEmpty();
+  }
+
+  @Test
+  void rewrittenPodImageIsNoChange() {
+    ObservedCluster running = running(3, 3);
+    List<ObservedPod> mirrored =
+        running.pods().stream()
+            .map(
+                pod ->
+                    TestPod.from(pod)
+                        .revision(
+                            "other",
+                            "mirror.example/db@sha256:0",
+                            pod.revision().configHash(),
+                            pod.revision().podSpecHash())
+                        .build())
+            .toList();
+
+    ChangePreview preview =
+        preview(
+            ObservedCluster.of(running.resource(), running.objects(), mirrored, Map.of()),
+            Clusters.spec(3));
+
+    assertThat(preview.pods()).extracting(PodImpact::action).containsOnly(Action.UNCHANGED);
   }
 
   @Test

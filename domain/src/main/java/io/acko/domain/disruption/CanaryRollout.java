@@ -81,11 +81,10 @@ public final class CanaryRollout {
   private static boolean isTheSame(ClusterSpec before, RackStatefulSet set) {
     DesiredRevision desired = DesiredRevision.of(set.object());
     Optional<Rack> rack = before.rack(set.id());
-    return before.image().equals(desired.image())
-        && rack.filter(
-                one ->
-                    ServerConfig.of(before, one).hash().equals(desired.configHash())
-                        && PodSpecHash.digest(before, one).equals(desired.podSpecHash()))
-            .isPresent();
+    return rack.filter(
+            one ->
+                ServerConfig.of(before, one).hash().equals(desired.configHash())
+                    && PodSpecHash.digest(before, one).equals(desired.podSpecHash()))
+        .isPresent();
   }
 }

@@ -24,6 +24,7 @@ public final class DisruptionStateTracker {
     SafetyContext context =
         SafetyContext.withoutTarget(observed, stored, time.truncatedTo(ChronoUnit.MILLIS));
     return stored
+        .withDisruption(state -> IneffectiveRestarts.track(state, context))
         .withDisruption(state -> trackMembership(state, context))
         .withDisruption(state -> trackScaleDown(state, context))
         .withDisruption(state -> expireRollback(state, context))

@@ -37,15 +37,19 @@ final class PodChecks {
         failures.add(name + " does not exist");
       } else if (pod.get().terminating()) {
         failures.add(name + " is terminating");
-      } else if (context.revisions().isCurrent(name)
-          && !OrphanNodes.isOrphan(context.observed(), name)
-          && !isRestartRequested(context, pod.get())
-          && !context.hasLostVolume(name)
-          && !pod.get().isOnAnyNodeOf(context.spec().blockedNodes())) {
+      } else if (context.revisions().isCurrent(name) && !needsRestartAnyway(context, pod.get())) {
         failures.add(name + " is already up to date" + problemSuffix(pod.get()));
       }
     }
     return failures;
+  }
+
+  /** Returns whether the pod must be replaced for a reason other than its revision. */
+  static boolean needsRestartAnyway(SafetyContext context, ObservedPod pod) {
+    return OrphanNodes.isOrphan(context.observed(), pod.name())
+        || isRestartRequested(context, pod)
+        || context.hasLostVolume(pod.name())
+        || pod.isOnAnyNodeOf(context.spec().blockedNodes());
   }
 
   /** Returns whether an on-demand operation requests the restart of this pod UID. */

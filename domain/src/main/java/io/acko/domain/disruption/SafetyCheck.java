@@ -22,6 +22,8 @@ public enum SafetyCheck {
   /** The StatefulSet controller has observed the current pod template and replica count. */
   STATEFULSETS_OBSERVED(
       "StatefulSetNotObserved", PodChecks::checkStatefulSetsObserved, CheckGroup.EVERY_DISRUPTION),
+  /** The pod has not already been restarted for the current revision without effect. */
+  RESTART_EFFECTIVE("RestartIneffective", IneffectiveRestarts::check, CheckGroup.POD_RECREATION),
   /** The pod to restart is a member of the cluster. */
   TARGET_READY("TargetPodNotReady", PodChecks::checkTargetReady, CheckGroup.ROLLING_RESTART),
   /**

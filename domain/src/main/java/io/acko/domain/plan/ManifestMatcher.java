@@ -1,5 +1,6 @@
 package io.acko.domain.plan;
 
+import io.acko.domain.json.FieldPath;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonBoolean;
 import io.acko.domain.json.JsonNull;
@@ -9,6 +10,7 @@ import io.acko.domain.json.JsonString;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.Quantity;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +52,31 @@ final class ManifestMatcher {
           case JsonString _, JsonNumber _, JsonBoolean _, JsonNull _ ->
               sameScalar(observed, desired);
         };
+  }
+
+  /** Returns the paths of the most specific desired values that do not match. */
+  static List<String> differences(String path, JsonValue observed, JsonValue desired) {
+    if (matches(observed, desired)) {
+      return List.of();
+    }
+    List<String> paths = new ArrayList<>();
+    if (desired instanceof JsonObject map && observed instanceof JsonObject actual) {
+      map.entries()
+          .forEach(
+              (name, value) -> {
+                if (!matchesField(actual, name, value)) {
+                  JsonValue stored = actual.get(name).orElse(JsonNull.NULL);
+                  paths.addAll(differences(FieldPath.entry(path, name), stored, value));
+                }
+              });
+    } else if (desired instanceof JsonArray list && observed instanceof JsonArray actual) {
+      for (int i = 0; i < list.items().size(); i++) {
+        JsonValue item = list.items().get(i);
+        JsonValue stored = counterpart(actual.items(), item, i).orElse(JsonNull.NULL);
+        paths.addAll(differences(FieldPath.item(path, i), stored, item));
+      }
+    }
+    return paths.isEmpty() ? List.of(path) : paths;
   }
 
   private static boolean matchesObject(JsonObject observed, JsonObject desired) {

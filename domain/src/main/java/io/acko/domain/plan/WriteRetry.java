@@ -85,6 +85,13 @@ public record WriteRetry(ReconcilePlan.Attempt last, int attempts, Instant since
    */
   public boolean appliesTo(WriteStep step) {
     WriteStep before = last.planned().step();
+    if (last.outcome().succeeded()
+        && before instanceof WriteStep.Apply applied
+        && step instanceof WriteStep.Apply again) {
+      // Each write of a StatefulSet has a new version, even if admission undoes it.
+      return applied.expected().equals(again.expected())
+          && StatefulSetMutations.isSameManifest(applied.manifest(), again.manifest());
+    }
     return last.outcome() instanceof StepOutcome.Failed
         ? before.target().equals(step.target()) && before.getClass() == step.getClass()
         : before.equals(step);

@@ -7,6 +7,7 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Manifest;
+import io.acko.domain.plan.StatefulSetMutations;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
@@ -134,9 +135,12 @@ public record ReconcileContext(
         current
             .filter(_ -> desired.ref().kind() == ObjectKind.STATEFUL_SET)
             .map(ObservedObject::version);
-    return current.filter(desired::matches).isPresent()
-        ? List.of()
-        : List.of(new WriteStep.Apply(desired, current.map(ObservedObject::uid), version));
+    return current
+        .map(stored -> StatefulSetMutations.toApply(desired, stored))
+        .orElse(Optional.of(desired))
+        .<List<WriteStep>>map(
+            one -> List.of(new WriteStep.Apply(one, current.map(ObservedObject::uid), version)))
+        .orElse(List.of());
   }
 
   /** Returns the object if this AerospikeCluster is its controller or may adopt it. */

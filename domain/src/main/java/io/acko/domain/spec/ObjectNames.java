@@ -61,6 +61,9 @@ public record ObjectNames(ClusterKey cluster, String defaultClusterName) {
    */
   public static final String FENCED_VERSION = "acko.io/fenced-version";
 
+  /** StatefulSet annotation: the UID and generation on which the manifest was applied again. */
+  public static final String REAPPLIED_GENERATION = "acko.io/reapplied-generation";
+
   /** Pod annotation: the access addresses that the operator passes to the init container. */
   public static final String ADVERTISED_ADDRESSES = "acko.io/advertised-addresses";
 

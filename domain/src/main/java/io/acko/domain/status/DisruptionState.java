@@ -19,6 +19,8 @@ import java.util.TreeMap;
  * @param scaleDownRollback the scale-down that was rolled back because records were missing
  * @param cancelled disruptions that were recorded and then cancelled, kept until a delayed write
  *     can no longer carry them out (ADR 0047)
+ * @param ineffectiveRestarts the names of pods that were still outdated after a restart, by the UID
+ *     of each replacement
  */
 public record DisruptionState(
     Optional<StableClusterSnapshot> lastStable,
@@ -26,7 +28,8 @@ public record DisruptionState(
     Optional<CurrentDisruption> current,
     Optional<ScaleDownProgress> scaleDown,
     Optional<ScaleDownRollback> scaleDownRollback,
-    List<CurrentDisruption> cancelled) {
+    List<CurrentDisruption> cancelled,
+    SortedMap<String, String> ineffectiveRestarts) {
 
   /** No history and no disruption. */
   public static final DisruptionState EMPTY =
@@ -36,11 +39,13 @@ public record DisruptionState(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          List.of());
+          List.of(),
+          Collections.emptySortedMap());
 
   public DisruptionState {
     lostNodes = ImmutableSortedMap.copyOf(lostNodes);
     cancelled = List.copyOf(cancelled);
+    ineffectiveRestarts = ImmutableSortedMap.copyOf(ineffectiveRestarts);
   }
 
   /** Records a stable cluster and clears the lost nodes. */
@@ -51,24 +56,38 @@ public record DisruptionState(
         current,
         scaleDown,
         scaleDownRollback,
-        cancelled);
+        cancelled,
+        ineffectiveRestarts);
   }
 
   /** Adds lost nodes. A node that is already listed keeps its entry. */
   public DisruptionState withLostNodes(Map<String, LostNode> added) {
     TreeMap<String, LostNode> all = new TreeMap<>(added);
     all.putAll(lostNodes);
-    return new DisruptionState(lastStable, all, current, scaleDown, scaleDownRollback, cancelled);
+    return new DisruptionState(
+        lastStable, all, current, scaleDown, scaleDownRollback, cancelled, ineffectiveRestarts);
   }
 
   public DisruptionState withCurrent(CurrentDisruption next) {
     return new DisruptionState(
-        lastStable, lostNodes, Optional.of(next), scaleDown, scaleDownRollback, cancelled);
+        lastStable,
+        lostNodes,
+        Optional.of(next),
+        scaleDown,
+        scaleDownRollback,
+        cancelled,
+        ineffectiveRestarts);
   }
 
   public DisruptionState withoutCurrent() {
     return new DisruptionState(
-        lastStable, lostNodes, Optional.empty(), scaleDown, scaleDownRollback, cancelled);
+        lastStable,
+        lostNodes,
+        Optional.empty(),
+        scaleDown,
+        scaleDownRollback,
+        cancelled,
+        ineffectiveRestarts);
   }
 
   /** Records that a scale-down has started. It replaces the current disruption. */
@@ -79,19 +98,33 @@ public record DisruptionState(
         Optional.empty(),
         Optional.of(started),
         scaleDownRollback,
-        cancelled);
+        cancelled,
+        ineffectiveRestarts);
   }
 
   public DisruptionState withoutScaleDown() {
     return new DisruptionState(
-        lastStable, lostNodes, current, Optional.empty(), scaleDownRollback, cancelled);
+        lastStable,
+        lostNodes,
+        current,
+        Optional.empty(),
+        scaleDownRollback,
+        cancelled,
+        ineffectiveRestarts);
   }
 
   public DisruptionState withScaleDownRollback(Optional<ScaleDownRollback> next) {
-    return new DisruptionState(lastStable, lostNodes, current, scaleDown, next, cancelled);
+    return new DisruptionState(
+        lastStable, lostNodes, current, scaleDown, next, cancelled, ineffectiveRestarts);
   }
 
   public DisruptionState withCancelled(List<CurrentDisruption> all) {
-    return new DisruptionState(lastStable, lostNodes, current, scaleDown, scaleDownRollback, all);
+    return new DisruptionState(
+        lastStable, lostNodes, current, scaleDown, scaleDownRollback, all, ineffectiveRestarts);
+  }
+
+  public DisruptionState withIneffectiveRestarts(SortedMap<String, String> all) {
+    return new DisruptionState(
+        lastStable, lostNodes, current, scaleDown, scaleDownRollback, cancelled, all);
   }
 }

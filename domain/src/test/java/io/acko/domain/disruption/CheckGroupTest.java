@@ -22,6 +22,7 @@ class CheckGroupTest {
       IN_MAINTENANCE_WINDOW           . x x . . x . . .
       NO_OTHER_DISRUPTION             . x x . . x x x .
       STATEFULSETS_OBSERVED           . x x x x x x x x
+      RESTART_EFFECTIVE               . x x x x . . . .
       TARGET_READY                    . x x . . . . . .
       TARGET_OUTDATED                 . . . x x . . . .
       TARGET_UNHEALTHY                . . . x x . . . .

@@ -171,8 +171,31 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
             && container.equals(
                 resource.appliedSpec().flatMap(spec -> userContainer(spec, problem.container())));
     return (isUnchanged && problem.reason() == FailureReason.CONTAINER_CRASHED)
+        || isInjected(problem.container())
+        || (problem.reason() == FailureReason.IMAGE_PULL_FAILED && lacksImageRewrite())
         || (problem.reason() != FailureReason.IMAGE_PULL_FAILED
             && PreflightPodManifest.lacksVolumes(resource, rack, problem));
+  }
+
+  /** Returns whether mutating admission added the container. It is no part of the change. */
+  private boolean isInjected(String container) {
+    JsonObject spec = manifest.body().map("spec");
+    return !container.isEmpty()
+        && Stream.of("initContainers", "containers")
+            .flatMap(list -> spec.list(list).maps().stream())
+            .noneMatch(one -> one.text("name").equals(Optional.of(container)));
+  }
+
+  /** Returns whether admission moves the StatefulSet to another registry, but not this pod. */
+  private boolean lacksImageRewrite() {
+    ClusterResource resource = observed.resource();
+    Optional<ClusterSpec> applied = resource.appliedSpec();
+    return pod().filter(pod -> pod.revision().image().equals(resource.spec().image())).isPresent()
+        && applied.isPresent()
+        && RackTopology.of(observed).statefulSets().stream()
+            .filter(set -> set.hasTemplateOf(applied.get()))
+            .map(set -> DesiredRevision.of(set.object()).image())
+            .anyMatch(image -> !image.startsWith(applied.get().image()));
   }
 
   private static Optional<JsonObject> userContainer(ClusterSpec spec, String name) {

@@ -181,7 +181,7 @@ final class ConditionCalculator {
           ConditionType.REVISION_PENDING,
           Status.TRUE,
           "OperatorUpgraded",
-          "Pods created by an older operator version: "
+          "Pods created by an older operator version or under other admission policies: "
               + String.join(", ", health.revisionPending())
               + ". They get the new pod template at their next restart; no action is needed.");
     }

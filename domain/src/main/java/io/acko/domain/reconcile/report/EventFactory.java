@@ -10,6 +10,7 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ClusterEvent.Severity;
+import io.acko.domain.plan.StatefulSetMutations;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.spec.ClusterKey;
@@ -359,6 +360,22 @@ public final class EventFactory {
         created || scaled
             ? version.text()
             : observed.resource().generation() + "/" + apply.manifest().digest();
+    List<String> changed =
+        observed
+            .object(ref)
+            .map(stored -> StatefulSetMutations.changedFields(apply.manifest(), stored))
+            .orElse(List.of());
+    if (!scaled && !changed.isEmpty()) {
+      return Optional.of(
+          new ClusterEvent(
+              Severity.NORMAL,
+              "StatefulSetModified",
+              ref.name()
+                  + " differs from the desired state in "
+                  + String.join(", ", changed.stream().limit(5).toList())
+                  + ". The operator reverts manual changes and keeps those of mutating admission",
+              "modified/" + ref + "/" + dedupKey));
+    }
     return Optional.of(
         new ClusterEvent(
             Severity.NORMAL,

@@ -10,9 +10,15 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.status.RestartReason;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The revision that a StatefulSet would give a new pod.
+ *
+ * <p>The pod spec hash covers {@code spec.image}. Image names alone show no change, because
+ * mutating admission may rewrite them in the StatefulSet, in the pod or in both (ADR 0067).
  *
  * @param revision the StatefulSet's {@code updateRevision}
  * @param adopted an ACKO pod spec hash that counts as equal to this one
@@ -25,6 +31,10 @@ public record DesiredRevision(
     Optional<String> revision,
     Optional<AckoPodSpecHashAlias> adopted,
     String blockedNodes) {
+
+  /** A version such as 8.1.2.0 in the tag of an image. */
+  private static final Pattern VERSION =
+      Pattern.compile("[^@]*:[^@/]*?(\\d+(?:\\.\\d+){3})[^@/]*(?:@.*)?");
 
   public static DesiredRevision of(ObservedObject object) {
     JsonObject set = object.body();
@@ -60,7 +70,50 @@ public record DesiredRevision(
    * Returns whether pods of the other revision differ from this one at most in their configuration.
    */
   public boolean hasPodSpecOf(DesiredRevision other) {
-    return image.equals(other.image) && isOfSameInputs(other.podSpecHash);
+    return podSpecHash.equals(other.podSpecHash)
+        || (isOfSameInputs(other.podSpecHash) && !differInVersion(image, other.image));
+  }
+
+  /** Returns whether the pod has the pod spec hash of this revision. */
+  public boolean hasPodSpecOf(ObservedPod pod) {
+    return isOfSameInputs(pod.revision().podSpecHash());
+  }
+
+  /** Returns whether the StatefulSet created the pod from its current pod template. */
+  public boolean isTemplateOf(ObservedPod pod) {
+    return revision.isPresent() && revision.equals(pod.revision().name());
+  }
+
+  /**
+   * Returns the {@code spec.image} that the pod was created for, or the pod's own image if that
+   * spec is neither the current nor the applied one.
+   */
+  public String requestedImage(ClusterResource resource, ObservedPod pod) {
+    return Stream.concat(Stream.of(resource.spec()), resource.appliedSpec().stream())
+        .filter(
+            spec ->
+                spec.rack(pod.rack())
+                    .map(rack -> PodSpecHash.digest(spec, rack))
+                    .filter(hash -> isSameHash(pod.revision().podSpecHash(), hash))
+                    .isPresent())
+        .map(ClusterSpec::image)
+        .filter(requested -> !runsOtherVersion(pod, requested))
+        .findFirst()
+        .orElse(pod.revision().image());
+  }
+
+  /** Finds a pod that was created while the StatefulSet had a manually changed image. */
+  private boolean runsOtherVersion(ObservedPod pod, String desired) {
+    return !isTemplateOf(pod) && differInVersion(pod.revision().image(), desired);
+  }
+
+  private static boolean differInVersion(String image, String other) {
+    if (image.equals(other)) {
+      return false;
+    }
+    Matcher first = VERSION.matcher(image);
+    Matcher second = VERSION.matcher(other);
+    return first.matches() && second.matches() && !first.group(1).equals(second.group(1));
   }
 
   static Optional<String> annotation(JsonObject set, String name) {
@@ -74,17 +127,19 @@ public record DesiredRevision(
     return new DesiredRevision(image, other, podSpecHash, revision, adopted, blockedNodes);
   }
 
+  DesiredRevision withImage(String other) {
+    return new DesiredRevision(other, configHash, podSpecHash, revision, adopted, blockedNodes);
+  }
+
   /** Returns why the pod is outdated; empty if it is up to date. */
   public Optional<RestartReason> restartReason(ObservedPod pod) {
-    if (!pod.revision().image().equals(image)) {
+    if (hasPodSpecOf(pod) ? runsOtherVersion(pod, image) : !pod.revision().image().equals(image)) {
       return Optional.of(RestartReason.IMAGE_CHANGED);
     }
     if (!pod.revision().configHash().equals(configHash) || pod.hasLostSettings()) {
       return Optional.of(RestartReason.CONFIG_CHANGED);
     }
-    return isOfSameInputs(pod.revision().podSpecHash())
-        ? Optional.empty()
-        : Optional.of(RestartReason.POD_SPEC_CHANGED);
+    return hasPodSpecOf(pod) ? Optional.empty() : Optional.of(RestartReason.POD_SPEC_CHANGED);
   }
 
   /**
@@ -99,7 +154,10 @@ public record DesiredRevision(
   }
 
   private boolean isOfSameInputs(String hash) {
-    return hash.equals(podSpecHash)
-        || adopted.filter(one -> one.makesEqual(hash, podSpecHash)).isPresent();
+    return isSameHash(hash, podSpecHash);
+  }
+
+  private boolean isSameHash(String hash, String desired) {
+    return hash.equals(desired) || adopted.filter(one -> one.makesEqual(hash, desired)).isPresent();
   }
 }

@@ -1,6 +1,7 @@
 package io.acko.domain.state.topology;
 
 import io.acko.domain.json.ImmutableSortedMap;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -37,6 +38,10 @@ public record PodRevisionComparison(
       for (ObservedPod pod : observed.pods()) {
         if (set.pods().contains(pod.name())) {
           DesiredRevision revision = expected(observed, set, desired, pod);
+          if (!revision.hasPodSpecOf(pod) && hasImageOfSpec(observed.resource(), desired, pod)) {
+            // Admission has rewritten the image, so it is not the reason for the restart.
+            revision = revision.withImage(pod.revision().image());
+          }
           revision.restartReason(pod).ifPresent(why -> superseded.put(pod.name(), why));
           if (revision.hasNewerTemplateThan(pod)) {
             pending.add(pod.name());
@@ -70,6 +75,11 @@ public record PodRevisionComparison(
         .filter(pod.revision().configHash()::equals)
         .map(desired::withConfigHash)
         .orElse(desired);
+  }
+
+  private static boolean hasImageOfSpec(
+      ClusterResource resource, DesiredRevision desired, ObservedPod pod) {
+    return desired.requestedImage(resource, pod).equals(resource.spec().image());
   }
 
   /** Returns whether the pod is not known to be outdated. */

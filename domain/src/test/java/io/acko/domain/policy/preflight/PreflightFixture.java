@@ -5,7 +5,9 @@ import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.TestPod;
 import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
@@ -29,7 +31,7 @@ final class PreflightFixture {
           1,
           PodProblem.NEVER_STARTED + "\nCRITICAL (config): (cfg.c:1) bad address");
   static final PodProblem NO_IMAGE =
-      PodProblem.waiting("x", "absent:1", "ErrImagePull", "").orElseThrow();
+      PodProblem.waiting("aerospike-server", "absent:1", "ErrImagePull", "").orElseThrow();
 
   final TestCluster cluster;
   private final ClusterSpec original;
@@ -80,6 +82,29 @@ final class PreflightFixture {
                 .network(new ObservedPod.Network(node, none, none, 3000, false, none))
                 .containers(new ObservedPod.Containers(server, Optional.of(problem), none, none))
                 .build());
+    return this;
+  }
+
+  PreflightFixture withPodImage(String image) {
+    pods = List.of(TestPod.from(pods.getFirst()).revision("", image, "", "").build());
+    return this;
+  }
+
+  PreflightFixture withMirroredStatefulSet() {
+    ObservedObject set =
+        observed().object(observed().resource().names().statefulSet(0)).orElseThrow();
+    JsonObject mirrored =
+        Doc.of(
+            "{spec: {template: {spec: {containers: [{name: aerospike-server, image: \"mirror/%s\"}]}}}}"
+                .formatted(original.image()));
+    cluster.withObject(
+        new ObservedObject(
+            set.ref(),
+            set.uid(),
+            set.version(),
+            set.owner(),
+            false,
+            set.body().overlaidBy(mirrored)));
     return this;
   }
 

@@ -107,6 +107,24 @@ class PreflightResultPolicyTest {
   }
 
   @Test
+  void injectedContainerThatFailsDoesNotBlockTheChange() {
+    PodProblem crash = PodProblem.terminated("mesh-proxy", "Error", 1, "");
+
+    assertThat(test.withPod(crash, ServerContainerState.RUNNING).steps()).isEmpty();
+    assertThat(test.withPod(crash, ServerContainerState.READY).steps())
+        .contains("Apply StatefulSet");
+  }
+
+  @Test
+  void skipsAPullFailureIfOnlyStatefulSetsUseAMirror() {
+    test.withMirroredStatefulSet().withPod(NO_IMAGE);
+
+    assertThat(test.withPodImage(test.cluster.spec().image()).steps())
+        .contains("Apply StatefulSet");
+    assertThat(test.withPodImage("mirror/" + test.cluster.spec().image()).steps()).isEmpty();
+  }
+
+  @Test
   void skipsAServerThatLacksAFileOfItsHost() {
     test.change(
         "{storage: {volumes: [{name: v, source: {hostPath: {path: /dev/log}},"

@@ -37,6 +37,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PodRevisionComparisonTest {
   private static final String PEERS = "9f86d081884c7d65";
@@ -65,6 +67,27 @@ class PodRevisionComparisonTest {
     JsonObject access = JsonObject.build().put("accessType", "hostInternal").build();
     assertThat(superseded(document().with("aerospikeNetworkPolicy", access)))
         .containsEntry("demo-0-0", RestartReason.POD_SPEC_CHANGED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mirror.example:5000/library/aerospike:ce-8.1.1.1, false",
+    "aerospike:ce-8.1.1.1@sha256:1.2.3.4, false",
+    "10.0.0.1:5000/library/aerospike@sha256:abc, false",
+    "internal/db:8.1.1.1-hardened, false",
+    "internal/db:approved, false",
+    "mirror.example/aerospike:ce-8.1.1.10, true",
+    "aerospike:ce-8.0.0.1@sha256:abc, true"
+  })
+  void onlyAnotherServerVersionOutdatesAPodWithTheDesiredHashes(String image, boolean outdated) {
+    DesiredRevision desired =
+        new DesiredRevision(
+            "aerospike:ce-8.1.1.1", "c", "p", Optional.of("new"), Optional.empty(), "");
+    TestPod pod = TestPod.named("demo-0-0");
+
+    assertThat(desired.restartReason(pod.revision("old", image, "c", "p").build()).isPresent())
+        .isEqualTo(outdated);
+    assertThat(desired.restartReason(pod.revision("new", image, "c", "p").build())).isEmpty();
   }
 
   @Test

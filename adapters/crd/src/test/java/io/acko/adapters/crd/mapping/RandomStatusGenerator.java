@@ -113,7 +113,8 @@ final class RandomStatusGenerator {
                 () ->
                     new ScaleDownRollback(
                         text(), count(), text(), random.nextLong(1_000_000_000_000L))),
-            some(this::pendingDisruption).toList()),
+            some(this::pendingDisruption).toList(),
+            new TreeMap<>(Map.of(text(), text()))),
         maybe(this::rollout),
         maybe(this::operation),
         maybe(

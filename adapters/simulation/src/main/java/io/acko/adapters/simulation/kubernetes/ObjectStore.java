@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -22,6 +23,7 @@ public final class ObjectStore {
   private final RandomStream uids;
   private final Map<String, TreeMap<ObjectKey, StoredObject>> kinds = new TreeMap<>();
   private final List<AdmissionHook> admissions = new ArrayList<>();
+  private final List<BiFunction<ObjectKey, JsonObject, JsonObject>> mutations = new ArrayList<>();
   private final ChangeNotifier notifier = new ChangeNotifier();
   private long version = 1000;
   private boolean inDryRun;
@@ -33,6 +35,11 @@ public final class ObjectStore {
 
   public void admit(AdmissionHook admission) {
     admissions.add(admission);
+  }
+
+  /** Adds a mutating webhook. It runs after fields are assigned to managers, before validation. */
+  public void mutate(BiFunction<ObjectKey, JsonObject, JsonObject> mutation) {
+    mutations.add(mutation);
   }
 
   /** Adds a listener. Listeners are called in registration order. */
@@ -135,7 +142,7 @@ public final class ObjectStore {
         get(key)
             .map(live -> FieldMerge.apply(key.kind(), live.written(), body, new TreeSet<>()))
             .orElse(body);
-    return rejection(by, key, ApiDefaults.withDefaults(key.kind(), merged));
+    return rejection(by, key, mutated(key, ApiDefaults.withDefaults(key.kind(), merged)));
   }
 
   /** Runs a write as a dry run. */
@@ -231,7 +238,8 @@ public final class ObjectStore {
         : Optional.of(Rejected.because(409, "Conflict", key + " has changed"));
   }
 
-  private WriteResponse validated(StoreWriter by, ObjectKey key, JsonObject next, Storing storing) {
+  private WriteResponse validated(StoreWriter by, ObjectKey key, JsonObject sent, Storing storing) {
+    JsonObject next = mutated(key, sent);
     Optional<Rejected> rejection = rejection(by, key, next);
     return rejection.isPresent() ? rejection.get() : storing.store(next);
   }
@@ -239,6 +247,14 @@ public final class ObjectStore {
   private Optional<Rejected> rejection(StoreWriter by, ObjectKey key, JsonObject next) {
     Optional<Rejected> fixed = get(key).flatMap(live -> ImmutableFields.rejection(live, next));
     return fixed.isPresent() ? fixed : admitted(by, key, next);
+  }
+
+  private JsonObject mutated(ObjectKey key, JsonObject sent) {
+    JsonObject next = sent;
+    for (var mutation : mutations) {
+      next = mutation.apply(key, next);
+    }
+    return next.equals(sent) ? sent : ApiDefaults.withDefaults(key.kind(), next);
   }
 
   private Optional<Rejected> admitted(StoreWriter by, ObjectKey key, JsonObject next) {

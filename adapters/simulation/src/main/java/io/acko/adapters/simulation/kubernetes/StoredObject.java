@@ -218,7 +218,7 @@ public final class StoredObject {
   /** Returns the first container of this pod whose image is in {@link #EMPTY_REGISTRY}. */
   public Optional<JsonObject> unpullableContainer() {
     return spec().list("containers").maps().stream()
-        .filter(one -> one.text("image").orElse("").startsWith(EMPTY_REGISTRY))
+        .filter(one -> MutatingAdmission.requestedImage(one).startsWith(EMPTY_REGISTRY))
         .findFirst();
   }
 

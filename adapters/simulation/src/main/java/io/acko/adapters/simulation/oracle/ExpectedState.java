@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.oracle;
 
 import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.MutatingAdmission;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
@@ -194,7 +195,7 @@ final class ExpectedState {
     JsonObject template = set.map("template");
     boolean image =
         template.map("spec").list("containers").maps().stream()
-            .anyMatch(one -> one.text("image").equals(Optional.of(spec.image())));
+            .anyMatch(one -> MutatingAdmission.requestedImage(one).equals(spec.image()));
     boolean labels =
         spec.pod().metadata().labels().entrySet().stream()
             .allMatch(label -> has(template.map("metadata").map("labels"), label));
@@ -233,7 +234,7 @@ final class ExpectedState {
 
   private Optional<String> outdated(StoredObject pod) {
     return pod.spec().list("containers").maps().stream()
-            .anyMatch(one -> one.text("image").equals(Optional.of(spec.image())))
+            .anyMatch(one -> MutatingAdmission.requestedImage(one).equals(spec.image()))
         ? Optional.empty()
         : Optional.of(pod.key().name() + " runs a different image");
   }

@@ -3,6 +3,7 @@ package io.acko.adapters.simulation.scenario;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.engine.decision.FaultScheduler;
+import io.acko.adapters.simulation.kubernetes.MutatingAdmission;
 import io.acko.adapters.simulation.kubernetes.PodBehavior;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.scenario.EnvironmentFaults.FaultType;
@@ -57,6 +58,7 @@ final class DurabilityWorkload {
 
   private void run(ClientLoad load) {
     chooseSpec();
+    EnvironmentFaults.installMutatingAdmission(env);
     RandomSpecChanges specChanges = new RandomSpecChanges(env);
     PodFaults podFaults = new PodFaults(env);
     SwarmFaults faults = new SwarmFaults(world.seed(), scheduler);
@@ -139,7 +141,8 @@ final class DurabilityWorkload {
     @Override
     public boolean crashes(StoredObject pod) {
       return pod.spec().list("containers").maps().stream()
-          .anyMatch(one -> one.text("image").equals(Optional.of(RandomSpecChanges.BAD_IMAGE)));
+          .anyMatch(
+              one -> MutatingAdmission.requestedImage(one).equals(RandomSpecChanges.BAD_IMAGE));
     }
 
     @Override

@@ -45,10 +45,10 @@ final class EndState {
   static JsonObject withoutVersions(JsonObject object) {
     JsonObject metadata = object.map("metadata");
     JsonObject annotations = metadata.map("annotations");
-    return annotations.get(ObjectNames.FENCED_VERSION).isEmpty()
+    JsonObject rest =
+        annotations.without(ObjectNames.FENCED_VERSION).without(ObjectNames.REAPPLIED_GENERATION);
+    return rest.equals(annotations)
         ? object
-        : object.with(
-            "metadata",
-            metadata.with("annotations", annotations.without(ObjectNames.FENCED_VERSION)));
+        : object.with("metadata", metadata.with("annotations", rest));
   }
 }

@@ -6,6 +6,7 @@ import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.engine.decision.FaultPoint;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.MutatingAdmission;
 import io.acko.adapters.simulation.kubernetes.NodeCapacity;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WatchHub;
@@ -84,6 +85,25 @@ final class EnvironmentFaults {
   /** Enables a random subset of the given fault types. */
   void begin(Collection<FaultType> families) {
     families.forEach(this::begin);
+  }
+
+  /**
+   * Installs mutating webhooks in about one of four runs. They stay after the faults have ended.
+   */
+  static void installMutatingAdmission(SimulationEnvironment env) {
+    RandomStream random = env.engine().seed().stream("mutating-admission");
+    double share = random.happens(0.25) ? 0.4 : 0;
+    for (MutatingAdmission mutation : MutatingAdmission.values()) {
+      if (env.faultScheduler().flag("pod admission", mutation.name(), random.happens(share))) {
+        mutation.installForPods(env.kubernetes().store());
+      }
+      if (env.faultScheduler()
+          .flag("StatefulSet admission", mutation.name(), random.happens(share))) {
+        mutation.installForStatefulSets(env.kubernetes().store());
+        // Only a request that the spec sets can be changed.
+        env.user().spec().cpuRequest("500m");
+      }
+    }
   }
 
   /** Stops all faults and corrects the clock. */

@@ -35,6 +35,7 @@ public final class SpecBuilder {
   private JsonObject access = JsonObject.EMPTY;
   private JsonArray operations = JsonArray.EMPTY;
   private JsonObject override = JsonObject.EMPTY;
+  private JsonObject server = JsonObject.EMPTY;
 
   public SpecBuilder size(int pods) {
     size = pods;
@@ -198,6 +199,11 @@ public final class SpecBuilder {
     return this;
   }
 
+  SpecBuilder cpuRequest(String quantity) {
+    server = JsonObject.of("resources", JsonObject.of("requests", JsonObject.of("cpu", quantity)));
+    return this;
+  }
+
   /** Sets a complete spec that overrides all other values. */
   SpecBuilder override(JsonObject spec) {
     override = spec;
@@ -212,6 +218,7 @@ public final class SpecBuilder {
     JsonObject podSpec =
         JsonObject.build()
             .put("podManagementPolicy", podManagement)
+            .putUnlessEmpty("aerospikeContainer", server)
             .putUnlessEmpty(
                 "sidecars",
                 sidecar.isEmpty()

@@ -45,6 +45,7 @@ final class SwarmWorkload {
   private void run(Scenario scenario) {
     RandomStream random = world.seed().stream("course");
     chooseSpec(random);
+    EnvironmentFaults.installMutatingAdmission(env);
     SwarmFaults faults = new SwarmFaults(world.seed(), scheduler);
     env.kubernetes().api().add(faults);
     EnvironmentFaults environmentFaults = new EnvironmentFaults(env, LENGTH.dividedBy(length));

@@ -6,6 +6,7 @@ import io.acko.domain.status.PersistedOperatorState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The stored {@link PersistedOperatorState}, except for the on-demand operation, which has its own
@@ -33,7 +34,10 @@ record DisruptionStatus(
     @JsonPropertyDescription(
             "Cancelled disruptions, kept until delayed writes to their targets can no "
                 + "longer succeed.")
-        List<CurrentDisruptionStatus> cancelled) {
+        List<CurrentDisruptionStatus> cancelled,
+    @JsonPropertyDescription(
+            "Names of the pods that were still outdated after a restart, by pod UID.")
+        Map<String, String> ineffectiveRestarts) {
 
   /** Returns nothing if there is nothing to store. */
   static Optional<DisruptionStatus> of(PersistedOperatorState stored) {
@@ -50,7 +54,8 @@ record DisruptionStatus(
             state.scaleDownRollback().map(ScaleDownRollbackStatus::of),
             stored.dynamicConfig().map(DynamicConfigRolloutStatus::of),
             stored.hibernation().map(HibernationStatus::of),
-            state.cancelled().stream().map(CurrentDisruptionStatus::of).toList()));
+            state.cancelled().stream().map(CurrentDisruptionStatus::of).toList(),
+            state.ineffectiveRestarts()));
   }
 
   PersistedOperatorState toDomain() {
@@ -61,7 +66,8 @@ record DisruptionStatus(
             current.flatMap(CurrentDisruptionStatus::toDomain),
             scaleDown.flatMap(CurrentDisruptionStatus::toScaleDown),
             scaleDownRollback.map(ScaleDownRollbackStatus::toDomain),
-            cancelled.stream().flatMap(entry -> entry.toDomain().stream()).toList());
+            cancelled.stream().flatMap(entry -> entry.toDomain().stream()).toList(),
+            new TreeMap<>(ineffectiveRestarts));
     return PersistedOperatorState.EMPTY
         .withDisruption(_ -> state)
         .withDynamicConfig(dynamicConfig.flatMap(DynamicConfigRolloutStatus::toDomain))

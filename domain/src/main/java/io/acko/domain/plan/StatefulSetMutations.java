@@ -1,0 +1,88 @@
+package io.acko.domain.plan;
+
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Distinguishes the changes that mutating admission makes to a StatefulSet's templates, which are
+ * kept, from manual changes, which are reverted (ADR 0067).
+ *
+ * <p>If the templates differ from a manifest that was already applied, it is applied again with the
+ * observed generation in an annotation. Reverting a manual change increments the generation. So if
+ * the annotation equals the generation, admission has made the same changes again.
+ */
+public final class StatefulSetMutations {
+
+  private static final String MARKER = ObjectNames.REAPPLIED_GENERATION;
+
+  private StatefulSetMutations() {}
+
+  /** Returns the manifest to apply at the observed version; empty if that would have no effect. */
+  public static Optional<Manifest> toApply(Manifest desired, ObservedObject stored) {
+    if (desired.matches(stored)) {
+      return Optional.empty();
+    }
+    if (changedFields(desired, stored).isEmpty()) {
+      return Optional.of(desired);
+    }
+    String generation =
+        stored.uid().text() + "/" + stored.body().text("metadata", "generation").orElse("");
+    return annotations(stored.body()).text(MARKER).equals(Optional.of(generation))
+            && ManifestMatcher.matches(stored.body(), requiredFields(desired.body()))
+        ? Optional.empty()
+        : Optional.of(
+            withAnnotations(
+                desired, annotations(desired.body()).with(MARKER, JsonValue.of(generation))));
+  }
+
+  /** Returns the template fields that differ although this manifest was the last one applied. */
+  public static List<String> changedFields(Manifest desired, ObservedObject stored) {
+    boolean wasApplied =
+        annotations(stored.body()).text(Manifest.DIGEST).equals(Optional.of(desired.digest()));
+    if (desired.ref().kind() != ObjectKind.STATEFUL_SET || !wasApplied) {
+      return List.of();
+    }
+    JsonObject spec = desired.body().map("spec");
+    JsonObject templates =
+        JsonObject.build()
+            .put("template", spec.get("template"))
+            .put("volumeClaimTemplates", spec.get("volumeClaimTemplates"))
+            .build();
+    return ManifestMatcher.differences("spec", stored.body().map("spec"), templates);
+  }
+
+  /** Returns whether the manifests differ at most in the recorded generation. */
+  static boolean isSameManifest(Manifest one, Manifest other) {
+    return withAnnotations(one, annotations(one.body()).without(MARKER))
+        .equals(withAnnotations(other, annotations(other.body()).without(MARKER)));
+  }
+
+  /** A safe rollout depends on the replica count, the update strategy and the pods' two hashes. */
+  private static JsonObject requiredFields(JsonObject set) {
+    JsonObject spec = set.map("spec");
+    JsonObject all = annotations(spec.map("template"));
+    JsonObject hashes =
+        JsonObject.build()
+            .put(ObjectNames.CONFIG_HASH, all.get(ObjectNames.CONFIG_HASH))
+            .put(ObjectNames.POD_SPEC_HASH, all.get(ObjectNames.POD_SPEC_HASH))
+            .build();
+    JsonObject template = JsonObject.of("metadata", JsonObject.of("annotations", hashes));
+    return set.with("spec", spec.without("volumeClaimTemplates").with("template", template));
+  }
+
+  private static JsonObject annotations(JsonObject object) {
+    return object.map("metadata").map("annotations");
+  }
+
+  private static Manifest withAnnotations(Manifest manifest, JsonObject annotations) {
+    JsonObject body = manifest.body();
+    return new Manifest(
+        manifest.ref(),
+        body.with("metadata", body.map("metadata").with("annotations", annotations)));
+  }
+}
