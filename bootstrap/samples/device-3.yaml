@@ -6,7 +6,7 @@ metadata:
   name: device-3
 spec:
   size: 3
-  image: aerospike:ce-8.1.1.1
+  image: aerospike:ce-8.1.2.5
   storage:
     cleanupThreads: 2
     blockVolumePolicy: {initMethod: dd, wipeMethod: headerCleanup}

@@ -5,7 +5,7 @@ metadata:
   name: reached
 spec:
   size: 3
-  image: aerospike:ce-8.1.1.1
+  image: aerospike:ce-8.1.2.5
   podService: {serviceType: NodePort}
   seedsFinderServices: {loadBalancer: {}}
   aerospikeNetworkPolicy: {accessType: pod, alternateAccessType: hostExternal}
@@ -16,6 +16,7 @@ spec:
         limits: {memory: 2Gi}
   aerospikeConfig:
     service:
+      cgroup-mem-tracking: true
       cluster-name: reached
     network:
       service: {address: any, port: 3000}

@@ -5,7 +5,7 @@ metadata:
   name: file-3
 spec:
   size: 3
-  image: aerospike:ce-8.1.1.1
+  image: aerospike:ce-8.1.2.5
   storage:
     volumes:
       - name: data

@@ -5,7 +5,7 @@ metadata:
   name: memory-8
 spec:
   size: 8
-  image: aerospike:ce-8.1.1.1
+  image: aerospike:ce-8.1.2.5
   podSpec:
     aerospikeContainer:
       resources:
@@ -13,6 +13,7 @@ spec:
         limits: {memory: 2Gi}
   aerospikeConfig:
     service:
+      cgroup-mem-tracking: true
       cluster-name: memory-8
     network:
       service: {address: any, port: 3000}

@@ -7,7 +7,7 @@ metadata:
   name: watched-3
 spec:
   size: 3
-  image: aerospike:ce-8.1.1.1
+  image: aerospike:ce-8.1.2.5
   k8sNodeBlockList: [node-that-goes]
   podSpec:
     readinessGateEnabled: true
@@ -17,12 +17,14 @@ spec:
         limits: {memory: 2Gi}
   monitoring:
     enabled: true
+    exporterImage: aerospike/aerospike-prometheus-exporter:1.34.0
     port: 9200
     metricLabels: {team: 'it''s a "test"'}
     serviceMonitor: {enabled: true, labels: {team: db}}
     prometheusRule: {enabled: true}
   aerospikeConfig:
     service:
+      cgroup-mem-tracking: true
       cluster-name: watched-3
     network:
       service: {address: any, port: 3000}

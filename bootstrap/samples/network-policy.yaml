@@ -5,7 +5,7 @@ metadata:
   name: guarded
 spec:
   size: 3
-  image: aerospike:ce-8.1.1.1
+  image: aerospike:ce-8.1.2.5
   networkPolicyConfig: {enabled: true, type: kubernetes}
   podSpec:
     aerospikeContainer:
@@ -14,6 +14,7 @@ spec:
         limits: {memory: 2Gi}
   aerospikeConfig:
     service:
+      cgroup-mem-tracking: true
       cluster-name: guarded
     network:
       service: {address: any, port: 3000}

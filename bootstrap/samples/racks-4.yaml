@@ -5,7 +5,7 @@ metadata:
   name: racks-4
 spec:
   size: 4
-  image: aerospike:ce-8.1.1.1
+  image: aerospike:ce-8.1.2.5
   rackConfig:
     racks:
       - {id: 1, zone: zone-a}
@@ -17,6 +17,7 @@ spec:
         limits: {memory: 2Gi}
   aerospikeConfig:
     service:
+      cgroup-mem-tracking: true
       cluster-name: racks-4
     network:
       service: {address: any, port: 3000}

@@ -7,7 +7,7 @@ load:
   - {namespace: test, keys: 200, writesPerSecond: 2}
 events:
   - at: 30s
-    change: {spec: {image: "aerospike:ce-8.1.2.0"}}
+    change: {spec: {image: "aerospike:ce-8.2.0.2"}}
   - when: rolling
     drain: host-c
   - at: 15m

@@ -6,7 +6,7 @@ metadata:
 spec:
   description: Three servers that keep everything in memory
   size: 3
-  image: aerospike:ce-8.1.1.1
+  image: aerospike:ce-8.1.2.5
   resources:
     requests:
       cpu: 100m
@@ -17,6 +17,7 @@ spec:
     podAntiAffinityLevel: preferred
   aerospikeConfig:
     service:
+      cgroup-mem-tracking: true
       proto-fd-max: 12000
     namespaceDefaults:
       replication-factor: 2

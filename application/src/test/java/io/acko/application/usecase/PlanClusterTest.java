@@ -173,7 +173,7 @@ class PlanClusterTest {
   void restartOfReplicatedMemoryHasNoRisk() {
     ChangePreview preview =
         preview(
-            running(3, 3), spec(3, config -> service(config, "auto-pin", JsonValue.of("numa"))));
+            running(3, 3), spec(3, config -> service(config, "log-millis", JsonValue.of(true))));
 
     assertThat(preview.pods()).extracting(PodImpact::action).containsOnly(Action.RESTART);
     assertThat(preview.risks()).isEmpty();
@@ -222,7 +222,7 @@ class PlanClusterTest {
     ChangePreview preview =
         preview(
             running,
-            spec(3, config -> service(single.apply(config), "auto-pin", JsonValue.of("numa"))));
+            spec(3, config -> service(single.apply(config), "log-millis", JsonValue.of(true))));
 
     assertThat(preview.pods()).extracting(PodImpact::action).containsOnly(Action.RESTART);
     assertThat(preview.risks())

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class RbacSufficiencyTest {
   private static final int FORBIDDEN = 403;
   private static final String NAME = ClusterUnderLoad.NAME;
-  private static final String OTHER_IMAGE = "aerospike:ce-8.1.2.0";
+  private static final String OTHER_IMAGE = "aerospike:ce-8.1.2.6";
   private static final String NO_IMAGE = "aerospike:ce-8.1.9.9";
   private static final PodHooks HOOKS =
       new PodHooks(
@@ -57,8 +57,8 @@ class RbacSufficiencyTest {
           requestsDuring(
               rig,
               () -> {
-                reach(rig, two("", "aerospike:ce-8.1.1.1", 16_000));
-                reach(rig, two("", "aerospike:ce-8.1.1.1", 20_000));
+                reach(rig, two("", "aerospike:ce-8.1.2.5", 16_000));
+                reach(rig, two("", "aerospike:ce-8.1.2.5", 20_000));
                 reach(rig, two("  disablePDB: true\n", OTHER_IMAGE, 20_000));
                 rig.applyText(two("  lifecycle: {preflight: false}\n", NO_IMAGE, 20_000));
                 rig.awaitStatus(
@@ -104,7 +104,7 @@ class RbacSufficiencyTest {
     return ClusterUnderLoad.yaml(
         "  size: 3\n",
         "  size: 2\n  enableDynamicConfigUpdate: true\n" + racks,
-        "aerospike:ce-8.1.1.1",
+        "aerospike:ce-8.1.2.5",
         image,
         "    service:\n",
         "    service:\n      proto-fd-max: " + files + "\n");

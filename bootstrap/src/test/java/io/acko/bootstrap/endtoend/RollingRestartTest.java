@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Restarts a three-node in-memory cluster under client load. */
 @WithControlPlane
 class RollingRestartTest {
-  private static final String OTHER_IMAGE = "aerospike:ce-8.1.2.0";
+  private static final String OTHER_IMAGE = "aerospike:ce-8.1.2.6";
 
   @Test
   @Tag("B115")
@@ -29,7 +29,7 @@ class RollingRestartTest {
       AuditLog.Mark begin = controlPlane.auditLog().mark();
       long written = cluster.writes.acknowledged();
 
-      cluster.change(ClusterUnderLoad.yaml("aerospike:ce-8.1.1.1", OTHER_IMAGE));
+      cluster.change(ClusterUnderLoad.yaml("aerospike:ce-8.1.2.5", OTHER_IMAGE));
       cluster.awaitConverged();
       assertThat(cluster.pods.recreations())
           .isEqualTo(Map.of("memory-3-0-0", 1, "memory-3-0-1", 1, "memory-3-0-2", 1));

@@ -32,13 +32,13 @@ class ShardsEndToEndTest {
       rig.startOperator(shard(rig, "west"));
       try (Operator _ = started(shard(rig, "east"), rig);
           ClusterUnderLoad cluster =
-              ClusterUnderLoad.start(rig, ofTheWest("aerospike:ce-8.1.1.1"))) {
+              ClusterUnderLoad.start(rig, ofTheWest("aerospike:ce-8.1.2.5"))) {
         assertThat(eventSources(rig))
             .describedAs("operators that report on a cluster of the west shard")
             .hasSize(1);
         long written = cluster.writes.acknowledged();
 
-        cluster.change(ofTheWest("aerospike:ce-8.1.2.0"));
+        cluster.change(ofTheWest("aerospike:ce-8.1.2.6"));
         int hands = 0;
         while (!cluster.isConverged()) {
           giveTo(rig, hands++ % 2 == 0 ? "east" : "west");
@@ -85,7 +85,7 @@ class ShardsEndToEndTest {
     return ClusterUnderLoad.yaml(
         "  name: memory-3\n",
         "  name: memory-3\n  labels: {shard: west}\n",
-        "aerospike:ce-8.1.1.1",
+        "aerospike:ce-8.1.2.5",
         image);
   }
 

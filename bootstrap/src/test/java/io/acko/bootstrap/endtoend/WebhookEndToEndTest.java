@@ -56,7 +56,7 @@ class WebhookEndToEndTest {
                       rig.dryRun(
                           rig.sample(
                               "bad",
-                              "aerospike:ce-8.1.1.1",
+                              "aerospike:ce-8.1.2.5",
                               "aerospike/aerospike-server-enterprise:8"))))
           .contains("spec.image");
     }

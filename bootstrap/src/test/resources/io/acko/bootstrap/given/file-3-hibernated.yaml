@@ -6,7 +6,7 @@ metadata:
 spec:
   size: 3
   lifecycle: {hibernated: true}
-  image: aerospike:ce-8.1.1.1
+  image: aerospike:ce-8.1.2.5
   storage:
     volumes:
       - name: data

@@ -6,7 +6,7 @@ metadata:
 spec:
   enableDynamicConfigUpdate: true
   size: 4
-  image: aerospike:ce-8.1.1.1
+  image: aerospike:ce-8.1.2.5
   podSpec:
     aerospikeContainer:
       resources:
@@ -14,9 +14,10 @@ spec:
         limits: {memory: 2Gi}
   aerospikeConfig:
     service:
+      cgroup-mem-tracking: true
       cluster-name: memory-3
       proto-fd-max: 20000
-      auto-pin: cpu
+      log-millis: true
     network:
       service: {address: any, port: 3000}
       heartbeat: {mode: mesh, port: 3002}

@@ -5,7 +5,7 @@ metadata:
   name: memory-3
 spec:
   size: 2
-  image: aerospike:ce-8.1.2.0
+  image: aerospike:ce-8.2.0.2
   podSpec:
     aerospikeContainer:
       resources:
@@ -13,6 +13,7 @@ spec:
         limits: {memory: 2Gi}
   aerospikeConfig:
     service:
+      cgroup-mem-tracking: true
       cluster-name: memory-3
     network:
       service: {address: any, port: 3000}

@@ -15,7 +15,8 @@ import java.util.Random;
 
 /** Generates random parameter values, most of them valid. */
 final class ParameterValues {
-  private static final ParameterTable TABLE = ParameterTable.of(ServerVersion.NEWEST);
+  /** The version of the simulated and real servers that start with the generated specs. */
+  private static final ParameterTable TABLE = ParameterTable.of(new ServerVersion(8, 1, 2));
 
   private final Random random;
 

@@ -216,6 +216,7 @@ class ReconcileValidationParityTest {
             example ->
                 Set.of(
                         "claim-changed",
+                        "downgrade-not-allowed",
                         "server-cluster-name-changed",
                         "heartbeat-port-changed",
                         "pod-management-changed")

@@ -21,11 +21,14 @@ import java.util.stream.Stream;
  * write. It fails later, when the data has grown.
  */
 final class CapacityRules {
-  private static final String MEMORY = "spec.podSpec.aerospikeContainer.resources.limits.memory";
+  static final String MEMORY = "spec.podSpec.aerospikeContainer.resources.limits.memory";
   private static final BigDecimal MEBIBYTE = BigDecimal.TWO.pow(20);
 
   /** The primary index, queues and threads rarely need less than 20% of the memory. */
   private static final BigDecimal MAX_DATA_FRACTION = new BigDecimal("0.8");
+
+  /** An idle server with an empty namespace was measured at 220 to 275 MiB. */
+  private static final BigDecimal IDLE_USE = MEBIBYTE.multiply(BigDecimal.valueOf(300));
 
   static final List<ValidationRule> ALL =
       List.of(
@@ -49,7 +52,14 @@ final class CapacityRules {
               "{} leaves under 20% for the index and the server, because the in-memory "
                   + "namespaces can use {} MiB",
               "raise the limit to at least {} MiB, or reduce the namespace sizes",
-              input -> memory(input, false)));
+              input -> memory(input, false)),
+          ValidationRule.warning(
+              "memory-below-idle-use",
+              MEMORY,
+              "{} is less than the 300 MiB that a server can use without any records, so it "
+                  + "can be OOM-killed",
+              "use at least 512Mi, plus 64 bytes for each record",
+              CapacityRules::belowIdleUse));
 
   private CapacityRules() {}
 
@@ -114,9 +124,20 @@ final class CapacityRules {
     };
   }
 
+  static SpecField memoryLimit(ValidationInput input) {
+    return input.spec().at("podSpec", "aerospikeContainer", "resources", "limits", "memory");
+  }
+
+  private static Stream<RuleMatch> belowIdleUse(ValidationInput input) {
+    SpecField limit = memoryLimit(input);
+    return limit.text().flatMap(Quantity::parse).stream()
+        .filter(bytes -> bytes.signum() > 0 && bytes.compareTo(IDLE_USE) < 0)
+        .filter(_ -> memory(input, true).findAny().isEmpty())
+        .map(_ -> limit.invalid());
+  }
+
   private static Stream<RuleMatch> memory(ValidationInput input, boolean above) {
-    SpecField limit =
-        input.spec().at("podSpec", "aerospikeContainer", "resources", "limits", "memory");
+    SpecField limit = memoryLimit(input);
     Optional<BigDecimal> available =
         limit.text().flatMap(Quantity::parse).filter(bytes -> bytes.signum() > 0);
     BigDecimal dataBytes =

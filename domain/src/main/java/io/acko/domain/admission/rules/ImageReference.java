@@ -1,6 +1,5 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.aerospike.parameter.ServerVersion;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -34,12 +33,12 @@ record ImageReference(String name, Optional<String> tag, boolean hasDigest) {
             .isPresent();
   }
 
-  boolean isLatest() {
-    return tag.equals(Optional.of("latest"));
+  boolean isFederal() {
+    return name.endsWith("aerospike-server-federal")
+        || tag.filter(text -> text.matches("fe-\\d+\\.\\d+.*")).isPresent();
   }
 
-  /** Returns the server version, if the tag contains one. */
-  Optional<ServerVersion> version() {
-    return tag.flatMap(ServerVersion::parse);
+  boolean isLatest() {
+    return tag.equals(Optional.of("latest"));
   }
 }

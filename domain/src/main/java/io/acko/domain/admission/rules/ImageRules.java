@@ -2,6 +2,7 @@ package io.acko.domain.admission.rules;
 
 import static io.acko.domain.admission.rules.FieldCheck.ifText;
 
+import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.ServerVersion;
 import java.util.List;
 import java.util.function.Function;
@@ -19,13 +20,13 @@ final class ImageRules {
               "image-missing",
               IMAGE,
               "is not set{}",
-              "set the Aerospike server image, such as aerospike:ce-8.1.1.1",
+              "set the Aerospike server image, such as aerospike:ce-8.1.2.5",
               ImageRules::missing),
           ValidationRule.error(
                   "image-malformed",
                   IMAGE,
                   "'{}' is not a valid image reference",
-                  "use [registry/]name:tag, such as aerospike:ce-8.1.1.1",
+                  "use [registry/]name:tag, such as aerospike:ce-8.1.2.5",
                   ifText(KubernetesNameFormat.IMAGE::rejects)
                       .in(ValidationInput::specAndOverrides, "image"))
               .forClustersAndTemplates(),
@@ -34,53 +35,75 @@ final class ImageRules {
                   IMAGE,
                   "'{}' is an Enterprise Edition image, but this operator supports only "
                       + "Community Edition",
-                  "use a Community Edition image, such as aerospike:ce-8.1.1.1",
+                  "use a Community Edition image, such as aerospike:ce-8.1.2.5",
                   images(ImageReference::isEnterprise))
+              .forClustersAndTemplates(),
+          ValidationRule.errorUnlessRunning(
+                  "image-federal",
+                  IMAGE,
+                  "'{}' is a Federal Edition image, but this operator supports only "
+                      + "Community Edition",
+                  "use a Community Edition image, such as aerospike:ce-8.1.2.5",
+                  images(ImageReference::isFederal))
               .forClustersAndTemplates(),
           ValidationRule.error(
                   "image-too-old",
                   IMAGE,
                   "'{}' is older than Aerospike 8.0, the oldest supported version",
-                  "use 8.0 or later, such as aerospike:ce-8.1.1.1",
-                  images(
-                      image ->
-                          image.version().filter(one -> one.compareTo(OLDEST) < 0).isPresent()))
+                  "use 8.0 or later, such as aerospike:ce-8.1.2.5",
+                  references(text -> ServerVersion.ofImage(text).compareTo(OLDEST) < 0))
+              .forClustersAndTemplates(),
+          ValidationRule.warning(
+                  "image-newer-than-known",
+                  IMAGE,
+                  "'{}' is newer than Aerospike "
+                      + ParameterTable.newestKnown().text()
+                      + ", the newest version that this operator knows, so the server decides "
+                      + "about unknown parameters and values",
+                  "upgrade the operator, or keep spec.lifecycle.preflight enabled",
+                  references(text -> ParameterTable.of(ServerVersion.ofImage(text)).isOutdated()))
               .forClustersAndTemplates(),
           ValidationRule.warning(
                   "image-without-tag",
                   IMAGE,
                   "'{}' has no tag, so the server version is unknown and may differ between pods",
-                  "use a version tag, such as aerospike:ce-8.1.1.1",
-                  images(image -> image.tag().isEmpty()))
+                  "use a version tag, such as aerospike:ce-8.1.2.5",
+                  images(image -> image.tag().isEmpty() && !image.hasDigest()))
               .forClustersAndTemplates(),
           ValidationRule.warning(
                   "image-latest",
                   IMAGE,
                   "'{}' is not pinned, so pods may run different server versions",
-                  "use a version tag, such as aerospike:ce-8.1.1.1",
-                  images(ImageReference::isLatest))
+                  "use a version tag, such as aerospike:ce-8.1.2.5",
+                  images(image -> image.isLatest() && !image.hasDigest()))
               .forClustersAndTemplates(),
           ValidationRule.warning(
                   "image-version-unknown",
                   IMAGE,
-                  "'{}' has no version in its tag, so the configuration is validated for the "
-                      + "newest known server",
-                  "start the tag with the version, such as ce-8.1.1.1",
-                  images(
-                      image ->
-                          image.tag().isPresent()
-                              && !image.isLatest()
-                              && image.version().isEmpty()))
+                  "'{}' has no server version in its tag, so the configuration is validated for "
+                      + "the newest known server and downgrades are not detected",
+                  "start the tag with the version, such as ce-8.1.2.5",
+                  references(ImageRules::isVersionUnknown))
               .forClustersAndTemplates());
 
   private ImageRules() {}
 
   private static Function<ValidationInput, Stream<RuleMatch>> images(
       Predicate<ImageReference> violates) {
-    return ifText(
-            text ->
-                KubernetesNameFormat.IMAGE.matches(text) && violates.test(ImageReference.of(text)))
+    return references(text -> violates.test(ImageReference.of(text)));
+  }
+
+  private static Function<ValidationInput, Stream<RuleMatch>> references(
+      Predicate<String> violates) {
+    return ifText(text -> KubernetesNameFormat.IMAGE.matches(text) && violates.test(text))
         .in(ValidationInput::specAndOverrides, "image");
+  }
+
+  /** An image that is not pinned has a rule of its own. */
+  private static boolean isVersionUnknown(String text) {
+    ImageReference image = ImageReference.of(text);
+    boolean pinned = image.hasDigest() || (image.tag().isPresent() && !image.isLatest());
+    return pinned && ServerVersion.inImage(text).isEmpty();
   }
 
   private static Stream<RuleMatch> missing(ValidationInput input) {

@@ -3,12 +3,14 @@ package io.acko.domain.admission.rules;
 import io.acko.domain.aerospike.validation.ConfigValue;
 import io.acko.domain.aerospike.validation.ParsedConfigSection;
 import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.Storage;
 import io.acko.domain.spec.Volume;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -35,6 +37,22 @@ record RackStorageLayout(
                     i,
                     subject.configuration().results().get(i).stanza(),
                     subject.cluster().storageOf(subject.cluster().racks().get(i))));
+  }
+
+  /** Adapts a check of one rack. Racks that share a setting report it once. */
+  static Function<ValidationInput, Stream<RuleMatch>> each(
+      Function<RackStorageLayout, Stream<RuleMatch>> check) {
+    return input -> of(input).flatMap(check).distinct();
+  }
+
+  /** Reports a value of the rack's configuration. */
+  RuleMatch match(ConfigValue entry, Object... more) {
+    return RuleMatch.of(path(entry.path()), JsonValue.of(entry.text()), more);
+  }
+
+  /** Returns the number of pods in the rack. */
+  int pods() {
+    return input.cluster().rackSizes().get(rack);
   }
 
   /** Returns whether the volumes are known; a template that was not found may add one. */

@@ -17,11 +17,15 @@ public final class RuleCatalog {
               RackBatchRules.ALL,
               RackConsistencyRules.ALL,
               AerospikeConfigRules.ALL,
+              AddressRules.ALL,
+              ServerProcessRules.ALL,
               StorageRules.ALL,
               PvcRules.ALL,
               VolumeMountRules.ALL,
               DataPathRules.ALL,
+              ServerPathRules.ALL,
               CapacityRules.ALL,
+              MemoryTrackingRules.ALL,
               ResourceRules.ALL,
               PodSpecRules.ALL,
               ContainerRules.ALL,
@@ -36,6 +40,7 @@ public final class RuleCatalog {
               TemplateRules.ALL,
               IgnoredFieldRules.ALL,
               UpdateRules.ALL,
+              DowngradeRules.ALL,
               DataSafetyUpdateRules.ALL)
           .flatMap(List::stream)
           .toList();
@@ -47,6 +52,7 @@ public final class RuleCatalog {
   private static final Set<String> CHECKED_AGAINST_APPLIED_SPEC =
       Set.of(
           "claim-changed",
+          "downgrade-not-allowed",
           "server-cluster-name-changed",
           "heartbeat-port-changed",
           "pod-management-changed");

@@ -50,14 +50,7 @@ final class UpdateRules {
               "spec.podSpec.podManagementPolicy",
               "cannot be changed to '{}' from '{}', because it is immutable in a StatefulSet",
               "revert the change, or create a new cluster",
-              of(UpdateRules::podManagement)),
-          ValidationRule.warning(
-              "server-downgraded",
-              "spec.image",
-              "'{}' is a downgrade from '{}' and may be unable to read the existing data",
-              "keep the newer version, or check that the Aerospike release notes allow this"
-                  + " downgrade",
-              of(UpdateRules::downgraded)));
+              of(UpdateRules::podManagement)));
 
   private UpdateRules() {}
 
@@ -142,18 +135,5 @@ final class UpdateRules {
     return then.equals(now) || !ran || !before.isComplete() || !after.isComplete()
         ? Stream.empty()
         : Stream.of(RuleMatch.of("spec.podSpec.podManagementPolicy", JsonValue.of(now), then));
-  }
-
-  private static Stream<RuleMatch> downgraded(ValidationInput before, ValidationInput after) {
-    String then = before.cluster().image();
-    String now = after.cluster().image();
-    return ImageReference.of(then).version().stream()
-        .filter(
-            old ->
-                ImageReference.of(now)
-                    .version()
-                    .filter(next -> next.compareTo(old) < 0)
-                    .isPresent())
-        .map(_ -> RuleMatch.of("spec.image", JsonValue.of(now), then));
   }
 }

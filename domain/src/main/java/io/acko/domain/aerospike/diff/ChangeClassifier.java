@@ -60,6 +60,14 @@ final class ChangeClassifier {
     if (!parameter.isDynamic(isBacked(key.section()))) {
       return change(key, ChangeImpact.RESTART, "the parameter is static");
     }
+    // set-config accepts some values that fail at startup, so the preflight must test this one.
+    if (table.isOutdated()
+        && after
+            .value(key)
+            .flatMap(value -> parameter.type().validate(List.of(value)))
+            .isPresent()) {
+      return change(key, ChangeImpact.RESTART, "the value is not known to be valid");
+    }
     Optional<String> restriction = DynamicChangeLimits.of(key.name(), newValue, before, after);
     if (restriction.isPresent()) {
       return change(key, ChangeImpact.RESTART, restriction.get());

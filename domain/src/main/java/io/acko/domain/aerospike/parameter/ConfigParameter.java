@@ -27,6 +27,21 @@ public record ConfigParameter(
     flags = Set.copyOf(flags);
   }
 
+  /** Returns a static, repeatable parameter for a name that is not in the table. */
+  public static ConfigParameter unknown(String context, String name) {
+    return new ConfigParameter(
+        context,
+        name,
+        new StringValueType("value", 1, 1000),
+        "",
+        new ParameterDefault.None(),
+        ParameterMutability.STATIC,
+        Edition.COMMUNITY,
+        Set.of(),
+        Integer.MAX_VALUE,
+        Optional.empty());
+  }
+
   /** Returns whether the parameter has this flag. */
   public boolean is(ParameterFlag flag) {
     return flags.contains(flag);

@@ -3,6 +3,7 @@ package io.acko.domain.aerospike.parameter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,14 +12,19 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 
 /**
  * The parameters, sections and removed names of {@code aerospike.conf} for one server version.
  *
- * <p>Measured on Aerospike Community Edition 8.1.2.
+ * <p>Each table file says whether it was measured.
  */
 public final class ParameterTable {
   private static final SortedMap<ServerVersion, ParameterTable> KNOWN = known();
+  private static final ServerVersion NEWEST_KNOWN =
+      KNOWN.lastEntry().getValue().parameters.values().stream()
+          .flatMap(parameter -> parameter.since().stream())
+          .reduce(KNOWN.lastKey(), BinaryOperator.maxBy(Comparator.naturalOrder()));
 
   private final ServerVersion version;
   private final SortedMap<String, ConfigParameter> parameters;
@@ -48,6 +54,16 @@ public final class ParameterTable {
   /** Returns the first server version of each table, oldest first. */
   public static List<ServerVersion> versions() {
     return List.copyOf(KNOWN.keySet());
+  }
+
+  /** Returns the newest server version that a table or one of its rows names. */
+  public static ServerVersion newestKnown() {
+    return NEWEST_KNOWN;
+  }
+
+  /** Returns whether the server is newer than every table, so that it may accept more than this. */
+  public boolean isOutdated() {
+    return version.isCertainlyNewerThan(NEWEST_KNOWN);
   }
 
   private static SortedMap<ServerVersion, ParameterTable> known() {

@@ -11,6 +11,21 @@ public record ServerVersion(int major, int minor, int patch) implements Comparab
       Pattern.compile("(\\d{1,6})(?:\\.(\\d{1,6}))?(?:\\.(\\d{1,6}))?.*");
   private static final Pattern EDITION = Pattern.compile("^(?:ce-|ee-|fe-|v)");
 
+  private static final Pattern TAGGED = Pattern.compile("([^@]*):([^:/@]+)(?:@.*)?");
+  private static final Pattern OFFICIAL_REPOSITORY =
+      Pattern.compile(
+          "(docker\\.io/)?aerospike|(.*/)?(library/aerospike|aerospike/aerospike-server)");
+
+  /** Aerospike 3 was the first public release. Larger numbers than 19 are years. */
+  private static final String MAJOR = "(?:[3-9]|1\\d)";
+
+  /** A version with an edition, with all four numbers, or with a supported major version. */
+  private static final Pattern SERVER_TAG =
+      Pattern.compile(
+          "[cef]e-%1$s(\\.\\d.*)?|v?%1$s(\\.\\d+){3}.*|v?[89]\\.\\d.*".formatted(MAJOR));
+
+  private static final Pattern SHORT_TAG = Pattern.compile(MAJOR + "(\\.\\d+){0,2}");
+
   /** Newer than every real version. It is assumed for an image whose tag has no version. */
   public static final ServerVersion NEWEST =
       new ServerVersion(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
@@ -25,10 +40,39 @@ public record ServerVersion(int major, int minor, int patch) implements Comparab
 
   /** Returns the version in an image tag, or {@link #NEWEST} if there is none. */
   public static ServerVersion ofImage(String image) {
-    String lastPart = image.substring(image.lastIndexOf('/') + 1);
-    String untilDigest = lastPart.split("@", 2)[0];
-    int colon = untilDigest.indexOf(':');
-    return colon < 0 ? NEWEST : parse(untilDigest.substring(colon + 1)).orElse(NEWEST);
+    return inImage(image).orElse(NEWEST);
+  }
+
+  /**
+   * Returns the server version in an image tag. A private tag, such as a commit, a date or the
+   * version of the user's own build, is not one.
+   */
+  public static Optional<ServerVersion> inImage(String image) {
+    Matcher reference = TAGGED.matcher(image);
+    if (!reference.matches()) {
+      return Optional.empty();
+    }
+    String tag = reference.group(2);
+    boolean official = OFFICIAL_REPOSITORY.matcher(reference.group(1)).matches();
+    return SERVER_TAG.matcher(tag).matches() || (official && SHORT_TAG.matcher(tag).matches())
+        ? parse(tag)
+        : Optional.empty();
+  }
+
+  /** Returns the major and minor version, such as 8.1; empty if the minor version is omitted. */
+  public Optional<ServerVersion> minorVersion() {
+    return minor == Integer.MAX_VALUE
+        ? Optional.empty()
+        : Optional.of(new ServerVersion(major, minor, Integer.MAX_VALUE));
+  }
+
+  /** Returns whether this version is newer than the other, whatever its omitted parts are. */
+  boolean isCertainlyNewerThan(ServerVersion other) {
+    return new ServerVersion(orZero(major), orZero(minor), orZero(patch)).compareTo(other) > 0;
+  }
+
+  private static int orZero(int part) {
+    return part == Integer.MAX_VALUE ? 0 : part;
   }
 
   private static int part(Matcher numbers, int group) {

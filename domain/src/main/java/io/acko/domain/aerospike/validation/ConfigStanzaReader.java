@@ -1,6 +1,7 @@
 package io.acko.domain.aerospike.validation;
 
 import io.acko.domain.aerospike.conffile.ConfTokens;
+import io.acko.domain.aerospike.parameter.ConfigParameter;
 import io.acko.domain.aerospike.parameter.ConfigSectionDefinition;
 import io.acko.domain.aerospike.parameter.ParameterLookup;
 import io.acko.domain.aerospike.parameter.ParameterTable;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Parses {@code aerospikeConfig} into the sections and parameters of the parameter table.
@@ -20,6 +22,8 @@ import java.util.Optional;
  * map becomes a section, and a list of scalars repeats the parameter.
  */
 final class ConfigStanzaReader {
+  private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,99}");
+
   private final ParameterTable table;
   private final List<ValidationFinding> findings;
   private final ConfigValueReader entries;
@@ -73,6 +77,16 @@ final class ConfigStanzaReader {
       }
       case ParameterLookup.Block(ConfigSectionDefinition section) ->
           sections.read(location, path, section, label, value);
+      case ParameterLookup.Removed(var obsolete) when isLeftToServer(words, value) ->
+          unchecked(location, key, value, "it is obsolete (" + obsolete.hint() + ")");
+      case ParameterLookup.Unknown(var similar, _) when isLeftToServer(words, value) ->
+          unchecked(
+              location,
+              key,
+              value,
+              similar.isEmpty()
+                  ? "it is unknown"
+                  : "it is unknown (did you mean " + similar.getFirst() + "?)");
       case ParameterLookup.Removed(var obsolete) -> {
         findings.add(ConfigSyntaxRules.OBSOLETE_NAME.finding(path, key, obsolete.hint()));
         yield List.of();
@@ -82,6 +96,26 @@ final class ConfigStanzaReader {
         yield List.of();
       }
     };
+  }
+
+  /** A server that is newer than every table may know any well-formed name. */
+  private boolean isLeftToServer(List<String> words, JsonValue value) {
+    return table.isOutdated()
+        && NAME.matcher(words.getFirst()).matches()
+        && (words.size() == 1 || (words.size() == 2 && value instanceof JsonObject));
+  }
+
+  private List<? extends ConfigElement> unchecked(
+      ConfigLocation location, String key, JsonValue value, String reason) {
+    String path = location.path(key);
+    List<String> words = ConfTokens.of(key);
+    String name = words.getFirst();
+    entries.leaveToServer(path, name, reason);
+    if (value instanceof JsonObject map) {
+      // No table has a context with a leading slash, so the contents are unknown too.
+      return List.of(block(location, path, "/" + name, name, words.subList(1, words.size()), map));
+    }
+    return entries.read(location, path, ConfigParameter.unknown(location.context(), name), value);
   }
 
   /**

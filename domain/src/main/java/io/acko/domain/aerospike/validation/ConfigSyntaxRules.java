@@ -34,7 +34,7 @@ final class ConfigSyntaxRules {
       warning(
           "config-deprecated",
           "**",
-          "'{}' is deprecated but still works",
+          "'{}' is deprecated",
           "see the Aerospike configuration reference for its replacement");
 
   static final RuleDescriptor REPEATED_VALUE =
@@ -98,6 +98,13 @@ final class ConfigSyntaxRules {
   static final RuleDescriptor UNKNOWN_NAME =
       error("config-unknown-name", "**", "unknown config parameter name '{}' in {}", "{}");
 
+  static final RuleDescriptor LEFT_TO_SERVER =
+      warning(
+          "config-left-to-server",
+          "**",
+          "'{}' is passed to the newer server unchecked, but Aerospike {} rejects it: {}",
+          "check it in the configuration reference of the newer server");
+
   static final RuleDescriptor SECTION_TYPE =
       error("config-section-type", "**.type", "{}", "use {}");
 
@@ -148,6 +155,7 @@ final class ConfigSyntaxRules {
           LINE_TOO_LONG,
           OBSOLETE_NAME,
           UNKNOWN_NAME,
+          LEFT_TO_SERVER,
           SECTION_TYPE,
           NOT_A_LIST,
           SECTION_NAME,

@@ -16,10 +16,17 @@ import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Parses and validates the values of one parameter. */
 final class ConfigValueReader {
   private static final int MAX_SHOWN_LENGTH = 100;
+
+  /**
+   * The preflight pod replaces these values, so it cannot test them. Like the parameters with a
+   * flag, which the operator interprets, they must be valid for every server.
+   */
+  private static final Set<String> NOT_IN_PREFLIGHT = Set.of("filesize", "min-cluster-size");
 
   private final ParameterTable table;
   private final List<ValidationFinding> findings;
@@ -110,11 +117,7 @@ final class ConfigValueReader {
         .type()
         .validate(words)
         .or(() -> any(parameter, words))
-        .ifPresent(
-            fault ->
-                findings.add(
-                    ConfigSyntaxRules.INVALID_VALUE.finding(
-                        path, parameter.name(), shortened(fault), parameter.type().fix(words))));
+        .ifPresent(fault -> reportInvalid(path, parameter, words, shortened(fault)));
     int length = ConfTokens.length(location.depth(), parameter.name(), words);
     if (length > ConfTokens.MAX_LINE_BYTES) {
       findings.add(
@@ -124,6 +127,27 @@ final class ConfigValueReader {
     return words.size() > ConfTokens.MAX_VALUES
         ? List.of()
         : List.of(new ConfigValue(parameter, path, words));
+  }
+
+  private void reportInvalid(
+      String path, ConfigParameter parameter, List<String> words, String fault) {
+    boolean renderable = !words.isEmpty() && words.size() <= ConfTokens.MAX_VALUES;
+    boolean onlyForServer =
+        parameter.flags().isEmpty() && !NOT_IN_PREFLIGHT.contains(parameter.name());
+    if (table.isOutdated() && renderable && onlyForServer) {
+      leaveToServer(path, parameter.name(), "the value " + fault);
+    } else {
+      findings.add(
+          ConfigSyntaxRules.INVALID_VALUE.finding(
+              path, parameter.name(), fault, parameter.type().fix(words)));
+    }
+  }
+
+  /** Warns about a name or value that only a server newer than every table may accept. */
+  void leaveToServer(String path, String name, String reason) {
+    findings.add(
+        ConfigSyntaxRules.LEFT_TO_SERVER.finding(
+            path, name, ParameterTable.newestKnown().text(), reason));
   }
 
   private static Optional<String> any(ConfigParameter parameter, List<String> words) {

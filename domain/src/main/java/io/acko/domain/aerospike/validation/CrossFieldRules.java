@@ -61,6 +61,13 @@ final class CrossFieldRules {
           "multicast is not supported, because pods discover each other through mesh seeds",
           "use mesh");
 
+  static final RuleDescriptor MULTICAST_GROUP =
+      error(
+          "config-multicast-group",
+          "network.heartbeat.multicast-group",
+          "is not supported in mesh mode, and the server fails to start with it",
+          "remove it");
+
   static final RuleDescriptor FABRIC_RECEIVERS =
       error(
           "config-fabric-receivers",
@@ -184,6 +191,7 @@ final class CrossFieldRules {
           ADMIN_ENFORCED,
           HEARTBEAT_TIMES,
           MULTICAST,
+          MULTICAST_GROUP,
           FABRIC_RECEIVERS,
           PORT_TAKEN,
           NAMESPACE_COUNT,

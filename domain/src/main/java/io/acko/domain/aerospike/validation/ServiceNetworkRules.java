@@ -81,6 +81,9 @@ final class ServiceNetworkRules {
         .entry("mode")
         .filter(mode -> mode.text().equals("multicast"))
         .ifPresent(mode -> report(CrossFieldRules.MULTICAST, mode.path()));
+    if (heartbeat.has("multicast-group")) {
+      report(CrossFieldRules.MULTICAST_GROUP, heartbeat.path() + ".multicast-group");
+    }
   }
 
   private void receivers(ParsedConfigSection fabric) {

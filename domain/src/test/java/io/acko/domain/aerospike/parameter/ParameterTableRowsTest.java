@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The loaded table matches every row of the data file. */
 class ParameterTableRowsTest {
-  private static final ParameterTable TABLE = ParameterTable.of(ServerVersion.NEWEST);
+  private static final ParameterTable TABLE = ParameterTable.of(new ServerVersion(8, 1, 2));
 
   static List<RawRow> parameters() {
     return RawRow.parameters();

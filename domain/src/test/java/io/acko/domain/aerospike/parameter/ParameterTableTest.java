@@ -139,6 +139,22 @@ class ParameterTableTest {
     "aerospike:latest,newest",
     "aerospike:8.1,8.1",
     "aerospike,newest",
+    "aerospike:ce-8.1.2.4_1,8.1.2",
+    "aerospike:ce-7.2.0.6,7.2.0",
+    "aerospike/aerospike-server:7.2,7.2",
+    "mirror.example/db:6.4.0.1,6.4.0",
+    "mirror.example/db:v8.1.2-custom,8.1.2",
+    "aerospike:3f9c2ab,newest",
+    "aerospike:8f9c2ab,newest",
+    "aerospike:7654321,newest",
+    "aerospike:v1.4.2,newest",
+    "aerospike:ce-3f9c2ab,newest",
+    "team.example/aerospike:1.4.2,newest",
+    "team.example/aerospike:v5.0.1,newest",
+    "team.example/aerospike:1.0.0.17,newest",
+    "team.example/aerospike:7,newest",
+    "team.example/aerospike:24.10.1.2,newest",
+    "team.example/aerospike:2026.01.15,newest",
   })
   // Neither a registry port nor a digest is a tag.
   @Tag("B058")

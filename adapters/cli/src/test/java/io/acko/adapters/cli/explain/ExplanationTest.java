@@ -141,7 +141,7 @@ class ExplanationTest {
   @Test
   void distinguishesServerVersions() {
     assertThat(explanation("apply-ttl-reductions"))
-        .containsSubsequence("8.0", "not supported", "8.1 and later", "default   true");
+        .containsSubsequence("8.0", "not supported", "8.1, 8.2 and later", "default   true");
   }
 
   @ParameterizedTest

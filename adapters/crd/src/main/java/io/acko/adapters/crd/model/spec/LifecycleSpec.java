@@ -4,9 +4,14 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import org.jspecify.annotations.Nullable;
 
-/** Deletion protection, canary restarts, hibernation and the preflight. */
+/** Deletion protection, canary restarts, downgrades, hibernation and the preflight. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record LifecycleSpec(
+    @JsonPropertyDescription(
+            "The minor server version, such as \"8.1\", to which a cluster with persistent "
+                + "storage may be downgraded. Without it, such a change of the image is rejected. "
+                + "Keep it until the rolling restart has completed.")
+        @Nullable String allowDowngradeTo,
     @JsonPropertyDescription(
             "Protect the cluster from deletion. The webhook denies the request; without "
                 + "the webhook, pods and PVCs are kept until this is false. Defaults to false.")

@@ -18,7 +18,9 @@ record MonitoringSpec(
             "Add the exporter sidecar to each pod and create a metrics Service. Defaults "
                 + "to false.")
         @Nullable Boolean enabled,
-    @JsonPropertyDescription("Image of the exporter.") @Nullable String exporterImage,
+    @JsonPropertyDescription(
+            "Image of the exporter. Set it to a current version: the default is ACKO's, which predates Aerospike 8 and is kept so that no pod restarts.")
+        @Nullable String exporterImage,
     @JsonPropertyDescription("Port of the exporter. Defaults to 9145.") @Min(1) @Max(65535)
         @Nullable Integer port,
     @JsonPropertyDescription("CPU and memory requests and limits of the exporter.")

@@ -1,0 +1,43 @@
+package io.acko.domain.admission.rules;
+
+import java.util.regex.Pattern;
+
+/** What an address in {@code aerospike.conf} refers to when every pod uses the same file. */
+enum AddressKind {
+  /** All addresses of the pod. */
+  ANY,
+  /** An address that only the pod itself can reach. */
+  LOOPBACK,
+  /** An interface or a placeholder, which gives each pod its own address. */
+  PER_POD,
+  /** An IP address, which is the same for every pod. */
+  FIXED_IP,
+  /** A host name, or an interface that a pod does not have. */
+  FIXED_NAME;
+
+  private static final Pattern LOCAL = Pattern.compile("local|localhost|lo|127(\\.\\d+){3}|::1");
+  private static final Pattern IP = Pattern.compile("\\d+(\\.\\d+){3}|(\\p{XDigit}*:){2}.*");
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\bMY_[A-Z_]+\\b");
+
+  /** The interface that the container runtime creates, and those that Multus adds. */
+  private static final Pattern POD_INTERFACE = Pattern.compile("eth0|net\\d+");
+
+  /** Any name without a domain, optionally with a VLAN number. */
+  private static final Pattern HOST_INTERFACE = Pattern.compile("[^.]+(\\.\\d+)?");
+
+  static AddressKind of(String address, boolean hostNetwork) {
+    if (address.equals("any") || address.equals("0.0.0.0")) {
+      return ANY;
+    }
+    if (LOCAL.matcher(address).matches()) {
+      return LOOPBACK;
+    }
+    if (IP.matcher(address).matches()) {
+      return FIXED_IP;
+    }
+    return PLACEHOLDER.matcher(address).find()
+            || (hostNetwork ? HOST_INTERFACE : POD_INTERFACE).matcher(address).matches()
+        ? PER_POD
+        : FIXED_NAME;
+  }
+}

@@ -1,0 +1,152 @@
+package io.acko.domain.admission.rules;
+
+import io.acko.domain.admission.rules.RackStorageLayout.DataPath;
+import io.acko.domain.aerospike.validation.ConfigValue;
+import io.acko.domain.aerospike.validation.ParsedConfigSection;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.Volume;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Checks that the paths in the Aerospike configuration exist in the pod and belong to it alone. */
+final class ServerPathRules {
+  private static final String CONFIG = "spec.aerospikeConfig.";
+
+  /** The directories in which the server can create files without a volume. */
+  private static final Set<String> WRITABLE =
+      Set.of(
+          "/opt/aerospike",
+          "/opt/aerospike/data",
+          "/opt/aerospike/usr/udf/lua",
+          "/var/log",
+          "/var/log/aerospike",
+          "/var/run",
+          "/var/run/aerospike",
+          "/run",
+          "/run/aerospike",
+          "/etc/aerospike",
+          "/tmp",
+          "/dev/shm");
+
+  private static final Set<String> STREAMS =
+      Set.of("/dev/stdout", "/dev/stderr", "/dev/null", "/proc/1/fd/1", "/proc/1/fd/2");
+
+  static final List<ValidationRule> ALL =
+      List.of(
+          ValidationRule.warning(
+              "directory-missing",
+              CONFIG + "**",
+              "'{}' needs the writable directory '{}', which the pod is not known to have, "
+                  + "and the server fails to start without it",
+              "mount a writable volume there, or change or remove the setting",
+              RackStorageLayout.each(ServerPathRules::missingDirectories)),
+          ValidationRule.errorUnlessRunning(
+              "syslog-socket-missing",
+              CONFIG + "logging[*].name",
+              "{} needs the socket '{}', which no volume provides, so the server cannot start",
+              "log to the console instead",
+              RackStorageLayout.each(ServerPathRules::missingSockets)),
+          ValidationRule.warning(
+              "host-data-shared",
+              CONFIG + "namespaces[*].storage-engine.*",
+              "'{}' is on hostPath volume '{}', so two pods on one Kubernetes node would "
+                  + "overwrite each other's data",
+              "set spec.podSpec.multiPodPerHost: false",
+              RackStorageLayout.each(ServerPathRules::sharedOnHost)));
+
+  private ServerPathRules() {}
+
+  /** The server creates no directory, and the operator creates them only on volumes. */
+  private static Stream<RuleMatch> missingDirectories(RackStorageLayout rack) {
+    if (!rack.isKnown()) {
+      return Stream.empty();
+    }
+    Stream<DataPath> files =
+        Stream.of(
+                rack.dataPaths("file").stream(),
+                setting(rack, "service", "pidfile"),
+                sinks(rack, "file")
+                    .map(sink -> new DataPath(rack.path(sink.path() + ".name"), sink.labelText())))
+            .flatMap(paths -> paths)
+            .filter(file -> !STREAMS.contains(file.name()) && !isMountPoint(rack, file.name()));
+    return Stream.concat(
+        files.flatMap(file -> missing(rack, file, parent(file.name()))),
+        setting(rack, "mod-lua", "user-path")
+            .filter(lua -> rack.storage().volumeContaining(lua.name()).isEmpty())
+            .flatMap(lua -> missing(rack, lua, trimmed(lua.name()))));
+  }
+
+  private static Stream<RuleMatch> missing(
+      RackStorageLayout rack, DataPath setting, String directory) {
+    boolean exists =
+        rack.storage()
+            .volumeContaining(directory)
+            .map(volume -> volume.isWritable() || volume.isBlock())
+            .orElse(WRITABLE.contains(directory));
+    return exists
+        ? Stream.empty()
+        : Stream.of(RuleMatch.of(setting.path(), JsonValue.of(setting.name()), directory));
+  }
+
+  private static boolean isMountPoint(RackStorageLayout rack, String path) {
+    return rack.storage().volumes().stream().anyMatch(one -> trimmed(one.mount()).equals(path));
+  }
+
+  private static Stream<RuleMatch> missingSockets(RackStorageLayout rack) {
+    return sinks(rack, "syslog")
+        .filter(_ -> rack.isKnown())
+        .flatMap(
+            sink ->
+                Stream.of(sink.entry("path").map(ConfigValue::text).orElse("/dev/log"))
+                    .filter(socket -> rack.storage().volumeContaining(socket).isEmpty())
+                    .map(
+                        socket ->
+                            RuleMatch.of(
+                                rack.path(sink.path() + ".name"), JsonValue.of("syslog"), socket)));
+  }
+
+  private static Stream<RuleMatch> sharedOnHost(RackStorageLayout rack) {
+    if (rack.pods() < 2 || !rack.input().cluster().pod().multiPodPerHost()) {
+      return Stream.empty();
+    }
+    return Stream.of("file", "device")
+        .flatMap(parameter -> rack.dataPaths(parameter).stream())
+        .flatMap(
+            data ->
+                rack
+                    .storage()
+                    .volumeContaining(data.name())
+                    .filter(Volume::isHostPath)
+                    .filter(volume -> !hasSubPathPerPod(volume))
+                    .map(one -> RuleMatch.of(data.path(), JsonValue.of(data.name()), one.name()))
+                    .stream());
+  }
+
+  private static boolean hasSubPathPerPod(Volume volume) {
+    return volume
+        .aerospike()
+        .filter(mount -> mount.options().get("subPathExpr").isPresent())
+        .isPresent();
+  }
+
+  private static Stream<DataPath> setting(RackStorageLayout rack, String section, String name) {
+    Optional<ConfigValue> value = rack.entry(List.of(section), name).filter(rack::isValid);
+    return value.map(one -> new DataPath(rack.path(one.path()), one.text())).stream();
+  }
+
+  private static Stream<ParsedConfigSection> sinks(RackStorageLayout rack, String type) {
+    return rack.root().stanzas("logging").stream().flatMap(all -> all.stanzas(type).stream());
+  }
+
+  /** The server's working directory is the root directory. */
+  private static String parent(String file) {
+    int slash = file.lastIndexOf('/');
+    return slash <= 0 ? "/" : trimmed(file.substring(0, slash));
+  }
+
+  private static String trimmed(String directory) {
+    return directory.replaceFirst("(?<=[^/])/+$", "");
+  }
+}

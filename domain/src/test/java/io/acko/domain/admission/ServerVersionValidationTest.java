@@ -1,0 +1,130 @@
+package io.acko.domain.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.diff.ChangeImpact;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Validation for each server version, for newer servers and for downgrades. */
+class ServerVersionValidationTest {
+  private static final ObjectNames NAMES = new ObjectNames(new ClusterKey("data", "demo"));
+  private static final String NEWER = "ce-9.0.0.0";
+
+  private static AdmissionRequest request(String tag, String config) {
+    String spec = "{image: \"aerospike:" + tag + "\", aerospikeConfig: {" + config + "}}";
+    return RuleExample.of("", true, spec).request();
+  }
+
+  private static ClusterSpec spec(String config) {
+    return ClusterSpec.read(request(NEWER, config).after().map("spec"));
+  }
+
+  private static List<String> errors(AdmissionRequest request) {
+    return SpecValidator.validate(request) instanceof AdmissionResult.Denied denied
+        ? denied.findings().stream().map(ValidationFinding::rule).toList()
+        : List.of();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      ce-8.1.2.0 | service: {error-details-max-verbosity: codes} | config-unknown-name
+      ce-8.2.0.2 | service: {error-details-max-verbosity: codes} |
+      ce-8.2.0.2 | mod-lua: {allow-unsafe-lua: true}             |
+      ce-8.2.0.2 | service: {order-by-jobs-limit: 4}             | config-not-yet-known
+      ce-8.2.1.0 | service: {order-by-jobs-limit: 4}             |
+      ce-8.2.0.2 | service: {smd-compression-mode: zstd}         | config-enterprise-parameter
+      ce-8.2.1.0 | service: {new-threads: 4}                     | config-unknown-name
+      ce-8.2.2.0 | service: {new-threads: 4}                     |
+      8.2        | service: {new-threads: 4}                     | config-unknown-name
+      3f9c2ab    | service: {new-threads: 4}                     | config-unknown-name
+      v1.4.2     | service: {info-threads: 4}                    |
+      ce-9.0.0.0 | xdr: {}                                       | config-enterprise-section
+      ce-9.0.0.0 | network: {service: {port: none}}              | config-value-invalid
+      ce-9.0.0.0 | service: {min-cluster-size: two}              | config-value-invalid
+      ce-9.0.0.0 | service: {new-threads: "4 } xdr {"}           | config-value-breaks-line
+      ce-9.0.0.0 | service: {new-threads: ""}                    | config-value-invalid
+      ce-9.0.0.0 | podSpec: {}                                   | config-unknown-name
+      """)
+  void validatesForTheVersionInTheTag(String tag, String config, String error) {
+    assertThat(errors(request(tag, config))).isEqualTo(error == null ? List.of() : List.of(error));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      service: {new-threads: 4}                | new-threads 4
+      service: {new-peer: [a 1, b 2]}          | new-peer a 1 new-peer b 2
+      service: {info-threads: 512}             | info-threads 512
+      service: {transaction-queues: 4}         | transaction-queues 4
+      vectors: {size: 4, index a: {kind: ivf}} | vectors { index a { kind ivf } size 4 }
+      """)
+  void newerServerGetsUnknownSettingsThroughARestart(String config, String rendered) {
+    AdmissionResult result = SpecValidator.validate(request(NEWER, config));
+    ClusterSpec spec = spec(config);
+    ServerConfig changed = ServerConfig.of(spec, Rack.IMPLICIT);
+
+    assertThat(result).isInstanceOf(AdmissionResult.Allowed.class);
+    assertThat(result.warnings())
+        .extracting(ValidationFinding::rule)
+        .contains("image-newer-than-known", "config-left-to-server");
+    assertThat(changed.render(NAMES, spec, List.of(), 0)).containsIgnoringWhitespaces(rendered);
+    assertThat(ServerConfig.of(spec(""), Rack.IMPLICIT).changeTo(changed, NAMES, spec).impact())
+        .isEqualTo(ChangeImpact.RESTART);
+  }
+
+  @Test
+  void digestIsPinnedButHasNoVersion() {
+    String spec = "{image: \"aerospike@sha256:" + "0".repeat(64) + "\"}";
+
+    assertThat(SpecValidator.validate(RuleExample.of("", true, spec).request()).warnings())
+        .extracting(ValidationFinding::rule)
+        .containsExactly("image-version-unknown");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      ce-8.2.0.2 | ce-8.2.0.2 | ce-8.1.2.0 | persistentVolume: {size: 2Gi} | none | true
+      ce-8.2.0.2 | ce-8.2.0.2 | ce-8.1.2.0 | hostPath: {path: /d}          | none | true
+      ce-9.0.0.0 | ce-9.0.0.0 | ce-8.2.0.2 | persistentVolume: {size: 2Gi} | 8.1  | true
+      ce-8.2.0.2 | ce-8.2.0.2 | ce-8.1.2.0 | persistentVolume: {size: 2Gi} | 8.1  | false
+      ce-8.2.0.2 | ce-8.2.0.2 | ce-8.1.2.0 | emptyDir: {}                  | none | false
+      ce-8.1.2.0 | ce-8.1.2.0 | ce-8.1.1.1 | persistentVolume: {size: 2Gi} | none | false
+      ce-8.1.2.0 | ce-8.2.0.2 | ce-8.1.2.0 | persistentVolume: {size: 2Gi} | none | false
+      ce-8.2.0.2 | latest     | ce-8.1.2.0 | persistentVolume: {size: 2Gi} | none | true
+      3f9c2ab    | 3f9c2ab    | ce-8.1.2.0 | persistentVolume: {size: 2Gi} | none | false
+      8          | 8          | ce-8.1.2.0 | persistentVolume: {size: 2Gi} | none | false
+      """)
+  void minorDowngradeOfStoredDataNeedsTheOverride(
+      String applied, String stored, String desired, String source, String to, boolean denied) {
+    String storage =
+        "aerospikeConfig: {namespaces: [{name: a, $FILE}]}, storage: {volumes: [{name: d, source: {"
+            + source
+            + "}, aerospike: {path: /opt/aerospike/data}}]}";
+    String update =
+        """
+        {status: {appliedSpec: {image: "aerospike:%s"}}, before: {image: "aerospike:%s", %s},
+         spec: {image: "aerospike:%s", %s, lifecycle: {allowDowngradeTo: "%s"}}}
+        """
+            .formatted(applied, stored, storage, desired, storage, to);
+
+    assertThat(errors(RuleExample.of("", true, update).request()))
+        .isEqualTo(denied ? List.of("downgrade-not-allowed") : List.of());
+  }
+}
