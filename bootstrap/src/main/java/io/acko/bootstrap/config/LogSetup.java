@@ -39,6 +39,11 @@ public final class LogSetup {
     context
         .getLogger("io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils")
         .setLevel(Level.ERROR);
+    // Prints a stack trace at each retry. The operator reports the same error once, in one
+    // sentence.
+    context
+        .getLogger("io.fabric8.kubernetes.client.informers.impl.cache.Reflector")
+        .setLevel(Level.ERROR);
     context.getLogger("io.acko").setLevel(Level.toLevel(settings.logLevel().name()));
   }
 

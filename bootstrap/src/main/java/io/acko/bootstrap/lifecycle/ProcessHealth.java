@@ -1,6 +1,7 @@
 package io.acko.bootstrap.lifecycle;
 
 import io.acko.adapters.kubernetes.informer.ClusterWatch;
+import io.acko.adapters.kubernetes.leader.LeaderElection;
 import io.acko.adapters.observability.http.HealthCheck;
 import io.acko.adapters.webhook.server.WebhookServer;
 import java.util.Optional;
@@ -9,19 +10,24 @@ import java.util.Optional;
  * The liveness and readiness checks.
  *
  * <p>Liveness fails if the timer thread has died or a watch is stale, because a restart fixes both.
- * An unreachable API server does not fail it. Readiness requires synced caches and, if the webhook
- * is enabled, a certificate. It does not depend on leadership.
+ * An unreachable API server does not fail it. Readiness requires synced caches, access to the Lease
+ * and, if the webhook is enabled, a certificate. It does not depend on leadership.
  */
 public final class ProcessHealth implements HealthCheck {
   private final ClusterWatch watch;
   private final VirtualThreadReconcileExecutor executor;
   private final WebhookServer webhook;
+  private final LeaderElection election;
 
   public ProcessHealth(
-      ClusterWatch watch, VirtualThreadReconcileExecutor executor, WebhookServer webhook) {
+      ClusterWatch watch,
+      VirtualThreadReconcileExecutor executor,
+      WebhookServer webhook,
+      LeaderElection election) {
     this.watch = watch;
     this.executor = executor;
     this.webhook = webhook;
+    this.election = election;
   }
 
   @Override
@@ -40,7 +46,7 @@ public final class ProcessHealth implements HealthCheck {
   @Override
   public Optional<String> readinessFailure() {
     return watch.synced()
-        ? webhook.notReadyReason()
-        : Optional.of("the caches have not synced yet");
+        ? election.notReadyReason().or(webhook::notReadyReason)
+        : watch.syncError().or(() -> Optional.of("the caches have not synced yet"));
   }
 }

@@ -144,8 +144,11 @@ public final class OperatorModule extends AbstractModule {
   @Provides
   @Singleton
   static HealthCheck health(
-      ClusterWatch watch, VirtualThreadReconcileExecutor execution, WebhookServer webhook) {
-    return new ProcessHealth(watch, execution, webhook);
+      ClusterWatch watch,
+      VirtualThreadReconcileExecutor execution,
+      WebhookServer webhook,
+      LeaderElection election) {
+    return new ProcessHealth(watch, execution, webhook, election);
   }
 
   @Provides

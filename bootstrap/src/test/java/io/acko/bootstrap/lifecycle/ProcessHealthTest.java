@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.kubernetes.informer.ChangeListener;
 import io.acko.adapters.kubernetes.informer.ClusterWatch;
+import io.acko.adapters.kubernetes.leader.LeaderElection;
 import io.acko.adapters.webhook.server.WebhookServer;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
@@ -22,6 +23,11 @@ class ProcessHealthTest {
   private record Watch(boolean synced, Optional<String> staleObject) implements ClusterWatch {
     @Override
     public void start(ChangeListener listener) {}
+
+    @Override
+    public Optional<String> syncError() {
+      return synced ? Optional.empty() : Optional.of("no CRD");
+    }
 
     @Override
     public boolean isWatching() {
@@ -49,6 +55,14 @@ class ProcessHealthTest {
 
   private static final Optional<String> NOTHING = Optional.empty();
 
+  private record Election(Optional<String> notReadyReason) implements LeaderElection {
+    @Override
+    public void start(Runnable started, Runnable lost) {}
+
+    @Override
+    public void close() {}
+  }
+
   private record Webhook() implements WebhookServer {
     @Override
     public void start() {}
@@ -73,7 +87,22 @@ class ProcessHealthTest {
   void followerIsReady() {
     try (VirtualThreadReconcileExecutor idle = idle()) {
       assertThat(health(new Watch(true, NOTHING), idle).readinessFailure()).isEmpty();
-      assertThat(health(new Watch(false, NOTHING), idle).readinessFailure()).isPresent();
+      assertThat(health(new Watch(false, NOTHING), idle).readinessFailure()).contains("no CRD");
+    }
+  }
+
+  @Test
+  void replicaWithoutLeasePermissionIsAliveButNotReady() {
+    try (VirtualThreadReconcileExecutor idle = idle()) {
+      ProcessHealth health =
+          new ProcessHealth(
+              new Watch(true, NOTHING),
+              idle,
+              new Webhook(),
+              new Election(Optional.of("forbidden")));
+
+      assertThat(health.readinessFailure()).contains("forbidden");
+      assertThat(health.livenessFailure()).isEmpty();
     }
   }
 
@@ -90,7 +119,7 @@ class ProcessHealthTest {
   }
 
   private static ProcessHealth health(Watch watch, VirtualThreadReconcileExecutor execution) {
-    return new ProcessHealth(watch, execution, new Webhook());
+    return new ProcessHealth(watch, execution, new Webhook(), new Election(NOTHING));
   }
 
   private static VirtualThreadReconcileExecutor idle() {

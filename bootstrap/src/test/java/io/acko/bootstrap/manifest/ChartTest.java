@@ -53,6 +53,7 @@ class ChartTest {
           Map.entry("settings", "settings: {log-level: debug}"),
           Map.entry("env", "env: {OTEL_TRACES_EXPORTER: otlp}"),
           Map.entry("webhook.enabled", "webhook: {enabled: false}"),
+          Map.entry("webhook.annotations", "webhook: {annotations: {a: b}}"),
           Map.entry("webhook.port", "webhook: {port: 9444}"),
           Map.entry("webhook.existingSecret", "webhook: {existingSecret: issued}"),
           Map.entry("telemetry.port", "telemetry: {port: 8081}"),
@@ -125,6 +126,21 @@ class ChartTest {
         .containsAll(
             parsed(Wiring.run("webhook", "--lease-namespace", "ops", "--webhook-name", NAME)))
         .containsAll(parsed(Wiring.run("crds")));
+  }
+
+  /** AKS sets the selector unless an annotation disables that, which conflicts with an apply. */
+  @Test
+  void webhooksHaveNoEmptyNamespaceSelectorAndTakeAnnotations() {
+    assertThat(objects("webhook: {annotations: {a: b}}"))
+        .filteredOn(one -> one.getKind().endsWith("WebhookConfiguration"))
+        .hasSize(2)
+        .allSatisfy(
+            one -> {
+              assertThat(one.getMetadata().getAnnotations()).containsEntry("a", "b");
+              assertThat(one.toString())
+                  .contains("namespaceSelector=null")
+                  .doesNotContain("namespaceSelector=Label");
+            });
   }
 
   @Test

@@ -4,9 +4,14 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.acko.adapters.kubernetes.client.KubernetesSettings;
+import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.adapters.kubernetes.informer.ClusterWatch;
 import io.acko.adapters.kubernetes.informer.ConversionCache;
 import io.acko.adapters.kubernetes.informer.InformerClusterWatch;
+import io.acko.adapters.kubernetes.leader.ApiLeaseStore;
+import io.acko.adapters.kubernetes.leader.LeaderElectionLoop;
+import io.acko.adapters.kubernetes.leader.LeaseElector;
 import io.acko.domain.spec.ManagedClusterSelector;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -21,7 +26,10 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The server forbids the namespace {@code gone} and fails for {@code broken}. */
+/**
+ * The server forbids the namespace {@code gone}, has no CRDs in {@code bare} and fails for {@code
+ * broken}.
+ */
 class ForbiddenNamespaceTest {
   private final HttpServer server;
   private final KubernetesClient client;
@@ -60,6 +68,37 @@ class ForbiddenNamespaceTest {
     }
   }
 
+  @Test
+  void missingCrdAndMissingPermissionAreNamed() {
+    try (ClusterWatch blind = watching("gone");
+        ClusterWatch bare = watching("bare")) {
+      awaitError(blind, "may not list and watch aerospikeclusters.acko.io in the namespace gone");
+      awaitError(bare, "The CRD aerospikeclusters.acko.io is not installed");
+    }
+  }
+
+  @Test
+  void forbiddenLeaseIsNamed() {
+    Duration second = Duration.ofSeconds(1);
+    var settings =
+        new KubernetesSettings.LeaseSettings(
+            "gone", "acko", "a", second.multipliedBy(6), second.multipliedBy(4), second);
+    var store = new ApiLeaseStore(new RestClient(client, Duration.ofSeconds(10)), "gone", "acko");
+    try (var election =
+        new LeaderElectionLoop(
+            new LeaseElector(store, settings, System::nanoTime, Instant::now), second)) {
+      election.start(() -> {}, () -> {});
+
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .until(() -> election.notReadyReason().orElse("").contains("update the Lease gone/acko"));
+    }
+  }
+
+  private static void awaitError(ClusterWatch watch, String text) {
+    await().atMost(Duration.ofSeconds(30)).until(() -> watch.syncError().orElse("").contains(text));
+  }
+
   private ClusterWatch watching(String... namespaces) {
     var conversions = new ConversionCache();
     ClusterWatch watch =
@@ -80,7 +119,8 @@ class ForbiddenNamespaceTest {
                 "{\"metadata\":{\"resourceVersion\":\"1\"},\"items\":[]}"
                     .getBytes(StandardCharsets.UTF_8));
       } else {
-        exchange.sendResponseHeaders(asked.contains("/gone/") ? 403 : 500, -1);
+        exchange.sendResponseHeaders(
+            asked.contains("/gone/") ? 403 : asked.contains("/bare/") ? 404 : 500, -1);
       }
     }
   }

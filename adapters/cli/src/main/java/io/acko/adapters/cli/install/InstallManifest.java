@@ -15,6 +15,7 @@ public final class InstallManifest {
   private static final Pattern PLACE = Pattern.compile("\\{\\{(\\w+)(?: (\\S+))?}}");
 
   private static final String SEPARATOR = "---\n";
+  private static final String NAMESPACE_SELECTOR = "    namespaceSelector: {{namespaces}}\n";
 
   private final Installer.Settings settings;
 
@@ -41,7 +42,11 @@ public final class InstallManifest {
   }
 
   private String filled(String file) {
-    return fill(text(file));
+    // An empty selector would conflict with AKS, which sets this field.
+    return fill(
+        settings.watchedNamespaces().isEmpty()
+            ? text(file).replace(NAMESPACE_SELECTOR, "")
+            : text(file));
   }
 
   private String fill(String text) {
@@ -62,11 +67,9 @@ public final class InstallManifest {
   /** Limits the webhook to the watched namespaces, because other operators may manage the rest. */
   private static String namespaces(List<String> watched) {
     String names = watched.stream().map(InstallManifest::quoted).collect(Collectors.joining(", "));
-    return watched.isEmpty()
-        ? "{}"
-        : "{matchExpressions: [{key: kubernetes.io/metadata.name, operator: In, values: ["
-            + names
-            + "]}]}";
+    return "{matchExpressions: [{key: kubernetes.io/metadata.name, operator: In, values: ["
+        + names
+        + "]}]}";
   }
 
   private String client(String path) {

@@ -19,6 +19,9 @@ public interface ClusterWatch extends AutoCloseable {
    */
   boolean synced();
 
+  /** Returns why a cache has not synced, such as a missing CRD or permission, if that is known. */
+  Optional<String> syncError();
+
   /** Returns whether every informer currently has an open watch. */
   boolean isWatching();
 

@@ -29,6 +29,11 @@ public final class CompositeWatch implements ClusterWatch {
   }
 
   @Override
+  public Optional<String> syncError() {
+    return clusters.synced() ? templates.syncError() : clusters.syncError();
+  }
+
+  @Override
   public boolean isWatching() {
     return clusters.isWatching() && templates.isWatching();
   }

@@ -78,6 +78,11 @@ public final class InformerClusterWatch implements ClusterWatch {
   }
 
   @Override
+  public Optional<String> syncError() {
+    return all().stream().flatMap(caches -> caches.syncError().stream()).findFirst();
+  }
+
+  @Override
   public boolean isWatching() {
     return all().stream().allMatch(caches -> caches.unwatched().isEmpty());
   }

@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.FilterWatchListDeletable;
 import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -16,9 +15,6 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates informers for one namespace or for all namespaces.
@@ -29,12 +25,9 @@ import org.slf4j.LoggerFactory;
 final class InformerFactory {
   private static final long PAGE = 500;
   private static final long NO_RESYNC = 0;
-  private static final int FORBIDDEN = 403;
-  private static final Logger LOG = LoggerFactory.getLogger(InformerFactory.class);
 
   private final KubernetesClient client;
   private final Optional<String> namespace;
-  private final AtomicBoolean forbidden = new AtomicBoolean();
 
   InformerFactory(KubernetesClient client, Optional<String> namespace) {
     this.client = client;
@@ -49,29 +42,8 @@ final class InformerFactory {
         .orElseGet(() -> clusters.inAnyNamespace().withLimit(PAGE).runnableInformer(NO_RESYNC));
   }
 
-  /** Handles a list or watch error of the cluster informer. Always returns true, to retry. */
-  boolean retriesAfter(Throwable failure) {
-    if (isForbidden(failure) && !forbidden.getAndSet(true)) {
-      LOG.warn(
-          "Listing AerospikeClusters in {} is forbidden; they are not reconciled until "
-              + "RBAC allows it",
-          namespace.map(name -> "the namespace " + name).orElse("all namespaces"));
-    }
-    return true;
-  }
-
-  private static boolean isForbidden(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return (failure instanceof KubernetesClientException error && error.getCode() == FORBIDDEN)
-        || (cause != null && isForbidden(cause));
-  }
-
-  /**
-   * Returns whether listing was ever forbidden, as after a namespace and its RoleBinding were
-   * deleted.
-   */
-  boolean wasForbidden() {
-    return forbidden.get();
+  InformerErrors errors(ObjectKind kind) {
+    return new InformerErrors(kind.plural(), kind.apiVersion(), namespace);
   }
 
   /** Returns an informer for the objects with the operator's application label. */

@@ -19,6 +19,8 @@ public final class InformerTemplateRepository implements TemplateRepository {
   private static final long NO_RESYNC = 0;
 
   private final SharedIndexInformer<GenericKubernetesResource> informer;
+  private final InformerErrors errors =
+      new InformerErrors("aerospikeclustertemplates", "acko.io/v1alpha1", Optional.empty());
 
   public InformerTemplateRepository(KubernetesClient client) {
     this.informer =
@@ -44,13 +46,16 @@ public final class InformerTemplateRepository implements TemplateRepository {
     informer
         .addEventHandler(new ChangeHandler(changed))
         .itemStore(new ManagedFieldsStrippingStore<>())
-        // By default, an informer stops if the API server is down at startup.
-        .exceptionHandler((started, failure) -> true)
+        .exceptionHandler(errors)
         .start();
   }
 
   boolean synced() {
     return informer.hasSynced();
+  }
+
+  Optional<String> syncError() {
+    return errors.last().filter(_ -> !synced());
   }
 
   boolean isWatching() {

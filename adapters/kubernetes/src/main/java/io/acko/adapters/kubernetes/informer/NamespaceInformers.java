@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -55,11 +56,14 @@ final class NamespaceInformers {
   private final Set<ObjectKind> started = ConcurrentHashMap.newKeySet();
   private final Map<ObjectKind, CacheStalenessDetector> detectors = new EnumMap<>(ObjectKind.class);
 
+  private final Map<ObjectKind, InformerErrors> errors = new EnumMap<>(ObjectKind.class);
+
   NamespaceInformers(InformerFactory factory, Instant begin) {
     this.factory = factory;
     served = new ApiDiscovery(factory);
     for (ObjectKind kind : ObjectKind.watched()) {
       detectors.put(kind, new CacheStalenessDetector(begin));
+      errors.put(kind, factory.errors(kind));
     }
     clusters = factory.clusters();
     statefulSets = factory.owned(StatefulSet.class);
@@ -88,12 +92,9 @@ final class NamespaceInformers {
   void start(ResourceEventHandler<HasMetadata> handler) {
     informers.forEach(
         (kind, informer) -> {
-          if (kind != ObjectKind.AEROSPIKE_CLUSTER) {
-            prepare(informer, new ManagedFieldsStrippingStore<>(), handler);
-          }
+          prepare(informer, new ManagedFieldsStrippingStore<>(), handler);
+          informer.exceptionHandler(errors(kind));
         });
-    prepare(clusters, new ManagedFieldsStrippingStore<>(), handler);
-    clusters.exceptionHandler((_, failure) -> factory.retriesAfter(failure));
     Function<GenericKubernetesResource, List<String>> template =
         cluster ->
             TemplateResolver.nameIn(ClusterMapping.read(cluster).rawSpec()).stream().toList();
@@ -146,8 +147,6 @@ final class NamespaceInformers {
     informer
         .itemStore(store)
         .addIndexers(Map.of(BY_OWNER, owner, BY_INSTANCE, instance))
-        // By default, an informer stops if the API server is down at startup.
-        .exceptionHandler((started, failure) -> true)
         .addEventHandler(handler);
   }
 
@@ -166,7 +165,19 @@ final class NamespaceInformers {
   }
 
   boolean wasForbidden() {
-    return factory.wasForbidden();
+    return errors(ObjectKind.AEROSPIKE_CLUSTER).wasForbidden();
+  }
+
+  /** Returns why a kind has not completed its initial list, if a request has failed. */
+  Optional<String> syncError() {
+    return informers.entrySet().stream()
+        .filter(entry -> !entry.getValue().hasSynced() && served.isServed(entry.getKey()))
+        .flatMap(entry -> errors(entry.getKey()).last().stream())
+        .findFirst();
+  }
+
+  private InformerErrors errors(ObjectKind kind) {
+    return Objects.requireNonNull(errors.get(kind));
   }
 
   private boolean ask(ObjectKind kind) {

@@ -44,6 +44,7 @@ public final class ApiLeaseStore implements LeaseStore {
   private static Result answer(ApiResponse answer) {
     return switch (answer) {
       case Accepted(JsonObject body) -> new Present(Lease.read(body));
+      case Rejected rejected when rejected.code() == 403 -> new LeaseStore.Forbidden();
       case Rejected rejected when rejected.code() == 404 -> new Absent();
       case Rejected rejected when rejected.code() == 409 -> new Conflict();
       case Rejected rejected -> new Unknown(rejected.message());

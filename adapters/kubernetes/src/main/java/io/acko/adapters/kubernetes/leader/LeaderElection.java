@@ -1,5 +1,7 @@
 package io.acko.adapters.kubernetes.leader;
 
+import java.util.Optional;
+
 /** The lifecycle of leader election. Start it once and close it once. */
 public interface LeaderElection extends AutoCloseable {
 
@@ -10,6 +12,12 @@ public interface LeaderElection extends AutoCloseable {
    * @param lost called once, when leadership is lost; the process must then exit
    */
   void start(Runnable started, Runnable lost);
+
+  /**
+   * Returns why this replica cannot take part in the election, such as a missing permission. A
+   * later outage of the API server is no such reason.
+   */
+  Optional<String> notReadyReason();
 
   /**
    * Releases the Lease, so that another replica can take over immediately. Call it after the last

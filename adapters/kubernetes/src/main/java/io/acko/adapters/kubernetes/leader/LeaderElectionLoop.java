@@ -3,6 +3,7 @@ package io.acko.adapters.kubernetes.leader;
 import io.acko.adapters.kubernetes.leader.LeaseElector.ElectionState;
 import io.acko.application.port.runtime.LeaderStatus;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +21,7 @@ public final class LeaderElectionLoop implements LeaderStatus, LeaderElection {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("lease").factory());
   private String lastMessage = "";
+  private volatile Optional<String> notReadyReason = Optional.of("the Lease has not been read yet");
   private boolean started;
   private boolean ended;
 
@@ -31,6 +33,11 @@ public final class LeaderElectionLoop implements LeaderStatus, LeaderElection {
   @Override
   public boolean isLeader() {
     return elector.isLeader();
+  }
+
+  @Override
+  public Optional<String> notReadyReason() {
+    return notReadyReason;
   }
 
   @Override
@@ -68,7 +75,14 @@ public final class LeaderElectionLoop implements LeaderStatus, LeaderElection {
     try {
       switch (elector.attempt()) {
         case ElectionState.Leading _ -> onLeading(onStarted);
-        case ElectionState.Following(String holder) -> info("The Lease is held by " + holder);
+        case ElectionState.Following(String holder) -> {
+          notReadyReason = Optional.empty();
+          info("The Lease is held by " + holder);
+        }
+        case ElectionState.Misconfigured(String why) -> {
+          notReadyReason = Optional.of(why);
+          warn(why);
+        }
         case ElectionState.Uncertain(String why) ->
             warn("Cannot acquire or renew the Lease: " + why);
         case ElectionState.Lost(String holder) -> onLeaseLost(holder, onLost);
@@ -80,6 +94,7 @@ public final class LeaderElectionLoop implements LeaderStatus, LeaderElection {
   }
 
   private void onLeading(Runnable onStarted) {
+    notReadyReason = Optional.empty();
     info("This replica is the leader");
     if (!started) {
       started = true;

@@ -54,6 +54,9 @@ public final class LeaseElector implements LeaderStatus {
 
     record Uncertain(String why) implements ElectionState {}
 
+    /** No attempt can succeed until the user changes the installation. */
+    record Misconfigured(String why) implements ElectionState {}
+
     record Lost(String holder) implements ElectionState {}
   }
 
@@ -111,6 +114,7 @@ public final class LeaseElector implements LeaderStatus {
     return switch (store.replace(renewal)) {
       case Present(Lease lease) -> leads(lease, sent);
       case Conflict _, Absent _ -> reread(held);
+      case LeaseStore.Forbidden _ -> forbidden();
       case Unknown(String why) -> new ElectionState.Uncertain(why);
     };
   }
@@ -125,6 +129,7 @@ public final class LeaseElector implements LeaderStatus {
       case Present(Lease lease) -> lost(lease.holder());
       case Absent _ -> lost("");
       case Conflict _ -> new ElectionState.Uncertain("unexpected conflict on a read");
+      case LeaseStore.Forbidden _ -> forbidden();
       case Unknown(String why) -> new ElectionState.Uncertain(why);
     };
   }
@@ -143,6 +148,7 @@ public final class LeaseElector implements LeaderStatus {
               sent);
       case Present(Lease lease) -> new ElectionState.Following(lease.holder());
       case Conflict _ -> new ElectionState.Uncertain("unexpected conflict on a read");
+      case LeaseStore.Forbidden _ -> forbidden();
       case Unknown(String why) -> new ElectionState.Uncertain(why);
     };
   }
@@ -166,8 +172,8 @@ public final class LeaseElector implements LeaderStatus {
   /** A 404 for a create means that the namespace does not exist. */
   private ElectionState created(Result answer, long sent) {
     return answer instanceof Absent
-        ? new ElectionState.Uncertain(
-            "its namespace '"
+        ? new ElectionState.Misconfigured(
+            "The Lease namespace '"
                 + settings.namespace()
                 + "' does not exist; create it, or specify another with --lease-namespace")
         : taken(answer, sent);
@@ -177,8 +183,18 @@ public final class LeaseElector implements LeaderStatus {
     return switch (answer) {
       case Present(Lease lease) -> leads(lease, sent);
       case Conflict _, Absent _ -> new ElectionState.Following("another replica");
+      case LeaseStore.Forbidden _ -> forbidden();
       case Unknown(String why) -> new ElectionState.Uncertain(why);
     };
+  }
+
+  private ElectionState forbidden() {
+    return new ElectionState.Misconfigured(
+        "The operator may not get, create and update the Lease "
+            + settings.namespace()
+            + "/"
+            + settings.name()
+            + "; apply the roles that acko rbac prints");
   }
 
   private ElectionState leads(Lease lease, long sent) {

@@ -21,6 +21,9 @@ public interface LeaseStore {
   /** Another replica wrote first. */
   record Conflict() implements Result {}
 
+  /** RBAC does not allow the request. */
+  record Forbidden() implements Result {}
+
   /** The request failed, and the state of the Lease is unknown. */
   record Unknown(String why) implements Result {}
 }

@@ -178,7 +178,7 @@ class LeaseElectorTest {
 
     assertThat(elector("a").attempt())
         .isInstanceOfSatisfying(
-            ElectionState.Uncertain.class,
+            ElectionState.Misconfigured.class,
             doubt -> assertThat(doubt.why()).contains("'ns'").contains("--lease-namespace"));
   }
 

@@ -43,6 +43,9 @@ webhook:
   # A Secret in the release namespace, for example from cert-manager, with ca.crt, and tls.crt and tls.key
   # for NAME-webhook.NAMESPACE.svc. If empty, the operator creates its own certificates.
   existingSecret: ""
+  # Annotations of both webhook configurations. On AKS, if `namespaces` is set, add
+  # admissions.enforcer/disabled: "true", or AKS rewrites the namespace selector.
+  annotations: {}
 
 telemetry:
   port: 8080

@@ -21,10 +21,11 @@ app.kubernetes.io/name: {{ include "acko.name" . }}
 {{- $text := $root.Files.Get (printf "manifest/%s" (index . 1)) -}}
 {{- $name := include "acko.name" $root -}}
 {{- $client := printf "{service: {name: %s-webhook, namespace: %q, port: 443, path: ${1}}}" $name $root.Release.Namespace -}}
-{{- $namespaces := "{}" -}}
-{{- with $root.Values.namespaces -}}
-{{- $namespaces = printf "{matchExpressions: [{key: kubernetes.io/metadata.name, operator: In, values: %s}]}" (toJson .) -}}
+{{- /* An empty selector would conflict with AKS, which sets this field. */ -}}
+{{- if not $root.Values.namespaces -}}
+{{- $text = $text | replace "    namespaceSelector: {{namespaces}}\n" "" -}}
 {{- end -}}
+{{- $namespaces := printf "{matchExpressions: [{key: kubernetes.io/metadata.name, operator: In, values: %s}]}" (toJson $root.Values.namespaces) -}}
 {{- $text = $text | replace "{{name}}" $name | replace "{{namespace}}" $root.Release.Namespace | replace "{{namespaces}}" $namespaces -}}
 {{- $text = $text | replace "{{port}}" (toString (int $root.Values.webhook.port)) | replace "{{watched}}" (index . 2) -}}
 {{- regexReplaceAll "[{][{]client (\\S+)[}][}]" $text $client | trim -}}
