@@ -6,8 +6,9 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.state.topology.PendingPods;
 
-/** Adds the unwatched resources (Nodes, PVs, Prometheus objects) that a reconcile needs. */
+/** Adds the unwatched resources (Nodes, PVs, Events, Prometheus objects) that a reconcile needs. */
 public final class UnwatchedResourceObserver implements ClusterObserver {
   private final ClusterObserver clusters;
   private final UnwatchedResourceReader unwatched;
@@ -23,7 +24,8 @@ public final class UnwatchedResourceObserver implements ClusterObserver {
   }
 
   private ObservedCluster enriched(ObservedCluster cluster) {
-    UnwatchedResourceQuery query = UnwatchedResourceQuery.of(cluster);
+    UnwatchedResourceQuery query =
+        new PendingPods(cluster).addTo(UnwatchedResourceQuery.of(cluster));
     return query.isEmpty()
         ? cluster
         : cluster.withUnwatched(unwatched.read(cluster.resource().key(), query));

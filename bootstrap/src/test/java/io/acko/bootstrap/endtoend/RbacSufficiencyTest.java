@@ -85,6 +85,23 @@ class RbacSufficiencyTest {
     }
   }
 
+  /** Only an Event of the StatefulSet controller has the cause. */
+  @Test
+  void statusNamesWhyAPodCannotBeCreated(ControlPlane controlPlane) {
+    try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
+      rig.applyText(
+          ClusterUnderLoad.yaml(
+              "  size: 3\n", "  size: 3\n  podSpec: {priorityClassName: missing}\n"));
+
+      rig.awaitStatus(
+          NAME, "a rejected pod", r -> r.condition(NAME, "PodFailed").equals("True/PodNotCreated"));
+
+      assertThat(rig.status(NAME, "phaseReason"))
+          .contains(
+              "StatefulSet " + NAME + "-0 cannot create it", "no PriorityClass with name missing");
+    }
+  }
+
   /** Returns the operator's API requests during an action. */
   private static List<AuditEntry> requestsDuring(OperatorFixture rig, Runnable whatIsDone) {
     AuditLog.Mark begin = rig.controlPlane.auditLog().mark();

@@ -3,15 +3,17 @@ package io.acko.domain.disruption;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedMembership;
-import io.acko.domain.status.CurrentDisruption;
-import io.acko.domain.status.LostNode;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.PersistedOperatorState;
-import io.acko.domain.status.ScaleDownProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Detects Aerospike nodes that interfere with the cluster but are not its pods.
@@ -42,20 +44,42 @@ public final class ForeignNodes {
         .filter(twins -> !twins.equals(ObservedMembership.NO_DUPLICATES))
         .findFirst()
         .map(twins -> "there are " + DUPLICATE_ID_MESSAGE + " (" + twins + ")")
-        .or(() -> hasJustLeft(state, now) ? Optional.empty() : joined(observed, nodes));
+        .or(() -> joined(possibleMembers(observed, state.disruption(), now), nodes));
   }
 
-  private static boolean hasJustLeft(PersistedOperatorState state, Instant now) {
-    return Stream.of(
-            state.disruption().current().map(CurrentDisruption::startTime).stream(),
-            state.disruption().scaleDown().map(ScaleDownProgress::startTime).stream(),
-            state.disruption().lostNodes().values().stream().map(LostNode::since))
-        .flatMap(times -> times)
-        .anyMatch(since -> now.isBefore(since.plus(REMOVAL_GRACE)));
+  /**
+   * Counts the pods whose server may be a member. A pod that the cache does not show yet counts,
+   * and so does one that has just left.
+   */
+  private static int possibleMembers(ObservedCluster observed, DisruptionState state, Instant now) {
+    TreeSet<String> pods = new TreeSet<>(RackTopology.of(observed).pods());
+    observed.pods().forEach(pod -> pods.add(pod.name()));
+    pods.removeIf(
+        name ->
+            observed
+                .pod(name)
+                .map(ForeignNodes::cannotStart)
+                .orElseGet(() -> state.lostNodes().containsKey(name)));
+    Predicate<Instant> isRecent = since -> now.isBefore(since.plus(REMOVAL_GRACE));
+    state
+        .current()
+        .filter(one -> isRecent.test(one.startTime()))
+        .ifPresent(one -> pods.addAll(one.pods().keySet()));
+    state
+        .scaleDown()
+        .filter(one -> isRecent.test(one.startTime()))
+        .ifPresent(one -> pods.addAll(one.pods().keySet()));
+    state.lostNodes().entrySet().stream()
+        .filter(lost -> isRecent.test(lost.getValue().since()))
+        .forEach(lost -> pods.add(lost.getKey()));
+    return pods.size();
   }
 
-  private static Optional<String> joined(ObservedCluster observed, List<AerospikeNodeInfo> nodes) {
-    int pods = observed.pods().size();
+  private static boolean cannotStart(ObservedPod pod) {
+    return pod.server() == ServerContainerState.ABSENT && pod.problem().isPresent();
+  }
+
+  private static Optional<String> joined(int pods, List<AerospikeNodeInfo> nodes) {
     return nodes.stream()
         .flatMap(node -> node.membership().size().known().stream())
         .max(Integer::compare)
@@ -66,7 +90,7 @@ public final class ForeignNodes {
                     + size
                     + ", but the cluster has "
                     + pods
-                    + " pods: a foreign Aerospike node has joined. Find it with asinfo -v "
+                    + " pods that can be members: a foreign Aerospike node has joined. Find it with asinfo -v "
                     + "peers-clear-std, then stop it or change its cluster-name");
   }
 }

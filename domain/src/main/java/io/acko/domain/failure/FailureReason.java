@@ -22,6 +22,8 @@ public enum FailureReason {
   MOUNT_FAILED("MountFailed", FailureKind.TRANSIENT),
   CONTAINER_CRASHED("ContainerCrashed", FailureKind.TRANSIENT),
   POD_NOT_STARTED("PodNotStarted", FailureKind.TRANSIENT),
+  POD_NOT_CREATED("PodNotCreated", FailureKind.TRANSIENT),
+  NO_IPV4_ADDRESS("NoIPv4Address", FailureKind.TRANSIENT),
   UNEXPECTED("Unexpected", FailureKind.TRANSIENT);
 
   private final String text;
@@ -50,7 +52,9 @@ public enum FailureReason {
           OOM_KILLED,
           MOUNT_FAILED,
           CONTAINER_CRASHED,
-          POD_NOT_STARTED ->
+          POD_NOT_STARTED,
+          POD_NOT_CREATED,
+          NO_IPV4_ADDRESS ->
           true;
       default -> false;
     };

@@ -61,7 +61,8 @@ public record KubernetesState(
     read.objects()
         .forEach(
             (ref, lookup) -> {
-              if (lookup instanceof ObjectLookup.Found(ObservedObject object)) {
+              if (lookup instanceof ObjectLookup.Found(ObservedObject object)
+                  && ref.kind() != ObjectKind.POD) {
                 all.put(ref, object);
               }
             });

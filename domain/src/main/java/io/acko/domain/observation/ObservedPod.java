@@ -96,10 +96,6 @@ public record ObservedPod(
    * assigns the pod IP only after it has mounted the volumes.
    */
   public Optional<PodProblem> problemAt(Instant now) {
-    boolean isCreating =
-        nodeName().isPresent()
-            && network.podIp().isEmpty()
-            && server() == ServerContainerState.ABSENT;
     return containers
         .problem()
         .or(
@@ -107,7 +103,7 @@ public record ObservedPod(
                 readiness
                     .notReadySince()
                     .filter(
-                        since -> isCreating && now.isAfter(since.plus(PodProblem.MOUNT_TIMEOUT)))
+                        since -> isCreating() && now.isAfter(since.plus(PodProblem.MOUNT_TIMEOUT)))
                     .map(_ -> PodProblem.NOT_MOUNTED));
   }
 
@@ -121,6 +117,13 @@ public record ObservedPod(
         .problem()
         .filter(one -> !(runsAgain && one.container().equals(ObjectNames.SERVER_CONTAINER)))
         .isPresent();
+  }
+
+  /** Returns whether the kubelet is still setting up the pod's volumes or network. */
+  public boolean isCreating() {
+    return nodeName().isPresent()
+        && network.podIp().isEmpty()
+        && server() == ServerContainerState.ABSENT;
   }
 
   /** Returns the Kubernetes node; absent until the pod is scheduled. */

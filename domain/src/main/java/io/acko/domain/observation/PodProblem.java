@@ -61,6 +61,17 @@ public record PodProblem(FailureReason reason, String container, String text) {
     return new PodProblem(FailureReason.POD_NOT_STARTED, "", line(reason, "", message));
   }
 
+  /** The problem of a pod that has IP addresses, but none that Community Edition can use. */
+  public static Optional<PodProblem> ofAddresses(List<String> addresses) {
+    return !addresses.isEmpty() && addresses.stream().allMatch(ip -> ip.contains(":"))
+        ? Optional.of(
+            new PodProblem(
+                FailureReason.NO_IPV4_ADDRESS,
+                "",
+                "it has only an IPv6 address, but Aerospike Community Edition requires IPv4"))
+        : Optional.empty();
+  }
+
   /** The problem of a waiting container; empty for the reasons of a normal start. */
   public static Optional<PodProblem> waiting(
       String container, String image, String reason, String message) {

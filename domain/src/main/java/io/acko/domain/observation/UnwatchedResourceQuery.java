@@ -3,6 +3,7 @@ package io.acko.domain.observation;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.MonitoringSettings;
 import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ConditionType;
 import java.util.Collections;
 import java.util.List;
@@ -16,12 +17,28 @@ import java.util.stream.Stream;
  * @param objects objects of unwatched kinds
  * @param listNodes whether to list the Kubernetes nodes
  * @param volumes the PersistentVolumes whose node affinity is needed
+ * @param eventsOf the objects whose Events are needed
  */
 public record UnwatchedResourceQuery(
-    SortedSet<ObjectRef> objects, boolean listNodes, SortedSet<String> volumes) {
+    SortedSet<ObjectRef> objects,
+    boolean listNodes,
+    SortedSet<String> volumes,
+    List<Uid> eventsOf) {
+
+  /** Reads nothing. */
+  public static final UnwatchedResourceQuery NOTHING =
+      new UnwatchedResourceQuery(new TreeSet<>(), false, new TreeSet<>());
+
   public UnwatchedResourceQuery {
     objects = Collections.unmodifiableSortedSet(new TreeSet<>(objects));
     volumes = Collections.unmodifiableSortedSet(new TreeSet<>(volumes));
+    eventsOf = List.copyOf(eventsOf);
+  }
+
+  /** Creates a query without Events. */
+  public UnwatchedResourceQuery(
+      SortedSet<ObjectRef> objects, boolean listNodes, SortedSet<String> volumes) {
+    this(objects, listNodes, volumes, List.of());
   }
 
   /**
@@ -31,7 +48,7 @@ public record UnwatchedResourceQuery(
   public static UnwatchedResourceQuery of(ObservedCluster cluster) {
     ClusterResource resource = cluster.resource();
     if (resource.deleting() || resource.spec().paused()) {
-      return new UnwatchedResourceQuery(new TreeSet<>(), false, new TreeSet<>());
+      return NOTHING;
     }
     List<ObservedPod> moving =
         cluster.pods().stream()
@@ -74,6 +91,6 @@ public record UnwatchedResourceQuery(
 
   /** Returns whether there is nothing to read. */
   public boolean isEmpty() {
-    return objects.isEmpty() && !listNodes && volumes.isEmpty();
+    return objects.isEmpty() && !listNodes && volumes.isEmpty() && eventsOf.isEmpty();
   }
 }

@@ -3,7 +3,10 @@ package io.acko.domain.observation;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Uid;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -15,11 +18,13 @@ import java.util.TreeSet;
  * @param schedulableNodes the names of the ready, schedulable Kubernetes nodes
  * @param volumeNodes for each PersistentVolume, the Kubernetes nodes that can access it; no entry
  *     if all can
+ * @param events the Events of each object; no entry if they could not be read
  */
 public record UnwatchedResources(
     SortedMap<ObjectRef, ObjectLookup> objects,
     Reading<SortedSet<String>> schedulableNodes,
-    SortedMap<String, Reading<SortedSet<String>>> volumeNodes) {
+    SortedMap<String, Reading<SortedSet<String>>> volumeNodes,
+    Map<Uid, List<ObservedEvent>> events) {
 
   /** Nothing was read. */
   public static final UnwatchedResources NOT_QUERIED =
@@ -33,6 +38,15 @@ public record UnwatchedResources(
     schedulableNodes =
         schedulableNodes.map(names -> Collections.unmodifiableSortedSet(new TreeSet<>(names)));
     volumeNodes = ImmutableSortedMap.copyOf(volumeNodes);
+    events = Map.copyOf(events);
+  }
+
+  /** Creates a result without Events. */
+  public UnwatchedResources(
+      SortedMap<ObjectRef, ObjectLookup> objects,
+      Reading<SortedSet<String>> schedulableNodes,
+      SortedMap<String, Reading<SortedSet<String>>> volumeNodes) {
+    this(objects, schedulableNodes, volumeNodes, Map.of());
   }
 
   /** Returns the result of a lookup, which is unclear if there was none. */

@@ -15,6 +15,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.plan.WriteRetry;
+import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
@@ -166,6 +167,7 @@ final class RequeueCalculator {
       return Requeue.at(alignedToBatch(now.plus(STABLE_POLL_INTERVAL)));
     }
     return decision.observed().pods().stream().anyMatch(RequeueCalculator::needsPolling)
+            || new PendingPods(decision.observed()).needsPolling()
         ? Requeue.at(now.plus(pollInterval(status, now, delays)))
         : Requeue.ON_CHANGE;
   }

@@ -3,7 +3,11 @@ package io.acko.domain.disruption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
@@ -111,5 +115,51 @@ class ForeignNodesTest {
     cluster.without("demo-0-3").reconcile();
     assertThat(ForeignNodes.detect(cluster.observed(), cluster.operatorState(), cluster.now()))
         .isEmpty();
+  }
+
+  @Test
+  void foreignMemberIsReportedWhileAPodIsRestarted() {
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.pod("demo-0-2").terminating();
+    cluster.reconcile();
+
+    joinedByAnother(cluster).later(Duration.ofSeconds(1)).reconcile();
+
+    assertReported(cluster);
+  }
+
+  @Test
+  void foreignMemberIsReportedWhilePaused() {
+    TestCluster cluster = joinedByAnother(TestCluster.stable(3));
+
+    cluster
+        .withUnappliedSpec(
+            ClusterSpec.read(cluster.spec().document().with("paused", JsonValue.of(true))))
+        .reconcile();
+
+    assertReported(cluster);
+  }
+
+  @Test
+  void foreignMemberInPlaceOfAnUnschedulablePodIsReported() {
+    TestCluster cluster = TestCluster.fresh(TestCluster.spec(3));
+    cluster.pod("demo-0-2").down("Unschedulable").server(ServerContainerState.ABSENT);
+
+    cluster.reconcile();
+
+    assertReported(cluster);
+  }
+
+  private static void assertReported(TestCluster cluster) {
+    assertThat(cluster.status().phaseReason()).contains("a foreign Aerospike node");
+    assertThat(cluster.status().trueCondition(ConditionType.DATA_AT_RISK).map(Condition::reason))
+        .contains("ForeignNode");
+    assertThat(cluster.lastResult().events())
+        .extracting(ClusterEvent::reason)
+        .contains("ForeignNode");
+    cluster.later(Duration.ofSeconds(1)).reconcile();
+    assertThat(cluster.lastResult().events())
+        .extracting(ClusterEvent::reason)
+        .doesNotContain("ForeignNode");
   }
 }

@@ -191,6 +191,30 @@ public abstract class ResourceWriterContract {
   }
 
   @Test
+  void objectOfDeletedNamesakeIsAwaited() {
+    ClusterResource former = world().createCluster();
+    world().create(former.key(), Fixtures.configMap(former, DATA));
+    ClusterResource owner =
+        new ClusterResource(
+            former.key(),
+            new Uid("successor"),
+            former.version(),
+            1,
+            false,
+            former.finalizers(),
+            former.annotations(),
+            former.spec(),
+            former.status());
+
+    StepOutcome outcome = create(owner, Fixtures.configMap(owner, DATA));
+
+    assertThat(outcome)
+        .isInstanceOf(StepOutcome.Conflict.class)
+        .asString()
+        .contains("a deleted AerospikeCluster of the same name");
+  }
+
+  @Test
   void creatingExistingOwnObjectIsConflict() {
     ClusterResource owner = world().createCluster();
     ResourceVersion version = done(create(owner, Fixtures.configMap(owner, DATA)));

@@ -11,6 +11,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
@@ -27,7 +28,7 @@ import java.util.stream.Collectors;
  *
  * @param desired the desired number of pods
  * @param ready the number of ready pods
- * @param podProblems pods whose containers fail to start, each with the cause
+ * @param podProblems the pods that are known not to run, each with the cause
  * @param outdated pods that need a restart to match the spec
  * @param revisionPending pods that match the spec but were created by an older operator version
  * @param unobservedStatefulSet a StatefulSet whose controller has not observed its latest
@@ -43,7 +44,7 @@ import java.util.stream.Collectors;
 record ClusterHealth(
     int desired,
     int ready,
-    List<String> podProblems,
+    List<PendingPods.Cause> podProblems,
     List<String> outdated,
     List<String> revisionPending,
     Optional<String> unobservedStatefulSet,
@@ -70,7 +71,7 @@ record ClusterHealth(
     return new ClusterHealth(
         isHibernated(observed) ? 0 : spec.size(),
         (int) serving.stream().filter(ObservedPod::ready).count(),
-        podProblems(observed),
+        new PendingPods(observed).causes(),
         List.copyOf(revisions.outdated().keySet()),
         revisions.pending(),
         revisions.unobserved().stream().findFirst(),
@@ -91,12 +92,6 @@ record ClusterHealth(
 
   boolean allPodsReady() {
     return desired > 0 && ready == desired;
-  }
-
-  private static List<String> podProblems(ObservedCluster observed) {
-    return observed.pods().stream()
-        .flatMap(pod -> pod.problem().map(problem -> pod.name() + ": " + problem).stream())
-        .toList();
   }
 
   private static List<String> removedRackResources(ObservedCluster observed) {

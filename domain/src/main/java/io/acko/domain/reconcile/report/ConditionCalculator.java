@@ -6,6 +6,7 @@ import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.DisruptionProgress;
+import io.acko.domain.disruption.ForeignNodes;
 import io.acko.domain.disruption.NodeFailureTolerance;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
@@ -40,6 +41,8 @@ import java.util.stream.Stream;
  */
 final class ConditionCalculator {
   private static final int MESSAGE_BYTES = 8192;
+  static final String FOREIGN_NODE = "ForeignNode";
+
   private static final String HIBERNATED = "Hibernated";
   private static final String ACL_UNSUPPORTED =
       "spec.aerospikeAccessControl has no effect, because Community Edition has no users or roles."
@@ -250,9 +253,16 @@ final class ConditionCalculator {
     }
   }
 
-  /** Warns the user, because a direct pod deletion bypasses both the PDB and the safety checks. */
+  /**
+   * Records migrate to a foreign node, and a direct pod deletion bypasses the PDB and the safety
+   * checks.
+   */
   private void dataAtRisk() {
     Set<String> lost = input.operatorState().disruption().lostNodes().keySet();
+    Optional<String> foreignNode =
+        ForeignNodes.detect(input.observed(), input.operatorState(), input.now());
+    foreignNode.ifPresent(
+        message -> put(ConditionType.DATA_AT_RISK, Status.TRUE, FOREIGN_NODE, message));
     if (lost.isEmpty()) {
       return;
     }
@@ -260,6 +270,9 @@ final class ConditionCalculator {
         NodeFailureTolerance.minReplicationFactor(input.observed())
             .filter(replicas -> replicas <= lost.size())
             .isPresent();
+    if (foreignNode.isPresent() && !tooMany) {
+      return;
+    }
     put(
         ConditionType.DATA_AT_RISK,
         Status.TRUE,

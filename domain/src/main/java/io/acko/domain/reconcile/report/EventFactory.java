@@ -217,6 +217,9 @@ public final class EventFactory {
     becameTrue(before, after, ConditionType.DISRUPTION_OVERDUE)
         .ifPresent(condition -> events.add(overdue(condition, before)));
     podFailure(resource, after).ifPresent(events::add);
+    foreignNode(after)
+        .filter(_ -> foreignNode(before).isEmpty())
+        .ifPresent(condition -> events.add(warning("ForeignNode", condition, before)));
     becameTrue(before, after, ConditionType.DYNAMIC_CONFIG_DEGRADED)
         .ifPresent(condition -> events.add(warning("DynamicConfigDegraded", condition, before)));
     after
@@ -252,6 +255,12 @@ public final class EventFactory {
                             + rollback.missing(),
                         "undone/" + rollback.generation() + "/" + rollback.replicas())));
     return events;
+  }
+
+  private static Optional<Condition> foreignNode(ClusterStatus status) {
+    return status
+        .trueCondition(ConditionType.DATA_AT_RISK)
+        .filter(condition -> condition.reason().equals(ConditionCalculator.FOREIGN_NODE));
   }
 
   /** Reports a failing pod once: by the circuit breaker, as a failed restart, or on its own. */

@@ -4,10 +4,9 @@ import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.disruption.ForeignNodes;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WaitReason;
+import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.DisruptionType;
@@ -17,14 +16,30 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Computes the phase of a cluster and a one-sentence reason for it. */
+/** Computes the phase of a cluster and the reason for it. */
 record PhaseCalculator(ClusterPhase phase, String reason) {
-  private static final int REASON_BYTES = 256;
-
+  /** A foreign node and the problems of pods are reported in every phase. */
   static PhaseCalculator of(StatusInput input, ClusterHealth health) {
-    PhaseCalculator full = compute(input, health);
-    return new PhaseCalculator(full.phase, TextTruncation.truncate(full.reason, REASON_BYTES));
+    PhaseCalculator main = compute(input, health);
+    Stream<String> foreignNode =
+        ForeignNodes.detect(input.observed(), input.operatorState(), input.now())
+            .filter(text -> !main.reason.contains(text))
+            .stream();
+    Stream<String> pods =
+        health.podProblems().stream()
+            .filter(cause -> !main.reason.contains(cause.text()))
+            .map(PhaseCalculator::describe);
+    return new PhaseCalculator(
+        main.phase,
+        Stream.of(foreignNode, Stream.of(main.reason), pods)
+            .flatMap(part -> part)
+            .collect(Collectors.joining("; ")));
+  }
+
+  private static String describe(PendingPods.Cause cause) {
+    return cause.pod() + ": " + cause.text();
   }
 
   private static PhaseCalculator compute(StatusInput input, ClusterHealth health) {
@@ -77,7 +92,11 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
               + "spec.lifecycle.hibernated to resume.");
     }
     if (!health.podProblems().isEmpty()) {
-      return new PhaseCalculator(busy, String.join("; ", health.podProblems()));
+      return new PhaseCalculator(
+          busy,
+          health.podProblems().stream()
+              .map(PhaseCalculator::describe)
+              .collect(Collectors.joining("; ")));
     }
     if (!health.allPodsReady()) {
       boolean onlyMigrating =
@@ -85,7 +104,10 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
               && health.migrations().filter(left -> left > 0).isPresent();
       return new PhaseCalculator(
           onlyMigrating ? ClusterPhase.WAITING_FOR_MIGRATION : busy,
-          "Waiting for all pods to become ready" + joiningPods(input.observed()));
+          Stream.concat(
+                  Stream.of("Waiting for all pods to become ready"),
+                  new PendingPods(input.observed()).progress().stream())
+              .collect(Collectors.joining("; ")));
     }
     if (health.unobservedStatefulSet().isPresent()) {
       return new PhaseCalculator(
@@ -103,11 +125,7 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
   private static PhaseCalculator stability(
       StatusInput input, ClusterHealth health, ClusterPhase busy) {
     if (health.membershipProblem().isPresent()) {
-      String foreignNodes =
-          ForeignNodes.detect(input.observed(), input.operatorState(), input.now())
-              .map(text -> "; " + text)
-              .orElse("");
-      return new PhaseCalculator(busy, health.membershipProblem().get() + foreignNodes);
+      return new PhaseCalculator(busy, health.membershipProblem().get());
     }
     if (health.migrations().filter(left -> left == 0).isEmpty()) {
       return new PhaseCalculator(ClusterPhase.WAITING_FOR_MIGRATION, "Partitions are migrating");
@@ -173,15 +191,5 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
     Optional<Integer> before =
         input.observed().resource().status().appliedSpec().flatMap(spec -> spec.integer("size"));
     return before.filter(size -> size < health.desired()).isPresent();
-  }
-
-  /** Names the pods that serve requests but are not ready, because they look healthy otherwise. */
-  private static String joiningPods(ObservedCluster observed) {
-    String waiting =
-        observed.pods().stream()
-            .filter(pod -> pod.isJoining() || pod.waitsForGate())
-            .map(ObservedPod::name)
-            .collect(Collectors.joining(", "));
-    return waiting.isEmpty() ? "" : "; still joining the cluster or receiving data: " + waiting;
   }
 }

@@ -17,7 +17,7 @@ final class RemediationHints {
       String failure, FailureReason reason, Instant nextTrial, ClusterKey key) {
     return failure
         + ". "
-        + (failure.startsWith(Preflight.FAILED) ? forPreflight(reason) : forReason(reason))
+        + remedy(failure, reason)
         + " Retries are suspended until "
         + nextTrial.truncatedTo(ChronoUnit.SECONDS)
         + "; to retry now, run: "
@@ -26,6 +26,15 @@ final class RemediationHints {
 
   static String breakerOpen(BreakerOpenState open, ClusterKey key) {
     return breakerOpen(open.message(), open.reason(), open.nextTrial(), key);
+  }
+
+  private static String remedy(String failure, FailureReason reason) {
+    if (failure.startsWith(Preflight.FAILED)) {
+      return forPreflight(reason);
+    }
+    // An IPv6-only Kubernetes cluster rejects an IPv4 Service before any pod exists.
+    boolean ipv6Only = failure.contains("ipFamilies") && failure.contains("not configured");
+    return forReason(ipv6Only ? FailureReason.NO_IPV4_ADDRESS : reason);
   }
 
   /** The preflight pod is deleted when the breaker opens, so the remedy must not refer to it. */
@@ -61,6 +70,9 @@ final class RemediationHints {
           "Check the pod's PVCs, Secrets and ConfigMaps; kubectl describe pod names the volume.";
       case CONTAINER_CRASHED -> "Read the container's log with kubectl logs --previous.";
       case POD_NOT_STARTED -> "Run kubectl describe pod for the details.";
+      case POD_NOT_CREATED ->
+          "Correct the spec or the namespace's quota or policy; the StatefulSet controller retries within 17 minutes.";
+      case NO_IPV4_ADDRESS -> "Aerospike needs an IPv4 or dual-stack Kubernetes cluster.";
       case AEROSPIKE_UNREACHABLE -> "Check the logs of the Aerospike pods.";
       case UNEXPECTED -> "Check the operator log.";
     };

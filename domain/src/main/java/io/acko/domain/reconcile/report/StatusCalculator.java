@@ -9,6 +9,8 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.MigrationStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +21,10 @@ import java.util.Optional;
 /** Computes the status of a cluster and decides when it must be written. */
 public final class StatusCalculator {
   private static final int ERROR_BYTES = 256;
+
+  /** The phase reason is a column of kubectl get. The condition Ready has the whole text. */
+  private static final int REASON_BYTES = 256;
+
   private static final int MAX_SPEC_COPY_LENGTH = 200_000;
 
   /** The longest delay of a minor status change. Several such changes then share one write. */
@@ -46,7 +52,7 @@ public final class StatusCalculator {
     ClusterStatus next =
         ClusterStatus.builder()
             .phase(Optional.of(phase.phase()))
-            .phaseReason(phase.reason())
+            .phaseReason(TextTruncation.truncate(phase.reason(), REASON_BYTES))
             .size(health.ready())
             .health(health.ready() + "/" + health.desired())
             .conditions(ConditionCalculator.of(input, health, phase))
@@ -114,6 +120,10 @@ public final class StatusCalculator {
         status.phase(),
         status.conditionList().stream().map(one -> List.of(one.type(), one.status())).toList(),
         RolloutEvents.deferralReason(status),
+        status
+            .condition(ConditionType.DATA_AT_RISK)
+            .map(Condition::reason)
+            .filter(ConditionCalculator.FOREIGN_NODE::equals),
         status.breaker(),
         status.observedGeneration(),
         status.lastReconcileError(),

@@ -1,6 +1,7 @@
 package io.acko.domain.state.scaleup;
 
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.Leftovers;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.spec.ObjectNames;
@@ -69,7 +70,12 @@ public final class StalePvcCheck {
   private static Optional<String> blocker(
       ObservedCluster observed, Rack rack, String pod, Volume volume, ObservedObject pvc) {
     if (pvc.terminating()) {
-      return Optional.of(named(pvc.ref()) + " of a previous pod " + pod + " is being deleted");
+      return Optional.of(
+          named(pvc.ref())
+              + " of a previous pod "
+              + pod
+              + " is being deleted"
+              + Leftovers.finalizers(pvc.body()));
     }
     if (isErasePending(VolumeInitState.of(pvc), mark(observed, rack, volume))) {
       return Optional.empty(); // It is unused or already marked for wiping, so it will be erased.

@@ -11,9 +11,10 @@ import io.acko.domain.spec.ClusterSpec;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * Classifies the failures of the containers of database pods.
+ * Classifies the failures of database pods.
  *
  * <p>A failure is permanent only if it follows from the spec alone: the server rejects the desired
  * revision at startup, and that revision is not known to have run anywhere.
@@ -23,15 +24,30 @@ public final class PodFailures {
 
   /** Returns one failure per failing pod, the permanent ones first. */
   public static List<Failure> of(ObservedCluster observed, Instant now) {
-    return observed.pods().stream()
-        .filter(pod -> !pod.terminating())
-        .flatMap(
-            pod ->
-                pod
-                    .problemAt(now)
-                    .filter(PodFailures::isFailure)
-                    .map(one -> failure(observed, pod, one))
-                    .stream())
+    PendingPods pending = new PendingPods(observed);
+    Stream<Failure> notRunning =
+        observed.pods().stream()
+            .filter(pod -> !pod.terminating())
+            .flatMap(
+                pod ->
+                    pod
+                        .problemAt(now)
+                        .filter(PodFailures::isFailure)
+                        .map(
+                            one ->
+                                pending
+                                    .kubeletWarning(pod)
+                                    .map(text -> new PodProblem(one.reason(), "", text))
+                                    .orElse(one))
+                        .map(one -> failure(observed, pod, one))
+                        .stream());
+    Stream<Failure> notCreated =
+        pending.rejections().stream()
+            .map(
+                cause ->
+                    new Failure.PodFailed(
+                        FailureReason.POD_NOT_CREATED, "Pod " + cause.pod() + ": " + cause.text()));
+    return Stream.concat(notRunning, notCreated)
         .sorted(Comparator.comparing(failure -> failure.kind() != FailureKind.PERMANENT))
         .toList();
   }
@@ -45,7 +61,7 @@ public final class PodFailures {
 
   /** A pod is often unschedulable for a moment, and an evicted pod is recreated. */
   private static boolean isFailure(PodProblem problem) {
-    return !problem.container().isEmpty() || problem.reason() == FailureReason.MOUNT_FAILED;
+    return !problem.container().isEmpty() || problem.reason() != FailureReason.POD_NOT_STARTED;
   }
 
   private static Failure failure(ObservedCluster observed, ObservedPod pod, PodProblem problem) {

@@ -55,9 +55,10 @@ rules:
   - apiGroups: [monitoring.coreos.com]
     resources: [servicemonitors, prometheusrules]
     verbs: [get, create, patch, delete]
+  # Lists the Events of a StatefulSet, a PVC or a pod only while a pod cannot be created or started.
   - apiGroups: [""]
     resources: [events]
-    verbs: [create]
+    verbs: [create, list]
 ---
 # Cluster-scoped resources.
 apiVersion: rbac.authorization.k8s.io/v1

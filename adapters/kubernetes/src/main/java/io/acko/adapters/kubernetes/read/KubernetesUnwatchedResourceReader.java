@@ -11,6 +11,7 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObjectLookup;
+import io.acko.domain.observation.ObservedEvent;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.observation.UnwatchedResources;
@@ -19,7 +20,9 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -54,8 +57,21 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
     for (String volume : query.volumes()) {
       reach(volume, nodes).ifPresent(from -> reach.put(volume, from));
     }
+    Map<Uid, List<ObservedEvent>> events = new LinkedHashMap<>();
+    for (Uid object : query.eventsOf()) {
+      events(cluster, object).known().ifPresent(found -> events.put(object, found));
+    }
     return new UnwatchedResources(
-        objects, nodes.map(KubernetesUnwatchedResourceReader::schedulable), reach);
+        objects, nodes.map(KubernetesUnwatchedResourceReader::schedulable), reach, events);
+  }
+
+  private Reading<List<ObservedEvent>> events(ClusterKey cluster, Uid object) {
+    ApiPath path =
+        ApiPath.collection(cluster.namespace(), "v1", "events")
+            .with("fieldSelector", "involvedObject.uid=" + object.text());
+    return reader
+        .list(path)
+        .map(list -> list.list("items").maps().stream().map(ObservedEvent::of).toList());
   }
 
   private ObjectLookup lookup(ClusterKey cluster, ObjectRef ref) {

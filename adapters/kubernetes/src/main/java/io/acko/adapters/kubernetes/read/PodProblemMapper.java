@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodIP;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import java.util.Comparator;
 import java.util.Optional;
@@ -32,6 +33,16 @@ final class PodProblemMapper {
     // After an eviction or a deadline, the exit codes only show that the kubelet stopped the pod.
     if (status.getReason() != null && failed(status).isPresent()) {
       return failed(status);
+    }
+    // Without IPv4, a container fails with a message that does not name the cause.
+    Optional<PodProblem> network =
+        PodProblem.ofAddresses(
+            Stream.concat(
+                    Stream.ofNullable(status.getPodIP()),
+                    status.getPodIPs().stream().map(PodIP::getIp))
+                .toList());
+    if (network.isPresent()) {
+      return network;
     }
     Comparator<ContainerStatus> serverFirst =
         Comparator.comparing(one -> !ObjectNames.SERVER_CONTAINER.equals(one.getName()));

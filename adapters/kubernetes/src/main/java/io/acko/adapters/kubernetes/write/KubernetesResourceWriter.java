@@ -16,6 +16,7 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.Leftovers;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
@@ -148,12 +149,15 @@ public final class KubernetesResourceWriter implements ResourceWriter {
           hasApplicationLabel(existing)
               ? new StepOutcome.Conflict(step.target() + " already exists")
               : restoreLabel(owner, step, existing);
-      case Accepted(JsonObject existing)
-          when existing.at("metadata", "deletionTimestamp").isPresent() ->
-          new StepOutcome.Conflict("an earlier " + step.target() + " is still being deleted");
       case Accepted(JsonObject existing) ->
-          KubernetesFailureMapper.conflictingOwner(
-              step.target() + " exists and belongs to " + ControllingOwner.text(existing));
+          Leftovers.waitFor(owner, step.target(), existing)
+              .<StepOutcome>map(StepOutcome.Conflict::new)
+              .orElseGet(
+                  () ->
+                      KubernetesFailureMapper.conflictingOwner(
+                          step.target()
+                              + " exists and belongs to "
+                              + ControllingOwner.text(existing)));
       case Rejected gone when gone.code() == 404 ->
           new StepOutcome.Conflict(step.target() + " was deleted concurrently");
       case Rejected _, NoResponse _ -> mapper.outcome(conflict);

@@ -37,7 +37,8 @@ public final class EvictionApi {
    * if the PDB is satisfied, and ready pods if a disruption is allowed.
    */
   private boolean protects(StoredObject budget, StoredObject pod) {
-    boolean waits = !pod.pod().running() && pod.pod().waitingReason().isEmpty();
+    boolean waits =
+        !pod.pod().running() && (pod.pod().node().isEmpty() || pod.pod().waitingReason().isEmpty());
     if (pod.terminating() || waits) {
       return false;
     }

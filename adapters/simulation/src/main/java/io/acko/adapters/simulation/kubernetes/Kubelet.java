@@ -31,6 +31,7 @@ final class Kubelet implements StoreChange.Listener {
   private Function<StoredObject, Optional<ContainerExit>> startupCheck = _ -> Optional.empty();
   private Predicate<StoredObject> joinCheck = _ -> true;
   private int addresses;
+  private boolean ipv6Only;
 
   Kubelet(SimulationEngine world, ObjectStore store) {
     this.world = world;
@@ -44,6 +45,10 @@ final class Kubelet implements StoreChange.Listener {
 
   void setStartupCheck(Function<StoredObject, Optional<ContainerExit>> server) {
     startupCheck = server;
+  }
+
+  void useIpv6Only() {
+    ipv6Only = true;
   }
 
   void setJoinCheck(Predicate<StoredObject> server) {
@@ -87,6 +92,15 @@ final class Kubelet implements StoreChange.Listener {
               }
               if (lacksServerImage(pod)) {
                 update(pod, state -> state.pullFailed(world.now()));
+                return;
+              }
+              if (ipv6Only) {
+                update(
+                    pod,
+                    state ->
+                        state
+                            .started("fd00::" + ++addresses, world.now())
+                            .failing("Error", ContainerExit.ERROR, world.now()));
                 return;
               }
               Optional<ContainerExit> end = endsAtOnce(pod);

@@ -43,7 +43,7 @@ final class PodFactory {
     JsonObject spec = template.map("spec").with("volumes", JsonArray.of(volumes));
     JsonObject pod =
         template.with("spec", spec).with("metadata", metadata(set, key, revision, template));
-    var _ = create(set, key, pod);
+    var _ = create(set, key, key, pod);
   }
 
   /** Creates the missing PVCs. Returns false if one is terminating or cannot be created. */
@@ -53,7 +53,7 @@ final class PodFactory {
       if (store.get(key).filter(StoredObject::terminating).isPresent()) {
         return false;
       }
-      if (store.get(key).isEmpty() && !create(set, key, claim(key, claim))) {
+      if (store.get(key).isEmpty() && !create(set, pod, key, claim(key, claim))) {
         return false;
       }
     }
@@ -64,12 +64,37 @@ final class PodFactory {
     return pod.sibling(Kinds.PVC, claim.text("metadata", "name").orElse("") + "-" + pod.name());
   }
 
-  private boolean create(StoredObject set, ObjectKey key, JsonObject object) {
+  private boolean create(StoredObject set, ObjectKey pod, ObjectKey key, JsonObject object) {
     WriteResponse response = store.create(StoreWriter.STATEFUL_SET_CONTROLLER, key, object);
     if (response instanceof WriteResponse.Rejected rejected && rejected.code() == 403) {
       forbidden.accept(set.key());
+      record(set, pod, "Warning", "FailedCreate", "failed error: " + rejected.message());
+    } else if (response instanceof WriteResponse.Accepted && store.get(eventKey(pod)).isPresent()) {
+      record(set, pod, "Normal", "SuccessfulCreate", "successful");
     }
     return response instanceof WriteResponse.Accepted;
+  }
+
+  /** Keeps one Event per pod, and only once its creation has failed. */
+  private void record(StoredObject set, ObjectKey pod, String type, String reason, String result) {
+    JsonObject event =
+        JsonObject.build()
+            .put("type", type)
+            .put("reason", reason)
+            .put(
+                "message",
+                "create Pod " + pod.name() + " in StatefulSet " + set.key().name() + " " + result)
+            .put("involvedObject", JsonObject.of("uid", set.uid().text()))
+            .build();
+    StoreWriter by = StoreWriter.STATEFUL_SET_CONTROLLER;
+    var _ =
+        store.get(eventKey(pod)).isPresent()
+            ? store.edit(by, eventKey(pod), WriteCondition.ANY, _ -> event)
+            : store.create(by, eventKey(pod), event);
+  }
+
+  private static ObjectKey eventKey(ObjectKey pod) {
+    return pod.sibling(Kinds.EVENT, pod.name() + ".create");
   }
 
   private static JsonObject claim(ObjectKey key, JsonObject template) {

@@ -42,7 +42,7 @@ public record PodState(
       new PodState("", "", false, false, false, false, Optional.empty(), "");
 
   /** A pod for which no Kubernetes node has room. */
-  static final PodState UNSCHEDULABLE =
+  public static final PodState UNSCHEDULABLE =
       new PodState("", "", false, false, false, false, Optional.empty(), "Unschedulable");
 
   public PodState(

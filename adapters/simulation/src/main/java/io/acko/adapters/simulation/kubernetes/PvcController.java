@@ -48,6 +48,9 @@ final class PvcController implements StoreChange.Listener {
   @Override
   public void changed(StoreChange change) {
     if (change.isOf(Kinds.PVC) && change.kind() == StoreChange.Kind.ADDED) {
+      if (delay.isPositive()) {
+        world.after(SHORTEST_BINDING, () -> recordTimeout(change.after()));
+      }
       provide(change.after());
     } else if (change.isOf(Kinds.PVC) && requestsMoreStorage(change)) {
       world.after(Duration.ZERO, () -> report(change.after(), RESIZING));
@@ -65,6 +68,18 @@ final class PvcController implements StoreChange.Listener {
   private void provide(StoredObject claim) {
     world.after(
         random.between(SHORTEST_BINDING, LONGEST_BINDING).plus(delay), () -> report(claim, BOUND));
+  }
+
+  private void recordTimeout(StoredObject claim) {
+    JsonObject event =
+        JsonObject.build()
+            .put("type", "Warning")
+            .put("reason", "ProvisioningFailed")
+            .put("message", "failed to provision volume: context deadline exceeded")
+            .put("involvedObject", JsonObject.of("uid", claim.uid().text()))
+            .build();
+    ObjectKey key = claim.key().sibling(Kinds.EVENT, claim.key().name() + "." + claim.uid().text());
+    store.create(StoreWriter.CLAIM_CONTROLLER, key, event);
   }
 
   private void report(StoredObject claim, ObjectStatus status) {

@@ -83,7 +83,7 @@ final class Scheduler implements StoreChange.Listener {
   }
 
   private void reportUnschedulable(StoredObject pod) {
-    if (pod.isPreflightPod() && pod.pod().waitingReason().isEmpty()) {
+    if (pod.pod().waitingReason().isEmpty()) {
       WriteCondition same = new WriteCondition(Optional.of(pod.uid()), Optional.empty());
       store.updateStatus(StoreWriter.SCHEDULER, pod.key(), same, PodState.UNSCHEDULABLE);
     }
@@ -95,7 +95,7 @@ final class Scheduler implements StoreChange.Listener {
         StoreWriter.SCHEDULER,
         pod.key(),
         same,
-        (pod.isPreflightPod() ? PodState.PENDING : pod.pod()).boundTo(host));
+        (pod.pod().equals(PodState.UNSCHEDULABLE) ? PodState.PENDING : pod.pod()).boundTo(host));
   }
 
   private Optional<String> choose(StoredObject pod) {

@@ -86,6 +86,11 @@ public final class SimulatedKubernetes {
     kubelet.setJoinCheck(server);
   }
 
+  /** Gives new pods only an IPv6 address, with which the server cannot start. */
+  public void useIpv6Only() {
+    kubelet.useIpv6Only();
+  }
+
   /** Kills a pod's server container. The kubelet restarts it. */
   public void crash(ObjectKey pod) {
     kubelet.crash(pod);

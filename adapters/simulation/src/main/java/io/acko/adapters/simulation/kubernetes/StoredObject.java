@@ -190,6 +190,9 @@ public final class StoredObject {
         metadata()
             .with("uid", JsonValue.of(uid.text()))
             .with("resourceVersion", JsonValue.of(Long.toString(version)));
+    if (deletedAt.isPresent()) {
+      metadata = metadata.with("deletionTimestamp", JsonValue.of(deletedAt.get().toString()));
+    }
     JsonObject whole =
         written.with(
             "metadata",

@@ -16,11 +16,13 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.Leftovers;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +45,8 @@ final class StoreResourceWriter implements ResourceWriter {
     ObjectKey key = ObjectKey.of(owner.key().namespace(), step.target());
     return switch (step) {
       case WriteStep.Apply(var manifest, var uid, var version) ->
-          checkOwner(owner, key, apply(key, manifest.body(), new WriteCondition(uid, version)));
+          checkOwner(
+              owner, step.target(), apply(key, manifest.body(), new WriteCondition(uid, version)));
       case WriteStep.PatchMetadata(var _, MetadataPatch patch, WritePrecondition precondition) ->
           conflictIfUnchanged(
               patch,
@@ -90,10 +93,19 @@ final class StoreResourceWriter implements ResourceWriter {
   }
 
   /** AlreadyExists is a retryable conflict for our own object, and a failure for a foreign one. */
-  private StepOutcome checkOwner(ClusterResource owner, ObjectKey key, WriteResponse response) {
+  private StepOutcome checkOwner(ClusterResource owner, ObjectRef ref, WriteResponse response) {
+    ObjectKey key = ObjectKey.of(owner.key().namespace(), ref);
     boolean disrupt =
         response instanceof WriteResponse.Rejected rejected
             && rejected.reason().equals("AlreadyExists");
+    Optional<String> leftover =
+        api.store()
+            .get(key)
+            .filter(there -> disrupt && !there.owner().equals(Optional.of(owner.uid())))
+            .flatMap(there -> Leftovers.waitFor(owner, ref, there.body()));
+    if (leftover.isPresent()) {
+      return new StepOutcome.Conflict(leftover.get());
+    }
     boolean strange =
         disrupt
             && api.store()

@@ -1,17 +1,24 @@
 package io.acko.adapters.simulation.operator;
 
+import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.ObjectLookup;
+import io.acko.domain.observation.ObservedEvent;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Uid;
 import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Reads unwatched resources from the store. All CRDs are installed and no volume is node-local. */
@@ -26,12 +33,24 @@ final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
   public UnwatchedResources read(ClusterKey cluster, UnwatchedResourceQuery inquiry) {
     TreeMap<ObjectRef, ObjectLookup> objects = new TreeMap<>();
     inquiry.objects().forEach(ref -> objects.put(ref, lookup(cluster, ref)));
+    Map<Uid, List<ObservedEvent>> events = new LinkedHashMap<>();
+    inquiry.eventsOf().forEach(object -> events.put(object, events(object)));
     return new UnwatchedResources(
         objects,
         inquiry.listNodes()
             ? new Reading.Known<>(kubernetes.schedulableNodes())
             : new Reading.Unknown<>("not requested"),
-        Collections.emptySortedMap());
+        Collections.emptySortedMap(),
+        events);
+  }
+
+  private List<ObservedEvent> events(Uid object) {
+    return kubernetes.store().list(Kinds.EVENT).stream()
+        .filter(
+            event ->
+                event.written().text("involvedObject", "uid").equals(Optional.of(object.text())))
+        .map(event -> ObservedEvent.of(event.body()))
+        .toList();
   }
 
   private ObjectLookup lookup(ClusterKey cluster, ObjectRef ref) {

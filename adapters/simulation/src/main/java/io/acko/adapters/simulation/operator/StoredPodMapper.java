@@ -48,7 +48,8 @@ final class StoredPodMapper {
             pod.annotation(ObjectNames.ADVERTISED_ADDRESSES).flatMap(StoredPodMapper::nonEmpty)),
         new ObservedPod.Containers(
             server(state),
-            problem(pod),
+            PodProblem.ofAddresses(nonEmpty(state.address()).stream().toList())
+                .or(() -> problem(pod)),
             // The simulator gives each run a new IP, so the IP identifies the run.
             nonEmpty(state.address()),
             pod.annotation(ObjectNames.DYNAMIC_CONFIG_RUN_ID)),
@@ -109,7 +110,9 @@ final class StoredPodMapper {
     if (state.running()) {
       return state.containersReady() ? ServerContainerState.READY : ServerContainerState.RUNNING;
     }
-    return state.waitingReason().isEmpty() || state.waitingReason().equals(PodState.PULL_FAILED)
+    return state.node().isEmpty()
+            || state.waitingReason().isEmpty()
+            || state.waitingReason().equals(PodState.PULL_FAILED)
         ? ServerContainerState.ABSENT
         : ServerContainerState.ENDED;
   }

@@ -38,11 +38,19 @@ final class PodStatusSerializer {
   }
 
   private static String phase(PodState state) {
-    return state.running() || !state.waitingReason().isEmpty() ? "Running" : "Pending";
+    return hasContainers(state) ? "Running" : "Pending";
+  }
+
+  private static boolean hasContainers(PodState state) {
+    return state.running()
+        || (!state.waitingReason().isEmpty() && !state.equals(PodState.UNSCHEDULABLE));
   }
 
   private static List<JsonValue> conditions(PodState state) {
     List<JsonValue> conditions = new ArrayList<>();
+    if (state.equals(PodState.UNSCHEDULABLE)) {
+      conditions.add(condition("PodScheduled", false, Optional.empty()));
+    }
     if (state.ready() || state.notReadySince().isPresent()) {
       conditions.add(condition(READY, state.ready(), state.notReadySince()));
     }
@@ -85,7 +93,7 @@ final class PodStatusSerializer {
   }
 
   private static List<JsonValue> containers(PodState state) {
-    if (!state.running() && state.waitingReason().isEmpty()) {
+    if (!hasContainers(state)) {
       return List.of();
     }
     JsonObjectBuilder server =

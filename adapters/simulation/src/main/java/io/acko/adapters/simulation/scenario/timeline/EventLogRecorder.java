@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.OperatorListener;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Actor;
@@ -44,7 +45,7 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
     if (change.isOf(Kinds.EVENT) && change.kind() == StoreChange.Kind.ADDED) {
       StoredObject event = change.after();
       add(
-          Actor.OPERATOR,
+          change.by() == StoreWriter.OPERATOR ? Actor.OPERATOR : Actor.KUBERNETES,
           "event "
               + event.body().text("reason").orElse("")
               + ": "

@@ -1,0 +1,41 @@
+package io.acko.domain.observation;
+
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import java.util.List;
+import java.util.Optional;
+
+/** Describes objects that keep their name in use until Kubernetes has deleted them. */
+public final class Leftovers {
+
+  private Leftovers() {}
+
+  /**
+   * Returns what to wait for if an object that the cluster does not own is going away: it is
+   * terminating, or its owner is a deleted cluster of the same name.
+   */
+  public static Optional<String> waitFor(
+      ClusterResource cluster, ObjectRef ref, JsonObject object) {
+    if (object.at("metadata", "deletionTimestamp").isPresent()) {
+      return Optional.of("an earlier " + ref + " is still being deleted" + finalizers(object));
+    }
+    return object.map("metadata").list("ownerReferences").maps().stream()
+        .filter(owner -> owner.text("controller").equals(Optional.of("true")))
+        .filter(
+            owner -> owner.text("kind").equals(Optional.of(ObjectKind.AEROSPIKE_CLUSTER.kind())))
+        .filter(owner -> owner.text("name").equals(Optional.of(cluster.key().name())))
+        .filter(owner -> !owner.text("uid").equals(Optional.of(cluster.uid().text())))
+        .findFirst()
+        .map(
+            _ ->
+                ref
+                    + " belongs to a deleted AerospikeCluster of the same name; wait for the garbage collector to delete it");
+  }
+
+  /** Returns a suffix that names the object's finalizers; the empty string if it has none. */
+  public static String finalizers(JsonObject object) {
+    List<String> names = object.map("metadata").list("finalizers").texts();
+    return names.isEmpty() ? "" : " (finalizers: " + String.join(", ", names) + ")";
+  }
+}
