@@ -57,9 +57,10 @@ rules:
   - apiGroups: [monitoring.coreos.com]
     resources: [servicemonitors, prometheusrules]
     verbs: [get, create, patch, delete]
+  # Lists the Events of a StatefulSet, a PVC or a pod only while a pod cannot be created or started.
   - apiGroups: [""]
     resources: [events]
-    verbs: [create]
+    verbs: [create, list]
 ---
 # Cluster-scoped resources.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -247,17 +248,21 @@ spec:
               path: /healthz
               port: telemetry
             periodSeconds: 1
-            failureThreshold: 60
+            timeoutSeconds: 5
+            failureThreshold: 300
           livenessProbe:
             httpGet:
               path: /healthz
               port: telemetry
             periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
           readinessProbe:
             httpGet:
               path: /readyz
               port: telemetry
             periodSeconds: 5
+            timeoutSeconds: 5
           resources:
             limits:
               memory: 512Mi
@@ -316,7 +321,6 @@ metadata:
 webhooks:
   - name: maerospikecluster.kb.io
     clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /mutate-acko-io-v1alpha1-aerospikecluster}}
-    namespaceSelector: {}
     rules:
       - apiGroups: [acko.io]
         apiVersions: [v1alpha1]
@@ -332,7 +336,6 @@ webhooks:
     admissionReviewVersions: [v1]
   - name: maerospikeclustertemplate.kb.io
     clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /mutate-acko-io-v1alpha1-aerospikeclustertemplate}}
-    namespaceSelector: {}
     rules:
       - apiGroups: [acko.io]
         apiVersions: [v1alpha1]
@@ -356,7 +359,6 @@ metadata:
 webhooks:
   - name: vaerospikecluster.kb.io
     clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /validate-acko-io-v1alpha1-aerospikecluster}}
-    namespaceSelector: {}
     rules:
       - apiGroups: [acko.io]
         apiVersions: [v1alpha1]
@@ -372,7 +374,6 @@ webhooks:
     admissionReviewVersions: [v1]
   - name: daerospikecluster.kb.io
     clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /validate-acko-io-v1alpha1-aerospikecluster}}
-    namespaceSelector: {}
     rules:
       - apiGroups: [acko.io]
         apiVersions: [v1alpha1]
@@ -390,7 +391,6 @@ webhooks:
     admissionReviewVersions: [v1]
   - name: vaerospikeclustertemplate.kb.io
     clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /validate-acko-io-v1alpha1-aerospikeclustertemplate}}
-    namespaceSelector: {}
     rules:
       - apiGroups: [acko.io]
         apiVersions: [v1alpha1]
