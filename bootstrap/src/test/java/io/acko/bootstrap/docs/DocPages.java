@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /** Reads the parts of the documentation that tests compare with the code. */
 public final class DocPages {
   private static final Pattern SHELL_BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
-  private static final Pattern NAMED = Pattern.compile("`([A-Z][A-Za-z]{3,})`");
+  private static final Pattern NAMED = Pattern.compile("`([A-Z][A-Za-z0-9]{3,})`");
 
   private DocPages() {}
 

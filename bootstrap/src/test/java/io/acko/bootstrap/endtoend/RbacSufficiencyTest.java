@@ -90,8 +90,7 @@ class RbacSufficiencyTest {
   void statusNamesWhyAPodCannotBeCreated(ControlPlane controlPlane) {
     try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
       rig.applyText(
-          ClusterUnderLoad.yaml(
-              "  size: 3\n", "  size: 3\n  podSpec: {priorityClassName: missing}\n"));
+          ClusterUnderLoad.yaml("  podSpec:\n", "  podSpec:\n    priorityClassName: missing\n"));
 
       rig.awaitStatus(
           NAME, "a rejected pod", r -> r.condition(NAME, "PodFailed").equals("True/PodNotCreated"));

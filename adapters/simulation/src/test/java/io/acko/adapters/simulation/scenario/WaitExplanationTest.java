@@ -111,7 +111,8 @@ class WaitExplanationTest {
     env.kubernetes().delayVolumesBy(Duration.ofMinutes(4));
     applyWithPvcs();
 
-    awaitReason("demo-0-0: PVC data-vol-demo-0-0 is Pending: ProvisioningFailed: failed to provision");
+    awaitReason(
+        "demo-0-0: PVC data-vol-demo-0-0 is Pending: ProvisioningFailed: failed to provision");
     awaitCompleted();
   }
 
