@@ -1,6 +1,7 @@
 package io.acko.domain.json;
 
 import java.math.BigDecimal;
+import java.nio.CharBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,83 +12,84 @@ public final class JsonParser {
   private static final String ESCAPES = "\"\\/nrtbf";
   private static final String ESCAPED = "\"\\/\n\r\t\b\f";
 
-  private final String text;
-  private int at;
-
-  private JsonParser(String text) {
-    this.text = text;
-  }
+  private JsonParser() {}
 
   /** Returns the document; empty if the text is malformed or has whitespace between tokens. */
   public static Optional<JsonValue> parse(String text) {
-    JsonParser parser = new JsonParser(text);
+    CharBuffer in = CharBuffer.wrap(text);
     try {
-      return Optional.of(parser.value(0)).filter(_ -> parser.at == text.length());
+      return Optional.of(value(in, 0)).filter(_ -> in.isEmpty());
     } catch (IllegalArgumentException | IndexOutOfBoundsException | ArithmeticException _) {
       return Optional.empty();
     }
   }
 
-  private JsonValue value(int depth) {
+  private static JsonValue value(CharBuffer in, int depth) {
     require(depth < MAX_DEPTH);
-    if (skip("{")) {
+    if (skip(in, "{")) {
       JsonObjectBuilder object = JsonObject.build();
-      for (boolean first = true; !skip("}"); first = false) {
-        require(first || skip(","));
-        String name = string();
-        require(skip(":"));
-        object.put(name, value(depth + 1));
+      for (boolean first = true; !skip(in, "}"); first = false) {
+        require(first || skip(in, ","));
+        String name = string(in);
+        require(skip(in, ":"));
+        object.put(name, value(in, depth + 1));
       }
       return object.build();
     }
-    if (skip("[")) {
+    if (skip(in, "[")) {
       List<JsonValue> items = new ArrayList<>();
-      while (!skip("]")) {
-        require(items.isEmpty() || skip(","));
-        items.add(value(depth + 1));
+      while (!skip(in, "]")) {
+        require(items.isEmpty() || skip(in, ","));
+        items.add(value(in, depth + 1));
       }
       return JsonArray.of(items);
     }
-    return text.charAt(at) == '"' ? JsonValue.of(string()) : literal();
+    return in.charAt(0) == '"' ? JsonValue.of(string(in)) : literal(in);
   }
 
-  private JsonValue literal() {
-    int start = at;
-    while (at < text.length() && ",]}".indexOf(text.charAt(at)) < 0) {
-      at++;
+  private static JsonValue literal(CharBuffer in) {
+    int length = 0;
+    while (length < in.length() && ",]}".indexOf(in.charAt(length)) < 0) {
+      length++;
     }
-    String token = text.substring(start, at);
+    String token = take(in, length);
     if (token.equals("true") || token.equals("false")) {
       return JsonValue.of(token.equals("true"));
     }
     return token.equals("null") ? JsonNull.NULL : new JsonNumber(new BigDecimal(token));
   }
 
-  private String string() {
-    require(skip("\""));
+  private static String string(CharBuffer in) {
+    require(skip(in, "\""));
     StringBuilder out = new StringBuilder();
-    while (!skip("\"")) {
-      if (skip("\\u")) {
-        out.append((char) Integer.parseInt(text.substring(at, at + 4), 16));
-        at += 4;
-      } else if (skip("\\")) {
-        out.append(ESCAPED.charAt(ESCAPES.indexOf(text.charAt(at++))));
+    while (!skip(in, "\"")) {
+      if (skip(in, "\\u")) {
+        out.append((char) Integer.parseInt(take(in, 4), 16));
+      } else if (skip(in, "\\")) {
+        out.append(ESCAPED.charAt(ESCAPES.indexOf(take(in, 1).charAt(0))));
       } else {
-        out.append(text.charAt(at++));
+        out.append(take(in, 1).charAt(0));
       }
     }
     return out.toString();
   }
 
-  private boolean skip(String token) {
-    boolean found = text.startsWith(token, at);
-    at += found ? token.length() : 0;
+  private static boolean skip(CharBuffer in, String token) {
+    boolean found =
+        in.length() >= token.length() && token.contentEquals(in.subSequence(0, token.length()));
+    in.position(in.position() + (found ? token.length() : 0));
     return found;
   }
 
-  private void require(boolean condition) {
+  private static String take(CharBuffer in, int length) {
+    String taken = in.subSequence(0, length).toString();
+    in.position(in.position() + length);
+    return taken;
+  }
+
+  private static void require(boolean condition) {
     if (!condition) {
-      throw new IllegalArgumentException("malformed JSON at offset " + at);
+      throw new IllegalArgumentException("malformed JSON");
     }
   }
 }
