@@ -10,9 +10,14 @@ import java.util.Optional;
  * @param hasCanary whether a rolling restart waits for the user's approval after the first pod
  * @param isHibernated whether all pods are stopped while the PVCs are kept
  * @param hasPreflight whether a change is tested in a preflight pod before any pod is restarted
+ * @param allowDowngradeTo the minor server version to which stored data may be downgraded
  */
 public record LifecycleSettings(
-    boolean isProtected, boolean hasCanary, boolean isHibernated, boolean hasPreflight) {
+    boolean isProtected,
+    boolean hasCanary,
+    boolean isHibernated,
+    boolean hasPreflight,
+    Optional<String> allowDowngradeTo) {
 
   /** Parses the section of a spec, merged or not: a template cannot set it. */
   public static LifecycleSettings in(JsonObject spec) {
@@ -21,6 +26,7 @@ public record LifecycleSettings(
         lifecycle.isTrue("deletionProtection"),
         lifecycle.isTrue("canary"),
         lifecycle.isTrue("hibernated"),
-        !lifecycle.text("preflight").equals(Optional.of("false")));
+        !lifecycle.text("preflight").equals(Optional.of("false")),
+        lifecycle.nonEmptyText("allowDowngradeTo"));
   }
 }

@@ -42,7 +42,7 @@ final class DowngradeRules {
     if (image.equals(stored) || RackStorageLayout.of(before).noneMatch(DowngradeRules::keepsData)) {
       return Optional.empty();
     }
-    Optional<String> allowed = after.spec().at("lifecycle", "allowDowngradeTo").text();
+    Optional<String> allowed = after.cluster().lifecycle().allowDowngradeTo();
     Optional<ServerVersion> from = minorVersion(applied);
     return minorVersion(image)
         .filter(to -> from.filter(old -> to.compareTo(old) < 0).isPresent())
