@@ -163,7 +163,8 @@ public final class TestCluster {
 
     /** Sets the volume initialization state. */
     public Pod waiting(String mark, String order, boolean carriedOut) {
-      volumes = Optional.of(new ObservedVolumeInit(mark, order, carriedOut));
+      volumes =
+          Optional.of(new ObservedVolumeInit(mark, order, carriedOut, Optional.of(Clusters.NOON)));
       return this;
     }
 

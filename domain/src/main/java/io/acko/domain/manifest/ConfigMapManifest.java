@@ -21,13 +21,15 @@ public final class ConfigMapManifest {
    * @param conf the text of {@code aerospike.conf}
    * @param mark the rack's marker, if it needs the volume script
    * @param statusBackup the annotations from {@link StatusBackup#annotations}
+   * @param startupFiles the entries that let a pod start without the operator
    */
   public static Manifest of(
       ClusterResource owner,
       Rack rack,
       String conf,
       Optional<VolumeInitMarker> mark,
-      JsonObject statusBackup) {
+      JsonObject statusBackup,
+      JsonObject startupFiles) {
     JsonObject data =
         JsonObject.build()
             .put("aerospike.conf", conf)
@@ -40,6 +42,6 @@ public final class ConfigMapManifest {
         owner.names().configMap(rack.id()),
         owner.names().rackLabels(rack.id()),
         statusBackup.overlaidBy(DefaultClusterName.annotations(owner)),
-        JsonObject.of("data", data));
+        JsonObject.of("data", data.overlaidBy(startupFiles)));
   }
 }

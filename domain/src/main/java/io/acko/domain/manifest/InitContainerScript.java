@@ -2,6 +2,7 @@ package io.acko.domain.manifest;
 
 import io.acko.domain.aerospike.config.AerospikeNodeId;
 import io.acko.domain.observation.ConfigHash;
+import io.acko.domain.observation.StartupFiles;
 
 /** The script of the init container that writes {@code aerospike.conf}. */
 final class InitContainerScript {
@@ -45,6 +46,11 @@ final class InitContainerScript {
         done
       }
 
+      # The server supports only IPv4, which may come second in a dual-stack cluster.
+      ipv4='(^|,)([0-9.]+)($|,)'
+      if [[ "${POD_IPS:-}" =~ $ipv4 ]]; then POD_IP=${BASH_REMATCH[2]}; fi
+      if [[ "${NODE_IPS:-}" =~ $ipv4 ]]; then NODE_IP=${BASH_REMATCH[2]}; fi
+
       for name in POD_IP POD_NAME NODE_IP NODE_ID; do
         value="${!name:-}"
         if [ -n "$value" ]; then
@@ -52,27 +58,52 @@ final class InitContainerScript {
         fi
       done
 
+      # A machine that was restarted or replaced under the same name may have another address.
+      boot_id=$(cat /proc/sys/kernel/random/boot_id 2>/dev/null || true)
+      recorded=""
+      while read -r name pairs; do
+        if [ "$name" = "${POD_NAME:-}" ]; then recorded+=" $pairs"; fi
+      done <<< "$(cat "${source_file%/*}/POD_ADDRESSES_KEY" 2>/dev/null || true)"
+      while read -r name boot pairs; do
+        if [ "$name" = "${NODE_NAME:-}" ] && [[ $boot == - || $boot == "$boot_id" ]]; then
+          recorded+=" $pairs"
+        fi
+      done <<< "$(cat "${source_file%/*}/NODE_ADDRESSES_KEY" 2>/dev/null || true)"
+
       # The operator annotates the pod with its access addresses; the downward API exposes them.
+      # The recorded ones may be older, so they are used only if the operator does not respond.
       addresses_file=/advertised/addresses
+      operator_timeout=TIMEOUT_SECONDS
       awaited="(^|$edge)(MY_(ALTERNATE_)?ACCESS_(ADDRESS|PORT))($|$edge)"
+      unfilled=$text
+      addresses=""
       while [[ "$text" =~ $awaited ]]; do
         if [ ! -d "${addresses_file%/*}" ]; then
           echo "aerospike-init: this pod predates its configuration; delete the pod" >&2
           exit 1
         fi
-        for pair in $(cat "$addresses_file" 2>/dev/null || true); do
+        addresses=$(cat "$addresses_file" 2>/dev/null || true)
+        if [ -z "$addresses" ] && ((SECONDS >= operator_timeout)); then addresses=$recorded; fi
+        text=$unfilled
+        for pair in $addresses; do
           fill "${pair%%=*}" "${pair#*=}"
         done
         if [[ "$text" =~ $awaited ]]; then
-          echo "aerospike-init: waiting for ${BASH_REMATCH[2]}, see condition AddressesResolved"
+          echo "aerospike-init: waiting for the operator to provide ${BASH_REMATCH[2]}," \\
+            "see condition AddressesResolved"
           sleep 2
         fi
       done
       printf '%s\\n' "$text" > "$target_file"
-      # The operator reads the hash from the pod status. A failure here must not block the server.
-      printf '%s' "$hash" > /dev/termination-log || true
+      # The operator reads this from the pod status. A failure here must not block the server.
+      report=$hash
+      for pair in $addresses; do report+=" $pair"; done
+      printf '%s' "$report" > /dev/termination-log || true
       echo "aerospike-init: wrote $target_file"
       """
+          .replace("POD_ADDRESSES_KEY", StartupFiles.POD_ADDRESSES)
+          .replace("NODE_ADDRESSES_KEY", StartupFiles.NODE_ADDRESSES)
+          .replace("TIMEOUT_SECONDS", String.valueOf(StartupFiles.OPERATOR_TIMEOUT.toSeconds()))
           .replace("HASH_KEY", ConfigHash.KEY)
           .replace("NODE_ID_FORMAT", AerospikeNodeId.FORMAT);
 

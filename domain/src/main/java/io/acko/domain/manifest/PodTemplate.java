@@ -53,6 +53,10 @@ public record PodTemplate(
             .put(ObjectNames.CONFIG_HASH, ServerConfig.of(spec, rack).hash())
             .put(ObjectNames.POD_SPEC_HASH, PodSpecHash.digest(spec, rack))
             .putText(ObjectNames.VOLUME_INIT_ID, mark.map(VolumeInitMarker::text));
+    if (spec.pod().readinessGate()) {
+      // Not spec.readinessGates, with which only the operator could make a new pod Ready.
+      annotations.put(ObjectNames.READINESS_GATE_STATE, ObjectNames.GATE_OPEN);
+    }
     if (!spec.blockedNodes().isEmpty()) {
       // Shows that a revision differs in the block list, which alone restarts no pod.
       annotations.put(ObjectNames.BLOCKED_NODES, String.join(",", spec.blockedNodes()));
@@ -75,6 +79,7 @@ public record PodTemplate(
             spec.storageOf(rack),
             rack.id(),
             !config.injectedAddresses(spec).isEmpty(),
+            pod.readinessGate(),
             mark);
     ServerDirectories directories =
         new ServerDirectories(
@@ -86,11 +91,6 @@ public record PodTemplate(
     if (pod.hostNetwork()) {
       // An explicit dnsPolicy replaces this default below.
       podSpec.put("hostNetwork", true).put("dnsPolicy", "ClusterFirstWithHostNet");
-    }
-    if (pod.readinessGate()) {
-      podSpec.put(
-          "readinessGates",
-          JsonArray.of(JsonObject.of("conditionType", ObjectNames.READINESS_GATE)));
     }
     return podSpec
         .put("initContainers", initContainers(layout, directories))
@@ -126,6 +126,12 @@ public record PodTemplate(
       // Both read their command from a pod annotation, so they need no access to the API server.
       containers.add(
           volumeScript(ObjectNames.VOLUMES_CONTAINER, "prepare")
+              .put(
+                  "env",
+                  JsonArray.of(
+                      envFromField("POD_NAME", "metadata.name"),
+                      env("VOLUME_INIT_ID", mark.get().text()),
+                      env("VOLUME_NAMES", String.join(" ", mark.get().volumes()))))
               .put("volumeMounts", layout.prepareMounts())
               .putUnlessEmpty("volumeDevices", layout.prepareDevices())
               .build());
@@ -165,10 +171,17 @@ public record PodTemplate(
             JsonArray.of(
                 envFromField("POD_IP", "status.podIP"),
                 envFromField("POD_NAME", "metadata.name"),
-                envFromField("NODE_IP", "status.hostIP")))
+                envFromField("NODE_IP", "status.hostIP"),
+                envFromField("POD_IPS", "status.podIPs"),
+                envFromField("NODE_IPS", "status.hostIPs"),
+                envFromField("NODE_NAME", "spec.nodeName")))
         .put("volumeMounts", layout.initMounts())
         .putUnlessEmpty("volumeDevices", layout.initDevices())
         .build();
+  }
+
+  private static JsonObject env(String name, String value) {
+    return JsonObject.build().put("name", name).put("value", value).build();
   }
 
   private JsonObjectBuilder volumeScript(String name, String task) {

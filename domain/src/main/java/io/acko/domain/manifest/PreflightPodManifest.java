@@ -39,14 +39,9 @@ public final class PreflightPodManifest {
 
   private static final String SCRATCH_VOLUME = "aerospike-preflight";
 
-  /** With these, the pod could evict a database pod, take its place or wait for the operator. */
+  /** With these, the pod could evict a database pod or take its place. */
   private static final List<String> OMITTED_POD_FIELDS =
-      List.of(
-          "affinity",
-          "topologySpreadConstraints",
-          "priorityClassName",
-          "hostNetwork",
-          "readinessGates");
+      List.of("affinity", "topologySpreadConstraints", "priorityClassName", "hostNetwork");
 
   /**
    * Probes and hooks may depend on the real cluster, or act on it. A pod that is never restarted
@@ -124,7 +119,8 @@ public final class PreflightPodManifest {
             owner.spec().pod().hostNetwork());
     ConfFile conf = adapter.adapt(config.withoutSeeds(names, owner.spec()));
     JsonObject files =
-        ConfigMapManifest.of(owner, rack, conf.text(), Optional.empty(), JsonObject.EMPTY)
+        ConfigMapManifest.of(
+                owner, rack, conf.text(), Optional.empty(), JsonObject.EMPTY, JsonObject.EMPTY)
             .body()
             .map("data");
 

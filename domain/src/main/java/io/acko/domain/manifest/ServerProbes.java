@@ -57,6 +57,8 @@ public final class ServerProbes {
       fail() { echo "$1"; exit 1; }
       info partition-generation
       [[ $value == [0-9]* ]] || fail "the node has no partition map yet"
+      gate=/readiness-gate/state
+      [[ -e $gate && $(<$gate) == closed ]] && fail "the node is outside the majority cluster"
       [[ -e $joined ]] && exit 0
       info statistics
       [[ ";$value" =~ \\;cluster_size=([0-9]+) ]] || fail "the cluster size is unknown"

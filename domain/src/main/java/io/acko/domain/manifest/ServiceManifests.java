@@ -22,6 +22,9 @@ import java.util.SortedMap;
 /** Builds the Services through which Aerospike nodes and clients reach the pods. */
 public final class ServiceManifests {
 
+  /** The server listens only on IPv4, which is not the default of every dual-stack cluster. */
+  private static final JsonArray IPV4 = ManifestFragments.strings("IPv4");
+
   private ServiceManifests() {}
 
   /** The headless Service, which gives each pod a DNS name before it is ready. */
@@ -39,6 +42,7 @@ public final class ServiceManifests {
         JsonObject.build()
             .put("clusterIP", "None")
             .put("publishNotReadyAddresses", true)
+            .put("ipFamilies", IPV4)
             .put("selector", JsonObject.ofTexts(owner.names().selector()))
             .put("ports", JsonArray.of(ports)));
   }
@@ -56,6 +60,7 @@ public final class ServiceManifests {
         JsonObject.build()
             .put("type", service.type().text())
             .put("publishNotReadyAddresses", true)
+            .put("ipFamilies", IPV4)
             .put("selector", JsonObject.of(ObjectNames.POD_NAME_LABEL, pod))
             .put("ports", clientPort(port, port)));
   }
@@ -77,6 +82,7 @@ public final class ServiceManifests {
         owner.names().seedService(),
         service.metadata(),
         spec.put("type", "LoadBalancer")
+            .put("ipFamilies", IPV4)
             .put("selector", JsonObject.ofTexts(owner.names().selector()))
             .put("ports", clientPort(service.port(), service.targetPort()))
             // Always set, because the API server would otherwise keep the previous value.

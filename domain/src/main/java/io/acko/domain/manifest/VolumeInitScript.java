@@ -1,10 +1,13 @@
 package io.acko.domain.manifest;
 
+import io.acko.domain.observation.StartupFiles;
+
 /** The script of the init containers that erase volumes and delay the server's start. */
 final class VolumeInitScript {
 
   /**
-   * Polls the command file and does nothing until it contains a known command.
+   * Polls the command file and erases nothing until it contains a known command. Without any
+   * command, it lets a listed pod start on volumes that were used before (ADR 0069).
    *
    * <p>A pod erases its volumes at most once. Completion is recorded in an emptyDir, because the
    * kubelet may rerun the init containers with a stale command.
@@ -20,7 +23,12 @@ final class VolumeInitScript {
       task=${1:?prepare or wait}
       order_file=/order/order
       done_file=/etc/aerospike/.volumes-prepared
+      unattended_file=/etc/aerospike/.started-without-operator
+      pods_file=/configmap/INITIALIZED_PODS_KEY
+      operator_timeout=TIMEOUT_SECONDS
       volumes=/volumes
+      marker=.acko-initialized
+      owner="${VOLUME_INIT_ID:-} ${POD_NAME:-}"
       pause=1
 
       say() { echo "aerospike-volumes: $*"; }
@@ -43,14 +51,42 @@ final class VolumeInitScript {
       # Size of the Aerospike device header.
       header=$((8 * 1024 * 1024))
 
-      # empty NAME METHOD
+      # is_used PATH: a directory has this pod's marker, a device the magic number of Aerospike.
+      is_used() {
+        if [ -d "$1" ]; then
+          [ "$(cat "$1/$marker" 2>/dev/null)" = "$owner" ]
+        else
+          [ "$(od -An -tx8 -N8 "$1" 2>/dev/null)" = " 4349747275730322" ]
+        fi
+      }
+
+      # Without a marker the next pod only waits for the operator, so a full volume is no error.
+      mark_directories() {
+        for name in ${VOLUME_NAMES:-}; do
+          local path=$volumes/$name
+          if [ -d "$path" ] && ! is_used "$path"; then echo "$owner" > "$path/$marker" || true; fi
+        done
+      }
+
+      may_start_unattended() {
+        [ -n "${VOLUME_NAMES:-}" ] && grep -qsxF "$POD_NAME" "$pods_file" || return 1
+        for name in $VOLUME_NAMES; do is_used "$volumes/$name" || return 1; done
+      }
+
+      # empty NAME METHOD[,unlessUsed]
       empty() {
         local path=$volumes/$1
         [ -e "$path" ] || fail "volume $1 is not mounted"
+        if [[ $2 == *,unlessUsed ]] && is_used "$path"; then
+          say "$1: kept, because a server may have started on it without the operator"
+          return
+        fi
+        set -- "$1" "${2%,unlessUsed}"
         say "$1: $2"
         case $2 in
           deleteFiles)
             [ -d "$path" ] || fail "volume $1 is not a directory, which deleteFiles requires"
+            rm -f -- "$path/$marker"
             for file in "$path"/*; do
               # Belongs to the file system itself.
               [ "${file##*/}" = lost+found ] || rm -rf -- "$file"
@@ -86,11 +122,26 @@ final class VolumeInitScript {
         [ "$failed" = 0 ] || fail "failed to erase a volume"
       }
 
+      say "waiting for the operator"
       while true; do
+        # The server may have data by now, so a command that arrives later is ignored.
+        if [ -e "$unattended_file" ]; then
+          say "the server starts without the operator, because its volumes are initialized"
+          exit 0
+        fi
         words=()
         if [ -r "$order_file" ]; then read -r -a words < "$order_file" || true; fi
         case $task:${words[0]:-} in
+          prepare:)
+            if ((SECONDS >= operator_timeout)) && may_start_unattended; then
+              touch "$unattended_file"
+              sync
+            else
+              sleep "$pause"
+            fi
+            ;;
           *:start)
+            if [ "$task" = prepare ]; then mark_directories; fi
             say "the server may start"
             exit 0
             ;;
@@ -98,6 +149,7 @@ final class VolumeInitScript {
             if [ ! -e "$done_file" ]; then
               prepare "${words[@]:1}"
               sync
+              mark_directories
               touch "$done_file"
               sync
             fi
@@ -106,7 +158,9 @@ final class VolumeInitScript {
           *) sleep "$pause" ;;
         esac
       done
-      """;
+      """
+          .replace("INITIALIZED_PODS_KEY", StartupFiles.INITIALIZED_PODS)
+          .replace("TIMEOUT_SECONDS", String.valueOf(StartupFiles.OPERATOR_TIMEOUT.toSeconds()));
 
   private VolumeInitScript() {}
 }

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * Builds the volumes of a pod and the mounts and devices of its containers.
  *
  * @param needsAddresses whether the operator passes advertised addresses to the pod
+ * @param gated whether the readiness probe reads the state of the readiness gate
  * @param mark names the volumes that may be initialized or wiped, if there are any
  */
 record VolumeLayout(
@@ -34,18 +35,20 @@ record VolumeLayout(
     Storage storage,
     int rack,
     boolean needsAddresses,
+    boolean gated,
     Optional<VolumeInitMarker> mark) {
 
   static final String CONFIG_MAP_VOLUME = "aerospike-config-map";
   private static final String CONFIG_VOLUME = "aerospike-config";
   private static final String COMMAND_VOLUME = "aerospike-order";
+  private static final String GATE_VOLUME = "aerospike-readiness-gate";
   private static final String PREPARE_DIRECTORY = "/volumes/";
   private static final JsonObject CONFIG_MAP_MOUNT = readOnlyMount(CONFIG_MAP_VOLUME, "/configmap");
   private static final JsonObject CONFIG_MOUNT = mount(CONFIG_VOLUME, "/etc/aerospike");
 
-  /** The mounts with the volume script and its command. */
+  /** The mounts with the volume script, its command and its state. */
   static final List<JsonValue> SCRIPT_MOUNTS =
-      List.of(CONFIG_MAP_MOUNT, readOnlyMount(COMMAND_VOLUME, "/order"));
+      List.of(CONFIG_MAP_MOUNT, CONFIG_MOUNT, readOnlyMount(COMMAND_VOLUME, "/order"));
 
   /** The volumes of the pod that are not PVCs. */
   JsonArray podVolumes() {
@@ -65,6 +68,11 @@ record VolumeLayout(
       JsonObject field = annotationRef(ObjectNames.ADVERTISED_ADDRESSES);
       volumes.add(downwardApiVolume(ObjectNames.ADVERTISED_VOLUME, "addresses", field));
     }
+    if (gated) {
+      JsonObject field =
+          annotationRef(ObjectNames.READINESS_GATE_STATE).with("apiVersion", JsonValue.of("v1"));
+      volumes.add(downwardApiVolume(GATE_VOLUME, "state", field));
+    }
     if (mark.isPresent()) {
       JsonObject field =
           annotationRef(ObjectNames.VOLUME_INIT_COMMAND).with("apiVersion", JsonValue.of("v1"));
@@ -83,6 +91,9 @@ record VolumeLayout(
     mounts.addAll(dataMounts());
     mounts.add(CONFIG_MOUNT);
     mounts.add(CONFIG_MAP_MOUNT);
+    if (gated) {
+      mounts.add(readOnlyMount(GATE_VOLUME, "/readiness-gate"));
+    }
     return JsonArray.of(mounts);
   }
 
@@ -107,7 +118,6 @@ record VolumeLayout(
   /** The mounts of the init container that initializes and wipes volumes. */
   JsonArray prepareMounts() {
     List<JsonValue> mounts = new ArrayList<>(SCRIPT_MOUNTS);
-    mounts.add(CONFIG_MOUNT);
     preparedVolumes(false).forEach(name -> mounts.add(mount(name, PREPARE_DIRECTORY + name)));
     return JsonArray.of(mounts);
   }

@@ -13,11 +13,15 @@ import java.util.TreeMap;
  * The addresses of a Kubernetes node.
  *
  * @param host the node name
+ * @param bootId the kernel's boot ID, if the kubelet reports it
  * @param external its ExternalIP, if it has one
  * @param configured addresses that an administrator has set, by annotation name
  */
 public record KubernetesNodeAddresses(
-    String host, Optional<String> external, SortedMap<String, String> configured) {
+    String host,
+    Optional<String> bootId,
+    Optional<String> external,
+    SortedMap<String, String> configured) {
   public KubernetesNodeAddresses {
     configured = ImmutableSortedMap.copyOf(configured);
   }
@@ -32,10 +36,12 @@ public record KubernetesNodeAddresses(
     }
     return new KubernetesNodeAddresses(
         node.text("metadata", "name").orElse(""),
-        node.map("status").list("addresses").maps().stream()
-            .filter(one -> one.text("type").equals(Optional.of("ExternalIP")))
-            .flatMap(one -> one.text("address").stream())
-            .findFirst(),
+        node.text("status", "nodeInfo", "bootID").filter(id -> !id.isEmpty()),
+        Ipv4.preferred(
+            node.map("status").list("addresses").maps().stream()
+                .filter(one -> one.text("type").equals(Optional.of("ExternalIP")))
+                .flatMap(one -> one.text("address").stream())
+                .toList()),
         configured);
   }
 

@@ -45,9 +45,8 @@ public record ObservedPod(
    *
    * @param nodeName the Kubernetes node; absent until the pod is scheduled
    * @param servicePort the server container's port named {@code service}
-   * @param needsAdvertisedAddresses whether the server starts only after the operator has annotated
-   *     the pod with its access addresses
-   * @param advertisedAddresses the value of that annotation
+   * @param needsAdvertisedAddresses whether the server needs access addresses from the operator
+   * @param advertisedAddresses those that the init container used, or else those in the annotation
    */
   public record Network(
       Optional<String> nodeName,
@@ -75,7 +74,8 @@ public record ObservedPod(
    *
    * @param ready whether the phase is Running and the condition Ready is true
    * @param notReadySince when the condition Ready last became false
-   * @param hasGate whether the pod spec has the operator's readiness gate
+   * @param hasGate whether the pod has the operator's readiness gate, in its spec or as an
+   *     annotation
    * @param gateSatisfied whether the condition of that gate is true
    */
   public record Readiness(

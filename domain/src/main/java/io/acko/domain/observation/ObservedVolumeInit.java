@@ -1,10 +1,21 @@
 package io.acko.domain.observation;
 
+import java.time.Instant;
+import java.util.Optional;
+
 /**
  * The volume initialization state of a pod whose server waits for the operator.
  *
  * @param marker the marker of its StatefulSet's PVCs
  * @param command the command for its init containers; empty until one is set
  * @param completed whether the init container that erases volumes has succeeded
+ * @param podCreated the creation time of the pod
  */
-public record ObservedVolumeInit(String marker, String command, boolean completed) {}
+public record ObservedVolumeInit(
+    String marker, String command, boolean completed, Optional<Instant> podCreated) {
+
+  /** Returns whether the init container let the server start without a command. */
+  public boolean startedUnattended() {
+    return completed && command.isEmpty();
+  }
+}

@@ -1,5 +1,7 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.spec.AccessAddressSource;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.MonitoringSettings;
 import io.acko.domain.spec.ObjectRef;
@@ -18,12 +20,14 @@ import java.util.stream.Stream;
  * @param listNodes whether to list the Kubernetes nodes
  * @param volumes the PersistentVolumes whose node affinity is needed
  * @param eventsOf the objects whose Events are needed
+ * @param nodeAddresses whether the addresses of all Kubernetes nodes are needed
  */
 public record UnwatchedResourceQuery(
     SortedSet<ObjectRef> objects,
     boolean listNodes,
     SortedSet<String> volumes,
-    List<Uid> eventsOf) {
+    List<Uid> eventsOf,
+    boolean nodeAddresses) {
 
   /** Reads nothing. */
   public static final UnwatchedResourceQuery NOTHING =
@@ -41,9 +45,19 @@ public record UnwatchedResourceQuery(
     this(objects, listNodes, volumes, List.of());
   }
 
+  /** Creates a query without node addresses. */
+  public UnwatchedResourceQuery(
+      SortedSet<ObjectRef> objects,
+      boolean listNodes,
+      SortedSet<String> volumes,
+      List<Uid> eventsOf) {
+    this(objects, listNodes, volumes, eventsOf, /* nodeAddresses= */ false);
+  }
+
   /**
-   * Returns the query for a cluster: its desired or last applied Prometheus objects, and the
-   * scheduling options of pods that are on blocked nodes or may have lost a local volume.
+   * Returns the query for a cluster: its desired or last applied Prometheus objects, the node
+   * addresses that its pods may advertise, and the scheduling options of pods that are on blocked
+   * nodes or may have lost a local volume.
    */
   public static UnwatchedResourceQuery of(ObservedCluster cluster) {
     ClusterResource resource = cluster.resource();
@@ -60,7 +74,13 @@ public record UnwatchedResourceQuery(
     TreeSet<String> volumes = new TreeSet<>();
     moving.forEach(
         pod -> volumes.addAll(ReschedulingEstimator.volumes(cluster, pod.name()).values()));
-    return new UnwatchedResourceQuery(forPrometheus(resource), !moving.isEmpty(), volumes);
+    ClusterSpec spec = resource.spec();
+    boolean nodeAddresses =
+        spec.racks().stream()
+            .flatMap(rack -> ServerConfig.of(spec, rack).injectedAddresses(spec).stream())
+            .anyMatch(AccessAddressSource::isReadFromNode);
+    return new UnwatchedResourceQuery(
+        forPrometheus(resource), !moving.isEmpty(), volumes, List.of(), nodeAddresses);
   }
 
   /** Without deleteLocalStorageOnRestart the operator would not act on the result. */
@@ -91,6 +111,10 @@ public record UnwatchedResourceQuery(
 
   /** Returns whether there is nothing to read. */
   public boolean isEmpty() {
-    return objects.isEmpty() && !listNodes && volumes.isEmpty() && eventsOf.isEmpty();
+    return objects.isEmpty()
+        && !listNodes
+        && volumes.isEmpty()
+        && eventsOf.isEmpty()
+        && !nodeAddresses;
   }
 }

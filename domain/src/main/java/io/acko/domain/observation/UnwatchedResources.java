@@ -19,12 +19,14 @@ import java.util.TreeSet;
  * @param volumeNodes for each PersistentVolume, the Kubernetes nodes that can access it; no entry
  *     if all can
  * @param events the Events of each object; no entry if they could not be read
+ * @param nodeAddresses the addresses of all Kubernetes nodes
  */
 public record UnwatchedResources(
     SortedMap<ObjectRef, ObjectLookup> objects,
     Reading<SortedSet<String>> schedulableNodes,
     SortedMap<String, Reading<SortedSet<String>>> volumeNodes,
-    Map<Uid, List<ObservedEvent>> events) {
+    Map<Uid, List<ObservedEvent>> events,
+    Reading<List<KubernetesNodeAddresses>> nodeAddresses) {
 
   /** Nothing was read. */
   public static final UnwatchedResources NOT_QUERIED =
@@ -38,15 +40,16 @@ public record UnwatchedResources(
     schedulableNodes =
         schedulableNodes.map(names -> Collections.unmodifiableSortedSet(new TreeSet<>(names)));
     volumeNodes = ImmutableSortedMap.copyOf(volumeNodes);
+    nodeAddresses = nodeAddresses.map(List::copyOf);
     events = Map.copyOf(events);
   }
 
-  /** Creates a result without Events. */
+  /** Creates a result without Events and node addresses. */
   public UnwatchedResources(
       SortedMap<ObjectRef, ObjectLookup> objects,
       Reading<SortedSet<String>> schedulableNodes,
       SortedMap<String, Reading<SortedSet<String>>> volumeNodes) {
-    this(objects, schedulableNodes, volumeNodes, Map.of());
+    this(objects, schedulableNodes, volumeNodes, Map.of(), new Reading.Unknown<>("not queried"));
   }
 
   /** Returns the result of a lookup, which is unclear if there was none. */

@@ -188,7 +188,8 @@ public sealed interface WriteStep {
   }
 
   /**
-   * Sets the pod's {@code acko.io/aerospike-ready} readiness gate condition.
+   * Sets the pod's {@code acko.io/aerospike-ready} readiness gate condition and, in the same write,
+   * the annotation that its readiness probe reads.
    *
    * @param satisfied whether the gate is satisfied
    * @param reason the CamelCase condition reason
@@ -200,6 +201,11 @@ public sealed interface WriteStep {
   record SetReadinessGate(
       String pod, boolean satisfied, String reason, String message, Instant at, Uid uid)
       implements ApiWrite {
+    /** Returns the value of {@link ObjectNames#READINESS_GATE_STATE}. */
+    public String state() {
+      return satisfied ? ObjectNames.GATE_OPEN : ObjectNames.GATE_CLOSED;
+    }
+
     @Override
     public ObjectRef target() {
       return new ObjectRef(ObjectKind.POD, pod);

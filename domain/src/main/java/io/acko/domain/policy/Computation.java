@@ -41,7 +41,8 @@ public sealed interface Computation<T> {
       List<String> surplusPods,
       int quorum,
       Optional<VolumeInitMarker> mark,
-      JsonObject statusBackup)
+      JsonObject statusBackup,
+      JsonObject startupFiles)
       implements Computation<Manifest> {
     public ConfigMap {
       surplusPods = List.copyOf(surplusPods);
@@ -52,7 +53,7 @@ public sealed interface Computation<T> {
       String conf =
           ServerConfig.of(owner.spec(), rack)
               .render(owner.names(), owner.spec(), surplusPods, quorum);
-      return ConfigMapManifest.of(owner, rack, conf, mark, statusBackup);
+      return ConfigMapManifest.of(owner, rack, conf, mark, statusBackup, startupFiles);
     }
   }
 

@@ -62,4 +62,9 @@ public record AccessAddressSource(AccessAddressType type, Origin origin, boolean
       case HOST_EXTERNAL, HOST_CONFIGURED, LOAD_BALANCER -> true;
     };
   }
+
+  /** Returns whether the address is in the Node object of the pod's Kubernetes node. */
+  public boolean isReadFromNode() {
+    return origin == Origin.HOST_EXTERNAL || origin == Origin.HOST_CONFIGURED;
+  }
 }

@@ -89,6 +89,15 @@ public record ObjectNames(ClusterKey cluster, String defaultClusterName) {
   public static final String POD_SPEC_HASH = "acko.io/podspec-hash";
   public static final String FINALIZER = "acko.io/storage-finalizer";
   public static final String READINESS_GATE = "acko.io/aerospike-ready";
+
+  /**
+   * Pod annotation: the state of the readiness gate, {@code open} or {@code closed}. The readiness
+   * probe fails while it is closed.
+   */
+  public static final String READINESS_GATE_STATE = "acko.io/readiness-gate";
+
+  public static final String GATE_OPEN = "open";
+  public static final String GATE_CLOSED = "closed";
   public static final String SERVER_CONTAINER = "aerospike-server";
   public static final String INIT_CONTAINER = "aerospike-init";
 

@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param serverSecurityContext {@code aerospikeContainer.securityContext}
  * @param probes the timing of the server's probes
  * @param multiPodPerHost whether two pods may share a Kubernetes node; true unless set to false
- * @param readinessGate whether a pod becomes Ready only after the operator has seen it join
+ * @param readinessGate whether the operator makes a pod unready that is outside the majority
+ *     cluster
  */
 public record PodSettings(
     CustomMetadata metadata,

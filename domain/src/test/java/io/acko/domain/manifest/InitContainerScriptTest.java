@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.acko.domain.aerospike.config.AerospikeNodeId;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ConfigHash;
+import io.acko.domain.observation.StartupFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,10 @@ class InitContainerScriptTest {
         script,
         InitContainerScript.TEXT
             .replace("/configmap/", directory + "/in-")
-            .replace("/dev/", directory + "/")
+            .replace("/dev/termination-log", directory + "/termination-log")
+            .replace("/proc/sys/kernel/random/", directory + "/")
+            .replace("operator_timeout=20", "operator_timeout=0")
+            .replace("sleep 2", Files.exists(directory.resolve("boot_id")) ? "exit 0" : "sleep 0.1")
             .replace("/advertised/", directory + "/")
             .replace("/etc/aerospike/", directory + "/out-"));
     Files.writeString(directory.resolve("in-aerospike.conf"), text);
@@ -50,7 +54,8 @@ class InitContainerScriptTest {
     String output = new String(process.getInputStream().readAllBytes());
     assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();
     assertThat(process.exitValue()).as(output).isZero();
-    return Files.readString(directory.resolve("out-aerospike.conf"));
+    Path written = directory.resolve("out-aerospike.conf");
+    return Files.exists(written) ? Files.readString(written) : output;
   }
 
   @Test
@@ -102,6 +107,61 @@ class InitContainerScriptTest {
     assertThat(filledIn("a MY_ACCESS_ADDRESS\nb MY_ALTERNATE_ACCESS_PORT\n", Map.of()))
         .isEqualTo("a 203.0.113.7\nb 31234\n");
     teller.join();
+  }
+
+  @Test
+  void usesIpv4AddressesInDualStackCluster() throws IOException, InterruptedException {
+    Map<String, String> pod =
+        Map.of(
+            "POD_IP", "fd00::7",
+            "POD_IPS", "fd00::7,10.0.0.7",
+            "NODE_IP", "fd01::1",
+            "NODE_IPS", "fd01::1,192.168.0.1");
+
+    assertThat(filledIn("MY_POD_IP MY_NODE_IP\n", pod)).isEqualTo("10.0.0.7 192.168.0.1\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n1,203.0.113.1", "n10,203.0.113.10"})
+  void usesRecordedAddressOfItsOwnNodeWithoutOperator(String node, String address)
+      throws IOException, InterruptedException {
+    assertThat(withRecordedAddresses("demo-0-1", node)).isEqualTo(address + " 31001\n");
+    assertThat(directory.resolve("termination-log"))
+        .content()
+        .endsWith(" MY_ACCESS_PORT=31001 MY_ACCESS_ADDRESS=" + address);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"demo-0-1,unknown", "demo-0-1,n", "demo-0-1,rebooted", "demo-0-2,n1"})
+  void waitsRatherThanUseAnotherHostsAddress(String pod, String node)
+      throws IOException, InterruptedException {
+    assertThat(withRecordedAddresses(pod, node)).contains("waiting for the operator");
+  }
+
+  @Test
+  void prefersAnnotationToRecordedAddresses() throws IOException, InterruptedException {
+    Files.writeString(directory.resolve("addresses"), "MY_ACCESS_ADDRESS=new MY_ACCESS_PORT=1");
+
+    assertThat(withRecordedAddresses("demo-0-1", "n1")).isEqualTo("new 1\n");
+  }
+
+  /** With a boot ID, the script under test exits where it would wait. */
+  private String withRecordedAddresses(String pod, String node)
+      throws IOException, InterruptedException {
+    Files.writeString(directory.resolve("boot_id"), "b1\n");
+    Files.writeString(
+        directory.resolve(StartupFiles.POD_ADDRESSES),
+        "demo-0-1 MY_ACCESS_PORT=31001\ndemo-0-10 MY_ACCESS_PORT=31010\n");
+    Files.writeString(
+        directory.resolve(StartupFiles.NODE_ADDRESSES),
+        """
+        # ACCESS:HOST_EXTERNAL
+        n1 b1 MY_ACCESS_ADDRESS=203.0.113.1
+        n10 - MY_ACCESS_ADDRESS=203.0.113.10
+        rebooted b0 MY_ACCESS_ADDRESS=203.0.113.2
+        """);
+    return filledIn(
+        "MY_ACCESS_ADDRESS MY_ACCESS_PORT\n", Map.of("POD_NAME", pod, "NODE_NAME", node));
   }
 
   @ParameterizedTest

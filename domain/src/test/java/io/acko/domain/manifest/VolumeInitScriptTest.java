@@ -7,12 +7,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the script in a shell with temporary directories, and files in place of devices. */
@@ -20,7 +23,11 @@ class VolumeInitScriptTest {
   private static final Path SHELL = Path.of("/bin/bash");
   private static final int MEBIBYTE = 1024 * 1024;
 
+  private static final int WAITS = 75;
+
   @TempDir Path directory;
+  private Map<String, String> environment = Map.of();
+  private String sleep = "sleep 0.1";
 
   private record Ended(int code, String output) {}
 
@@ -196,6 +203,75 @@ class VolumeInitScriptTest {
     assertThat(directory.resolve("volumes/data/test.dat")).hasContent("records");
   }
 
+  @Test
+  void listedPodStartsOnUsedVolumesWithoutOperator() throws IOException, InterruptedException {
+    usedByListedPod();
+
+    assertThat(run("prepare").code()).isZero();
+    assertThat(run("wait").code()).isZero();
+
+    order("prepare 1 data=deleteFiles raw=dd");
+    assertThat(run("prepare").code()).as("a rerun ignores a late command").isZero();
+    assertThat(directory.resolve("volumes/data/test.dat")).hasContent("records");
+    assertThat(firstOne("raw")).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "initialized-pods,demo-0-10",
+    "volumes/data/.acko-initialized,other demo-0-1",
+    "volumes/data/.acko-initialized,id demo-0-2",
+    "volumes/raw,no header"
+  })
+  void waitsForOperatorUnlessListedAndAllVolumesAreUsed(String file, String text)
+      throws IOException, InterruptedException {
+    usedByListedPod();
+    write(file, text);
+
+    assertThat(runUntilItWaits("prepare")).isEqualTo(WAITS);
+    assertThat(runUntilItWaits("wait")).isEqualTo(WAITS);
+  }
+
+  @Test
+  void guardedCommandErasesOnlyUnusedVolumes() throws IOException, InterruptedException {
+    usedByListedPod();
+    device("blank", 4096);
+    order("prepare 1 data=deleteFiles,unlessUsed raw=dd,unlessUsed blank=dd,unlessUsed");
+
+    assertThat(run("prepare").code()).isZero();
+
+    assertThat(directory.resolve("volumes/data/test.dat")).hasContent("records");
+    assertThat(firstOne("raw")).isZero();
+    assertThat(firstOne("blank")).isEqualTo(4096);
+  }
+
+  @Test
+  void unguardedCommandErasesUsedVolumes() throws IOException, InterruptedException {
+    usedByListedPod();
+    order("prepare 1 data=deleteFiles raw=dd");
+
+    assertThat(run("prepare").code()).isZero();
+
+    assertThat(directory.resolve("volumes/data/test.dat")).doesNotExist();
+    assertThat(firstOne("raw")).isEqualTo(Long.BYTES);
+  }
+
+  /** Leaves a directory and a device as an earlier pod does, and no command. */
+  private void usedByListedPod() throws IOException, InterruptedException {
+    environment =
+        Map.of("POD_NAME", "demo-0-1", "VOLUME_INIT_ID", "id", "VOLUME_NAMES", "data raw");
+    write("initialized-pods", "demo-0-0\ndemo-0-1");
+    Files.write(directory.resolve("volumes/raw"), HexFormat.of().parseHex("2203737572744943"));
+    order("start");
+    run("prepare");
+    order("");
+  }
+
+  private int runUntilItWaits(String task) throws IOException, InterruptedException {
+    sleep = "exit " + WAITS;
+    return run(task).code();
+  }
+
   private void order(String text) throws IOException {
     write("order/order", text);
   }
@@ -234,9 +310,11 @@ class VolumeInitScriptTest {
             .replace("/order/order", directory + "/order/order")
             .replace("/etc/aerospike", directory + "/etc")
             .replace("volumes=/volumes", "volumes=" + directory + "/volumes")
-            .replace("pause=1", "pause=0.1"));
-    return new ProcessBuilder(SHELL.toString(), script.toString(), task)
-        .redirectErrorStream(true)
-        .start();
+            .replace("/configmap/", directory + "/")
+            .replace("operator_timeout=20", "operator_timeout=0")
+            .replace("sleep \"$pause\"", sleep));
+    ProcessBuilder shell = new ProcessBuilder(SHELL.toString(), script.toString(), task);
+    shell.environment().putAll(environment);
+    return shell.redirectErrorStream(true).start();
   }
 }

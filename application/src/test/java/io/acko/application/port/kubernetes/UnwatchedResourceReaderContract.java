@@ -71,4 +71,16 @@ public abstract class UnwatchedResourceReaderContract {
     assertThat(unasked.schedulableNodes().known()).isEmpty();
     assertThat(asked.schedulableNodes().known()).isPresent();
   }
+
+  @Test
+  void readsNodeAddressesOnlyOnRequest() {
+    ClusterResource cluster = world().createCluster();
+    for (boolean requested : List.of(false, true)) {
+      UnwatchedResourceQuery query =
+          new UnwatchedResourceQuery(new TreeSet<>(), false, new TreeSet<>(), List.of(), requested);
+
+      assertThat(surveyor().read(cluster.key(), query).nodeAddresses().known().isPresent())
+          .isEqualTo(requested);
+    }
+  }
 }

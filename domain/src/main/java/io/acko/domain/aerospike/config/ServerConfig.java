@@ -88,8 +88,8 @@ public record ServerConfig(Optional<JsonObject> document) {
    * Parses the port as the server does: {@code 3K} is 3072, and the last of several values wins.
    */
   private int port(String section, ServerPort defaultPort) {
-    return document
-        .flatMap(config -> config.at("network", section, "port"))
+    return network()
+        .at(section, "port")
         .map(
             port ->
                 port instanceof JsonArray(List<JsonValue> all) && !all.isEmpty()
@@ -224,28 +224,23 @@ public record ServerConfig(Optional<JsonObject> document) {
    * determine them.
    */
   public List<AccessAddressSource> injectedAddresses(ClusterSpec spec) {
-    return advertised(service(document.orElse(JsonObject.EMPTY)), spec)
-        .filter(AccessAddressSource::isInjected)
-        .toList();
-  }
-
-  private static Optional<JsonObject> service(JsonObject config) {
-    return config.at("network", "service").map(JsonValue::asMap);
+    return advertised(spec).filter(AccessAddressSource::isInjected).toList();
   }
 
   /** An address in the user's configuration takes precedence. */
-  private static Stream<AccessAddressSource> advertised(
-      Optional<JsonObject> service, ClusterSpec spec) {
+  private Stream<AccessAddressSource> advertised(ClusterSpec spec) {
     return spec.networking().advertised().stream()
-        .filter(
-            one ->
-                service.filter(has -> has.get(one.type().addressSetting()).isEmpty()).isPresent());
+        .filter(one -> network().at("service", one.type().addressSetting()).isEmpty());
   }
 
-  private static JsonObject withAddresses(JsonObject config, ClusterSpec spec) {
-    Optional<JsonObject> service = service(config);
-    JsonObject advertising = service.orElse(JsonObject.EMPTY);
-    for (AccessAddressSource one : advertised(service, spec).toList()) {
+  /** The one source of the ports and addresses in the file, the pod and the Services. */
+  private JsonObject network() {
+    return EffectiveConfig.networkOf(document);
+  }
+
+  private JsonObject withAddresses(JsonObject config, ClusterSpec spec) {
+    JsonObject advertising = config.map("network").map("service");
+    for (AccessAddressSource one : advertised(spec).toList()) {
       AccessAddressType channel = one.type();
       advertising = advertising.with(channel.addressSetting(), JsonValue.of(one.address()));
       if (one.nodePort()) {
@@ -253,8 +248,6 @@ public record ServerConfig(Optional<JsonObject> document) {
             advertising.with(channel.portSetting(), JsonValue.of(channel.portPlaceholder()));
       }
     }
-    return service.isEmpty()
-        ? config
-        : config.with("network", config.map("network").with("service", advertising));
+    return config.with("network", config.map("network").with("service", advertising));
   }
 }

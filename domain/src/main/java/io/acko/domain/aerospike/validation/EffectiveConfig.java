@@ -40,6 +40,12 @@ public record EffectiveConfig(JsonObject document, List<ValidationFinding> findi
     return new EffectiveConfig(document, findings);
   }
 
+  /** Returns only the {@code network} section, which does not depend on the server version. */
+  public static JsonObject networkOf(Optional<JsonObject> written) {
+    return withNetwork(written.orElseGet(EffectiveConfig::minimum), new ArrayList<>())
+        .map("network");
+  }
+
   private static JsonObject minimum() {
     JsonObject any = JsonObject.build().put("address", "any").build();
     return JsonObject.build()

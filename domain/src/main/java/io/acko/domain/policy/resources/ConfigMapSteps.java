@@ -2,14 +2,19 @@ package io.acko.domain.policy.resources;
 
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.observation.StatusBackup;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.storage.InitializedPods;
 import io.acko.domain.state.storage.VolumeInitMarker;
+import io.acko.domain.state.topology.AccessAddressResolver;
 import io.acko.domain.state.topology.MinClusterSize;
+import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedRacks;
 import java.util.ArrayList;
@@ -31,12 +36,34 @@ final class ConfigMapSteps {
     racks.addAll(RemovedRacks.of(context.observed()));
     for (Rack rack : racks) {
       Optional<ObservedObject> set = context.owned(context.names().statefulSet(rack.id()));
+      Optional<VolumeInitMarker> mark = VolumeInitMarker.of(owner, rack, set);
       Computation.ConfigMap configMap =
           new Computation.ConfigMap(
-              owner, rack, surplusPods, quorum, VolumeInitMarker.of(owner, rack, set), backup);
+              owner,
+              rack,
+              surplusPods,
+              quorum,
+              mark,
+              backup,
+              startupFiles(context.observed(), rack.id(), mark));
       steps.addAll(context.apply(context.cache().get(configMap)));
     }
     return steps;
+  }
+
+  private static JsonObject startupFiles(
+      ObservedCluster observed, int rack, Optional<VolumeInitMarker> mark) {
+    List<String> pods =
+        RackTopology.of(observed)
+            .forRack(rack)
+            .map(RackStatefulSet::podsIncludingHibernated)
+            .orElse(List.of());
+    return JsonObject.build()
+        .putText(
+            StartupFiles.INITIALIZED_PODS,
+            mark.map(one -> String.join("\n", InitializedPods.desired(observed, rack, pods, one))))
+        .build()
+        .overlaidBy(new AccessAddressResolver(observed).startupFiles(rack, pods));
   }
 
   /**

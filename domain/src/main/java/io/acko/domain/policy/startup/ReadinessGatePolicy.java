@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Sets the readiness gate condition of pods that have joined the majority cluster and received
- * their data.
+ * their data. A new pod does not wait for it, but its readiness probe fails once it is cleared.
  *
  * <p>An isolated node passes every probe, but its clients read nothing and their writes are
  * discarded later. The condition is cleared only for a node known to be outside the majority, never

@@ -39,7 +39,13 @@ final class VolumeInitCommand {
             + threads
             + volumes.stream()
                 .filter(VolumeInitStateMachine::isInProgress)
-                .map(volume -> " " + volume.volume() + "=" + volume.currentMethod().text())
+                .map(
+                    volume ->
+                        " "
+                            + volume.volume()
+                            + "="
+                            + volume.currentMethod().text()
+                            + (volume.keepsUsedVolume() ? ",unlessUsed" : ""))
                 .collect(Collectors.joining());
   }
 

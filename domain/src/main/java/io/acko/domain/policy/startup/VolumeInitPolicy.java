@@ -1,6 +1,9 @@
 package io.acko.domain.policy.startup;
 
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ObservedVolumeInit;
+import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
@@ -15,11 +18,14 @@ import io.acko.domain.spec.Storage;
 import io.acko.domain.spec.Volume;
 import io.acko.domain.spec.VolumeInitMethod;
 import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.InitializedPods;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.storage.VolumeInitMarker;
 import io.acko.domain.state.storage.VolumeInitState;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +41,9 @@ import java.util.stream.Stream;
  * a second operator therefore results in a rejected write or a volume that is not erased. A PVC
  * with a missing or unreadable state may hold data and is never erased. ACKO erases volumes at
  * every pod start (F060).
+ *
+ * <p>A pod in {@link InitializedPods} can also start without a command. If its PVC was replaced,
+ * the state may therefore miss a start, and the script is told to keep a used volume (ADR 0069).
  */
 public final class VolumeInitPolicy implements ReconcilePolicy {
 
@@ -47,28 +56,29 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
       if (!pod.terminating()) {
         topology
             .forPod(pod.name())
-            .ifPresent(set -> steps.addAll(prepare(context.spec(), pvcs, set, pod)));
+            .ifPresent(set -> steps.addAll(prepare(context.observed(), pvcs, set, pod)));
       }
     }
     return PolicyResult.of(steps);
   }
 
   private static List<WriteStep> prepare(
-      ClusterSpec spec, ClusterPvcs pvcs, RackStatefulSet set, ObservedPod pod) {
+      ObservedCluster observed, ClusterPvcs pvcs, RackStatefulSet set, ObservedPod pod) {
     Optional<VolumeInitMarker> mark = VolumeInitMarker.on(set.object());
     List<Pvc> marked =
         pvcs.all().stream()
             .filter(pvc -> pvc.pod().equals(pod.name()) && !pvc.object().terminating())
             .filter(pvc -> mark.filter(one -> one.volumes().contains(pvc.volume())).isPresent())
             .toList();
-    Stream<WriteStep> states = marked.stream().flatMap(pvc -> state(spec, pvc, pod).stream());
+    Stream<WriteStep> states = marked.stream().flatMap(pvc -> state(observed, pvc, pod).stream());
     boolean complete = marked.size() == mark.map(one -> one.volumes().size()).orElse(0);
-    return Stream.concat(states, complete ? order(spec, set, marked, pod).stream() : Stream.of())
+    return Stream.concat(
+            states, complete ? order(observed, set, marked, pod).stream() : Stream.of())
         .toList();
   }
 
-  private static Optional<WriteStep> state(ClusterSpec spec, Pvc pvc, ObservedPod pod) {
-    return progress(spec, pvc)
+  private static Optional<WriteStep> state(ObservedCluster observed, Pvc pvc, ObservedPod pod) {
+    return progress(observed, pvc, pod)
         .next(pod)
         .map(
             next ->
@@ -80,9 +90,10 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
   }
 
   private static Optional<WriteStep> order(
-      ClusterSpec spec, RackStatefulSet set, List<Pvc> pvcs, ObservedPod pod) {
-    List<VolumeInitStateMachine> volumes = pvcs.stream().map(pvc -> progress(spec, pvc)).toList();
-    int threads = storage(spec, set).cleanupThreads();
+      ObservedCluster observed, RackStatefulSet set, List<Pvc> pvcs, ObservedPod pod) {
+    List<VolumeInitStateMachine> volumes =
+        pvcs.stream().map(pvc -> progress(observed, pvc, pod)).toList();
+    int threads = storage(observed.resource().spec(), set).cleanupThreads();
     return VolumeInitCommand.next(pod, volumes, threads)
         .map(
             order ->
@@ -97,12 +108,29 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
     return set.rack().map((Rack rack) -> spec.storageOf(rack)).orElse(Storage.NONE);
   }
 
-  private static VolumeInitStateMachine progress(ClusterSpec spec, Pvc pvc) {
+  private static VolumeInitStateMachine progress(
+      ObservedCluster observed, Pvc pvc, ObservedPod pod) {
+    ClusterSpec spec = observed.resource().spec();
     return new VolumeInitStateMachine(
         pvc.volume(),
         VolumeInitState.of(pvc.object()),
         method(spec, pvc, Volume::init),
-        method(spec, pvc, Volume::wipe));
+        method(spec, pvc, Volume::wipe),
+        InitializedPods.listed(observed, pvc.rack()).contains(pod.name()) && !isFirstPod(pvc, pod));
+  }
+
+  /**
+   * A pod waits for the operator before it starts without it, so none can have done that between
+   * the creation of the PVC and a pod that followed at once.
+   */
+  private static boolean isFirstPod(Pvc pvc, ObservedPod pod) {
+    Duration margin = StartupFiles.OPERATOR_TIMEOUT.dividedBy(2);
+    return pvc.object()
+        .body()
+        .text("metadata", "creationTimestamp")
+        .map(created -> Instant.parse(created).plus(margin))
+        .flatMap(limit -> pod.volumes().flatMap(ObservedVolumeInit::podCreated).map(limit::isAfter))
+        .orElse(false);
   }
 
   /** A volume that is no longer in the spec is not erased. */

@@ -12,18 +12,24 @@ import java.util.Optional;
  *
  * @param init the method for a new volume
  * @param wipe the method for a volume that a previous pod used
+ * @param mayHaveStarted whether an earlier pod may have started on it without the operator
  */
 record VolumeInitStateMachine(
-    String volume, VolumeInitState state, VolumeInitMethod init, VolumeInitMethod wipe) {
+    String volume,
+    VolumeInitState state,
+    VolumeInitMethod init,
+    VolumeInitMethod wipe,
+    boolean mayHaveStarted) {
 
   /** Returns the next state of the PVC; empty if it does not change. */
   Optional<VolumeInitState> next(ObservedPod pod) {
     return pod.volumes()
+        .filter(preparation -> !preparation.startedUnattended())
         .map(preparation -> ofWaiting(pod.uid(), preparation))
         .orElseGet(() -> ofStarted(pod.uid()));
   }
 
-  /** A pod without the volume init containers may already have written data. */
+  /** A pod that did not wait for a command may already have written data. */
   private Optional<VolumeInitState> ofStarted(Uid pod) {
     return switch (state) {
       case VolumeInitState.Pending _, VolumeInitState.InProgress _ ->
@@ -74,6 +80,13 @@ record VolumeInitStateMachine(
     return state instanceof VolumeInitState.InProgress(VolumeInitState.Task task, String _, Uid _)
         ? method(task)
         : VolumeInitMethod.NONE;
+  }
+
+  /** Returns whether the script must keep a volume that was used. The user approved a wipe. */
+  boolean keepsUsedVolume() {
+    return mayHaveStarted
+        && state instanceof VolumeInitState.InProgress(VolumeInitState.Task task, String _, Uid _)
+        && task == VolumeInitState.Task.INIT;
   }
 
   /** Returns whether erasing has not finished or its completion is not yet recorded. */

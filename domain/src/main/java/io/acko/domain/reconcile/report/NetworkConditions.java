@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The state of the {@code NetworkPolicyApplied} or {@code AddressesResolved} condition. */
 record NetworkConditions(Status status, String reason, String message) {
@@ -63,7 +64,7 @@ record NetworkConditions(Status status, String reason, String message) {
         case Reading.Unknown<String>(String why) when pod.awaitsAddresses() ->
             unknown.add(pod.name() + " waits to start: " + why);
         case Reading.Known<String>(String now)
-            when !advertising.isEmpty() && !now.equals(advertising) ->
+            when !advertising.isEmpty() && !pairs(now).equals(pairs(advertising)) ->
             changed.add(
                 pod.name()
                     + " advertises "
@@ -83,5 +84,9 @@ record NetworkConditions(Status status, String reason, String message) {
             Status.FALSE,
             "AddressChanged",
             String.join("; ", changed) + ". Restart the pod to advertise the new address.");
+  }
+
+  private static List<String> pairs(String addresses) {
+    return Stream.of(addresses.split(" ", -1)).sorted().toList();
   }
 }

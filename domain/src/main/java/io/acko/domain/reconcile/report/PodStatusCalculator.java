@@ -43,7 +43,7 @@ final class PodStatusCalculator {
         pod.revision().image(),
         pod.network().servicePort(),
         new AccessAddressResolver(observed)
-            .nodePort(pod)
+            .nodePort(pod.name())
             .known()
             .orElse(pod.network().servicePort()),
         pod.rack(),

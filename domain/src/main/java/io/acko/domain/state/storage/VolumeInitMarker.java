@@ -17,8 +17,8 @@ import java.util.TreeSet;
  * The ID that a StatefulSet puts on its PVCs and pods if it has volumes to initialize or wipe.
  *
  * <p>PVC templates are immutable, so a StatefulSet has its marker for its whole life or never.
- * Every pod that can use a marked PVC therefore waits for the operator before it starts. PVCs of an
- * unmarked StatefulSet, such as one taken over from ACKO, are never erased.
+ * Every pod that can use a marked PVC therefore has the init containers that wait for the operator.
+ * PVCs of an unmarked StatefulSet, such as one taken over from ACKO, are never erased.
  *
  * @param volumes the volumes whose PVCs have the marker
  */

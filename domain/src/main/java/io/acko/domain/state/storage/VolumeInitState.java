@@ -9,8 +9,9 @@ import java.util.List;
  * The initialization state of a volume, stored in one PVC annotation.
  *
  * <p>Each change has a UID and version precondition, so only one of two concurrent writers
- * succeeds. The marker ties the PVC to the pods of the StatefulSet that created it. They all wait
- * for the operator, so no server can have used the volume unrecorded.
+ * succeeds. The marker ties the PVC to the pods of the StatefulSet that created it. They wait for
+ * the operator unless they are in {@link InitializedPods}, so no other server can have used the
+ * volume unrecorded.
  */
 public sealed interface VolumeInitState {
   /** Why a volume must be erased. */

@@ -4,24 +4,31 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.KubernetesNodeAddresses;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.AccessAddressSource;
-import io.acko.domain.spec.AccessAddressType;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Resolves the access addresses and ports that the operator passes to a pod. */
 public final class AccessAddressResolver {
   /** An IP address or host name. It is written to aerospike.conf, so nothing else is accepted. */
   private static final Pattern ADDRESS = Pattern.compile("[0-9A-Za-z.:-]{1,253}");
+
+  /** Keeps the ConfigMap below its size limit of 1 MiB. */
+  private static final int MAX_NODES = 1000;
 
   private final ObservedCluster observed;
 
@@ -34,14 +41,101 @@ public final class AccessAddressResolver {
    * them is.
    */
   public Reading<String> of(ObservedPod pod) {
+    return pairs(
+        sources(pod.rack()),
+        one -> Optional.of(address(pod.name(), one)),
+        Optional.of(nodePort(pod.name())));
+  }
+
+  /**
+   * Returns the ConfigMap entries from which these pods of a rack get their addresses while the
+   * operator is stopped. Unknown addresses are left out.
+   */
+  public JsonObject startupFiles(int rack, List<String> pods) {
+    List<AccessAddressSource> sources = sources(rack);
+    if (sources.isEmpty()) {
+      return JsonObject.EMPTY;
+    }
+    List<AccessAddressSource> ofNodes =
+        sources.stream().filter(AccessAddressSource::isReadFromNode).toList();
+    return JsonObject.build()
+        .put(
+            StartupFiles.POD_ADDRESSES,
+            pods.stream().map(pod -> podLine(pod, sources)).collect(Collectors.joining()))
+        .putText(
+            StartupFiles.NODE_ADDRESSES,
+            ofNodes.isEmpty() ? Optional.empty() : Optional.of(nodeLines(rack, ofNodes)))
+        .build();
+  }
+
+  private String podLine(String pod, List<AccessAddressSource> sources) {
+    return line(
+        pod,
+        pairs(
+            sources,
+            one -> one.isReadFromNode() ? Optional.empty() : Optional.of(address(pod, one)),
+            Optional.of(nodePort(pod))));
+  }
+
+  /** If the nodes cannot be listed, the file is kept as long as it has the same kind of address. */
+  private String nodeLines(int rack, List<AccessAddressSource> sources) {
+    String header =
+        sources.stream()
+            .map(one -> one.type() + ":" + one.origin())
+            .collect(Collectors.joining(" ", "# ", "\n"));
+    return observed
+        .kubernetes()
+        .unwatched()
+        .nodeAddresses()
+        .known()
+        .map(nodes -> header + nodeLines(nodes, sources))
+        .or(
+            () ->
+                observed
+                    .object(observed.resource().names().configMap(rack))
+                    .flatMap(map -> map.body().text("data", StartupFiles.NODE_ADDRESSES))
+                    .filter(text -> text.startsWith(header)))
+        .orElse(header);
+  }
+
+  /** The nodes that run pods come first, so that the limit does not drop them. */
+  private String nodeLines(List<KubernetesNodeAddresses> nodes, List<AccessAddressSource> sources) {
+    List<String> used = observed.pods().stream().flatMap(pod -> pod.nodeName().stream()).toList();
+    return nodes.stream()
+        .sorted(
+            Comparator.comparing((KubernetesNodeAddresses node) -> !used.contains(node.host()))
+                .thenComparing(KubernetesNodeAddresses::host))
+        .map(
+            node ->
+                line(
+                    node.host()
+                        + " "
+                        + node.bootId().filter(ADDRESS.asMatchPredicate()).orElse("-"),
+                    pairs(sources, one -> Optional.of(address(node, one)), Optional.empty())))
+        .filter(line -> !line.isEmpty())
+        .limit(MAX_NODES)
+        .sorted()
+        .collect(Collectors.joining());
+  }
+
+  private static String line(String key, Reading<String> pairs) {
+    return pairs.known().map(text -> (key + " " + text).strip() + "\n").orElse("");
+  }
+
+  /** Omits the placeholders for which {@code address} or {@code port} is empty. */
+  private static Reading<String> pairs(
+      List<AccessAddressSource> sources,
+      Function<AccessAddressSource, Optional<Reading<String>>> address,
+      Optional<Reading<Integer>> port) {
     Reading<String> text = new Reading.Known<>("");
-    for (AccessAddressSource one : sources(pod)) {
-      AccessAddressType channel = one.type();
-      if (one.isAddressInjected()) {
-        text = joined(text, channel.addressPlaceholder(), address(pod, one));
+    for (AccessAddressSource one : sources) {
+      Optional<Reading<String>> value =
+          one.isAddressInjected() ? address.apply(one) : Optional.empty();
+      if (value.isPresent()) {
+        text = joined(text, one.type().addressPlaceholder(), value.get());
       }
-      if (one.nodePort()) {
-        text = joined(text, channel.portPlaceholder(), nodePort(pod).map(String::valueOf));
+      if (one.nodePort() && port.isPresent()) {
+        text = joined(text, one.type().portPlaceholder(), port.get().map(String::valueOf));
       }
     }
     return text;
@@ -52,30 +146,29 @@ public final class AccessAddressResolver {
         before -> value.map(known -> before + (before.isEmpty() ? "" : " ") + name + "=" + known));
   }
 
-  private List<AccessAddressSource> sources(ObservedPod pod) {
+  private List<AccessAddressSource> sources(int id) {
     ClusterSpec spec = observed.resource().spec();
     List<Rack> racks = new ArrayList<>(spec.racks());
     racks.addAll(RemovedRacks.of(observed));
     return racks.stream()
-        .filter(rack -> rack.id() == pod.rack())
+        .filter(rack -> rack.id() == id)
         .findFirst()
         .map(rack -> ServerConfig.of(spec, rack).injectedAddresses(spec))
         .orElse(List.of());
   }
 
-  private Reading<String> address(ObservedPod pod, AccessAddressSource one) {
-    return switch (one.origin()) {
-      case POD -> known(pod.network().podIp().orElse(""));
-      case HOST -> known(pod.network().hostIp().orElse(""));
-      case HOST_EXTERNAL ->
-          observed.host(pod.name()).flatMap(host -> host.external(one.type())).flatMap(this::known);
-      case HOST_CONFIGURED ->
-          observed
-              .host(pod.name())
-              .flatMap(host -> host.configured(one.type()))
-              .flatMap(this::known);
-      case LOAD_BALANCER -> balancer(pod).flatMap(this::known);
-    };
+  private Reading<String> address(String pod, AccessAddressSource one) {
+    return one.isReadFromNode()
+        ? observed.host(pod).flatMap(node -> address(node, one))
+        : balancer(pod).flatMap(this::known);
+  }
+
+  private Reading<String> address(KubernetesNodeAddresses node, AccessAddressSource one) {
+    Reading<String> address =
+        one.origin() == AccessAddressSource.Origin.HOST_EXTERNAL
+            ? node.external(one.type())
+            : node.configured(one.type());
+    return address.flatMap(this::known);
   }
 
   private Reading<String> known(String address) {
@@ -84,7 +177,7 @@ public final class AccessAddressResolver {
         : new Reading.Unknown<>("'" + address + "' is not a valid address");
   }
 
-  private Reading<String> balancer(ObservedPod pod) {
+  private Reading<String> balancer(String pod) {
     return service(pod)
         .flatMap(
             body ->
@@ -97,7 +190,7 @@ public final class AccessAddressResolver {
   }
 
   /** Returns the node port of the pod's Service. */
-  public Reading<Integer> nodePort(ObservedPod pod) {
+  public Reading<Integer> nodePort(String pod) {
     return service(pod)
         .flatMap(
             body ->
@@ -109,9 +202,9 @@ public final class AccessAddressResolver {
                     .orElseGet(() -> unknown(pod, "has no node port yet")));
   }
 
-  private Reading<JsonObject> service(ObservedPod pod) {
+  private Reading<JsonObject> service(String pod) {
     return observed
-        .object(ObjectNames.podService(pod.name()))
+        .object(ObjectNames.podService(pod))
         .filter(object -> observed.resource().manages(object))
         .filter(object -> !object.terminating())
         .map(ObservedObject::body)
@@ -119,7 +212,7 @@ public final class AccessAddressResolver {
         .orElseGet(() -> unknown(pod, "does not exist yet"));
   }
 
-  private static <T> Reading<T> unknown(ObservedPod pod, String why) {
-    return new Reading.Unknown<>(ObjectNames.podService(pod.name()) + " " + why);
+  private static <T> Reading<T> unknown(String pod, String why) {
+    return new Reading.Unknown<>(ObjectNames.podService(pod) + " " + why);
   }
 }

@@ -72,7 +72,8 @@ public final class PendingPods {
           .findFirst()
           .ifPresent(events::add);
     }
-    return new UnwatchedResourceQuery(objects, query.listNodes(), query.volumes(), events);
+    return new UnwatchedResourceQuery(
+        objects, query.listNodes(), query.volumes(), events, query.nodeAddresses());
   }
 
   /** Returns whether the cause of a wait may appear or change without a watch event. */

@@ -14,6 +14,7 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -160,14 +161,15 @@ class StatefulSetPolicyTest {
   void addsReadinessGateOnlyWhenEnabled() {
     JsonObject desired = Doc.of("{podSpec: {readinessGateEnabled: true}}");
 
-    assertThat(gates(Clusters.specDocument(3).overlaidBy(desired)))
-        .isEqualTo(Doc.of("{it: [{conditionType: acko.io/aerospike-ready}]}").list("it"));
-    assertThat(gates(Clusters.specDocument(3)).isEmpty()).isTrue();
+    assertThat(templateText(Clusters.specDocument(3).overlaidBy(desired)))
+        .contains(ObjectNames.READINESS_GATE_STATE, "aerospike-readiness-gate")
+        .doesNotContain("readinessGates");
+    assertThat(templateText(Clusters.specDocument(3)))
+        .doesNotContain(ObjectNames.READINESS_GATE_STATE);
   }
 
-  private static JsonArray gates(JsonObject spec) {
-    JsonObject set = statefulSets(spec).getFirst();
-    return set.map("spec").map("template").map("spec").list("readinessGates");
+  private static String templateText(JsonObject spec) {
+    return statefulSets(spec).getFirst().map("spec").map("template").toString();
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
+import io.acko.domain.PvcFixtures;
 import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.config.ServerConfig;
@@ -14,6 +15,8 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.KubernetesNodeAddresses;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WriteStep;
@@ -24,6 +27,7 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.state.topology.AccessAddressResolver;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
@@ -32,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -265,6 +270,58 @@ class AccessAddressPolicyTest {
     assertThat(cluster.status().pods().get(POD).podPort()).isEqualTo(3000);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"{}", "{network: {}}", "{network: {fabric: {port: 3001}}}"})
+  void fileAndPodAgreeWithDefaultNetworkSection(String config) {
+    JsonObject desired = Clusters.config().without("network").overlaidBy(Doc.of(config));
+    ClusterSpec spec = ClusterSpec.read(spec(EXTERNAL).document().with("aerospikeConfig", desired));
+
+    assertThat(file(spec)).contains("\taccess-address MY_ACCESS_ADDRESS\n");
+    assertThat(template(spec).toString()).contains(ObjectNames.ADVERTISED_VOLUME);
+  }
+
+  @Test
+  void recordsAddressesByPodAndByKubernetesNode() {
+    TestCluster cluster = waiting(request("hostExternal", "NodePort"));
+    cluster.withObject(service("{spec: {ports: [{name: service, port: 3000, nodePort: 31234}]}}"));
+    List<KubernetesNodeAddresses> nodes =
+        Stream.of(
+                "{metadata: {name: private}}",
+                "{metadata: {name: dual}, status: {nodeInfo: {bootID: b1}, addresses: ["
+                    + "{type: ExternalIP, address: '2001:db8::1'},"
+                    + " {type: ExternalIP, address: 203.0.113.7}]}}")
+            .map(node -> KubernetesNodeAddresses.read(Doc.of(node)))
+            .toList();
+    cluster.withUnwatched(
+        new UnwatchedResources(
+            new TreeMap<>(),
+            new Reading.Unknown<>(""),
+            new TreeMap<>(),
+            Map.of(),
+            new Reading.Known<>(nodes)));
+
+    JsonObject files = new AccessAddressResolver(cluster.observed()).startupFiles(0, List.of(POD));
+
+    assertThat(files.text(StartupFiles.POD_ADDRESSES)).contains(POD + " MY_ACCESS_PORT=31234\n");
+    assertThat(files.text(StartupFiles.NODE_ADDRESSES))
+        .contains("# ACCESS:HOST_EXTERNAL\ndual b1 MY_ACCESS_ADDRESS=203.0.113.7\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"HOST_EXTERNAL,true", "HOST_CONFIGURED,false"})
+  void keepsRecordedAddressesOfSameKindIfNodesAreUnreadable(String origin, boolean kept) {
+    TestCluster cluster = waiting(EXTERNAL);
+    ObservedObject map =
+        cluster.observed().object(new ObjectNames(Clusters.KEY).configMap(0)).orElseThrow();
+    JsonObject data =
+        JsonObject.of(StartupFiles.NODE_ADDRESSES, "# ACCESS:" + origin + "\nn1 - A=" + OUTSIDE);
+    cluster.withObject(PvcFixtures.withBody(map, map.body().with("data", data)));
+
+    JsonObject files = new AccessAddressResolver(cluster.observed()).startupFiles(0, List.of(POD));
+
+    assertThat(files.toString().contains(OUTSIDE)).isEqualTo(kept);
+  }
+
   private static TestCluster waiting(String desired) {
     TestCluster cluster = TestCluster.stable(spec(desired));
     cluster.withoutObject(ObjectNames.podService(POD));
@@ -275,7 +332,7 @@ class AccessAddressPolicyTest {
   private static Reading<KubernetesNodeAddresses> host(
       Optional<String> external, Map<String, String> annotations) {
     return new Reading.Known<>(
-        new KubernetesNodeAddresses("n1", external, new TreeMap<>(annotations)));
+        new KubernetesNodeAddresses("n1", Optional.empty(), external, new TreeMap<>(annotations)));
   }
 
   private static ObservedObject service(String body) {

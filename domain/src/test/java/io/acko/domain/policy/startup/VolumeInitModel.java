@@ -266,14 +266,18 @@ record VolumeInitModel(
 
   private static VolumeInitStateMachine handover(View view, VolumeInitMethod method) {
     return new VolumeInitStateMachine(
-        "data", VolumeInitState.read(view.claim().state()), method, method);
+        "data",
+        VolumeInitState.read(view.claim().state()),
+        method,
+        method,
+        /* mayHaveStarted= */ false);
   }
 
   private static ObservedPod observed(Recorded pod) {
     return Pods.waiting(
         new Uid("pod-" + pod.number()),
         new ResourceVersion("150"),
-        new ObservedVolumeInit(pod.mark(), pod.order(), pod.carriedOut()));
+        new ObservedVolumeInit(pod.mark(), pod.order(), pod.carriedOut(), Optional.empty()));
   }
 
   /** Builds pods that differ only in their volume state. */

@@ -9,6 +9,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WritePrecondition;
@@ -19,12 +20,14 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.state.storage.InitializedPods;
 import io.acko.domain.state.storage.VolumeInitMarker;
 import io.acko.domain.state.storage.VolumeInitState;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class VolumeInitPolicyTest {
@@ -215,6 +218,70 @@ class VolumeInitPolicyTest {
           .hasValueSatisfying(
               map -> assertThat(map.body().map("data").text("aerospike-volumes.sh")).isPresent());
     }
+  }
+
+  @Test
+  void marksPvcInUseIfPodStartedWithoutOperator() {
+    TestCluster cluster = world("deleteFiles", "none");
+    withMetadata(cluster, new VolumeInitState.Pending(VolumeInitState.Task.INIT, mark(cluster)));
+    cluster.pod("demo-0-2").waiting(mark(cluster), "", true);
+
+    assertThat(steps(cluster)).containsExactly(state(cluster, new VolumeInitState.InUse(UID)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          INIT | demo-0-2 | 1  | deleteFiles
+          INIT | demo-0-2 | 20 | deleteFiles,unlessUsed
+          INIT | demo-0-1 | 20 | deleteFiles
+          WIPE | demo-0-2 | 20 | deleteFiles
+          """)
+  void keepsUsedVolumeIfAnEarlierPodMayHaveStarted(
+      VolumeInitState.Task task, String listed, int pvcAge, String method) {
+    TestCluster cluster = world("deleteFiles", "deleteFiles");
+    list(cluster, listed);
+    withMetadata(cluster, new VolumeInitState.InProgress(task, mark(cluster), UID));
+    ObservedObject pvc = cluster.observed().object(CLAIM).orElseThrow();
+    JsonValue created = JsonValue.of(Clusters.NOON.minusSeconds(pvcAge).toString());
+    JsonObject metadata = pvc.body().map("metadata").with("creationTimestamp", created);
+    cluster.withObject(PvcFixtures.withBody(pvc, pvc.body().with("metadata", metadata)));
+    cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
+
+    assertThat(steps(cluster)).containsExactly(order("prepare 1 data=" + method));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "used x,'',true",
+    "new x,'',false",
+    "'','',false",
+    "new x,demo-0-2,true",
+    "initialising x y,demo-0-2,true",
+    "discarded x,demo-0-2,false",
+    "wiping x y,demo-0-2,false"
+  })
+  void listsPodFromFirstUseUntilItsDataIsDiscarded(String state, String before, boolean listed) {
+    TestCluster cluster = world("deleteFiles", "deleteFiles");
+    list(cluster, before);
+    withMetadata(cluster, state);
+    VolumeInitMarker mark =
+        VolumeInitMarker.on(cluster.observed().object(SET).orElseThrow()).orElseThrow();
+
+    assertThat(InitializedPods.desired(cluster.observed(), 0, List.of("demo-0-2"), mark))
+        .hasSize(listed ? 1 : 0);
+  }
+
+  private static void list(TestCluster cluster, String pod) {
+    ObservedObject map =
+        cluster
+            .observed()
+            .object(new ObjectRef(ObjectKind.CONFIG_MAP, "demo-0-config"))
+            .orElseThrow();
+    JsonObject data = map.body().map("data").with(StartupFiles.INITIALIZED_PODS, JsonValue.of(pod));
+    cluster.withObject(PvcFixtures.withBody(map, map.body().with("data", data)));
   }
 
   private static TestCluster world(String init, String wipe) {

@@ -129,7 +129,8 @@ class PendingPodsStatusTest {
         new TreeMap<>(),
         new Reading.Unknown<>("not requested"),
         new TreeMap<>(),
-        Map.of(object, List.of(events)));
+        Map.of(object, List.of(events)),
+        new Reading.Unknown<>("not queried"));
   }
 
   private static ObservedEvent event(String reason, String message, int version) {

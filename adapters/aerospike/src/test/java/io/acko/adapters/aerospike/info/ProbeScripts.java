@@ -58,6 +58,7 @@ record ProbeScripts(AerospikeEndpoint server, Path folder) {
     List<String> command =
         probe.map("exec").list("command").texts().stream()
             .map(word -> arguments.getOrDefault(word, word).replace("127.0.0.1", server.host()))
+            .map(word -> word.replace("/readiness-gate/state", folder + "/gate"))
             .toList();
     ProcessBuilder shell = new ProcessBuilder(command).redirectErrorStream(true);
     shell.environment().put("POD_NAME", name);

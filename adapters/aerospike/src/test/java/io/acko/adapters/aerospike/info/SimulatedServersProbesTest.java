@@ -4,7 +4,9 @@ import static io.acko.adapters.aerospike.info.ProbeScripts.SUCCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.spec.ObjectNames;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +33,20 @@ class SimulatedServersProbesTest extends ServerProbesContract<WireServers> {
   void singleNodeIsReadyWithoutDns() throws Exception {
     try (WireServers servers = new WireServers()) {
       assertThat(alone(servers).readiness(UNRESOLVABLE, List.of(UNRESOLVABLE))).isEqualTo(SUCCESS);
+    }
+  }
+
+  @Test
+  void joinedNodeIsUnreadyWhileItsReadinessGateIsClosed() throws Exception {
+    try (WireServers servers = new WireServers()) {
+      ProbeScripts pod = alone(servers);
+      List<String> seeds = List.of(pod.server().host());
+      Files.writeString(folder.resolve("gate"), ObjectNames.GATE_OPEN);
+      assertThat(pod.readiness(seeds)).isEqualTo(SUCCESS);
+
+      Files.writeString(folder.resolve("gate"), ObjectNames.GATE_CLOSED);
+
+      assertThat(pod.readiness(seeds)).contains("outside the majority");
     }
   }
 

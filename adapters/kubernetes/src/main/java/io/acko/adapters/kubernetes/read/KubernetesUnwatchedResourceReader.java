@@ -10,6 +10,7 @@ import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.KubernetesNodeAddresses;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.ObservedEvent;
 import io.acko.domain.observation.ObservedObject;
@@ -19,6 +20,7 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,11 +38,17 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
   /** A Node with its images and managed fields is about 100 kB. */
   private static final String PAGE = "50";
 
+  /** Every reconcile of some clusters needs the node addresses, and they rarely change. */
+  private static final Duration ADDRESS_CACHE_TIME = Duration.ofMinutes(1);
+
   private final RestClient api;
   private final UncachedReader reader;
 
   /** Limits memory use: one failed Kubernetes node makes many clusters list Nodes at once. */
   private final Semaphore listings = new Semaphore(2, true);
+
+  private Reading<List<KubernetesNodeAddresses>> addresses = new Reading.Unknown<>("not listed");
+  private long addressesExpireAt = System.nanoTime();
 
   public KubernetesUnwatchedResourceReader(RestClient api, UncachedReader reader) {
     this.api = api;
@@ -62,7 +70,11 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
       events(cluster, object).known().ifPresent(found -> events.put(object, found));
     }
     return new UnwatchedResources(
-        objects, nodes.map(KubernetesUnwatchedResourceReader::schedulable), reach, events);
+        objects,
+        nodes.map(KubernetesUnwatchedResourceReader::schedulable),
+        reach,
+        events,
+        query.nodeAddresses() ? nodeAddresses() : new Reading.Unknown<>("not requested"));
   }
 
   private Reading<List<ObservedEvent>> events(ClusterKey cluster, Uid object) {
@@ -72,6 +84,15 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
     return reader
         .list(path)
         .map(list -> list.list("items").maps().stream().map(ObservedEvent::of).toList());
+  }
+
+  private synchronized Reading<List<KubernetesNodeAddresses>> nodeAddresses() {
+    if (System.nanoTime() - addressesExpireAt >= 0) {
+      addresses =
+          listNodesThrottled().map(all -> all.stream().map(KubernetesNodeAddresses::read).toList());
+      addressesExpireAt = System.nanoTime() + ADDRESS_CACHE_TIME.toNanos();
+    }
+    return addresses;
   }
 
   private ObjectLookup lookup(ClusterKey cluster, ObjectRef ref) {
@@ -136,8 +157,7 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
   }
 
   private static JsonObject slim(JsonObject node) {
-    return UncachedReader.stripped(node)
-        .with("status", JsonObject.EMPTY.with("conditions", node.map("status").list("conditions")));
+    return UncachedReader.stripped(node).with("status", node.map("status").without("images"));
   }
 
   private static SortedSet<String> schedulable(List<JsonObject> nodes) {

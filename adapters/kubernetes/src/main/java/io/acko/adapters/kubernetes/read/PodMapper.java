@@ -1,6 +1,7 @@
 package io.acko.adapters.kubernetes.read;
 
 import io.acko.domain.observation.ConfigHash;
+import io.acko.domain.observation.Ipv4;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedVolumeInit;
 import io.acko.domain.spec.ObjectNames;
@@ -9,9 +10,11 @@ import io.acko.domain.spec.Uid;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.HostIP;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodIP;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import java.time.Instant;
@@ -21,13 +24,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Converts a Pod to an {@link ObservedPod}. Tolerates missing fields. */
 public final class PodMapper {
   private static final int SERVICE_PORT = 3000;
-  private static final Pattern HASH = Pattern.compile("[0-9a-f]{16}");
+
+  /** The termination message of the init container: the configuration hash and the addresses. */
+  private static final Pattern INIT_REPORT = Pattern.compile("([0-9a-f]{16}|)((?: MY_\\S+)*)");
+
   private static final String REVISION_LABEL = "controller-revision-hash";
 
   private PodMapper() {}
@@ -60,11 +67,23 @@ public final class PodMapper {
   private static ObservedPod.Network network(Pod pod) {
     return new ObservedPod.Network(
         Optional.ofNullable(pod.getSpec()).map(PodSpec::getNodeName).flatMap(PodMapper::nonEmpty),
-        status(pod, PodStatus::getPodIP),
-        status(pod, PodStatus::getHostIP),
+        address(pod, PodStatus::getPodIP, status -> status.getPodIPs().stream().map(PodIP::getIp)),
+        address(
+            pod, PodStatus::getHostIP, status -> status.getHostIPs().stream().map(HostIP::getIp)),
         server(pod).flatMap(PodMapper::servicePort).orElse(SERVICE_PORT),
         hasAddressVolume(pod),
-        annotation(pod.getMetadata(), ObjectNames.ADVERTISED_ADDRESSES));
+        initReport(pod)
+            .flatMap(report -> nonEmpty(report.group(2).strip()))
+            .or(() -> annotation(pod.getMetadata(), ObjectNames.ADVERTISED_ADDRESSES)));
+  }
+
+  private static Optional<String> address(
+      Pod pod, Function<PodStatus, String> primary, Function<PodStatus, Stream<String>> all) {
+    return Ipv4.preferred(
+        Stream.concat(
+                status(pod, primary).stream(), Stream.ofNullable(pod.getStatus()).flatMap(all))
+            .filter(Objects::nonNull)
+            .toList());
   }
 
   private static ObservedPod.Containers containers(Pod pod) {
@@ -83,7 +102,7 @@ public final class PodMapper {
         ready
             .filter(condition -> !isTrue(condition))
             .flatMap(condition -> time(condition.getLastTransitionTime())),
-        isGated(pod),
+        isGated(pod) || annotation(pod.getMetadata(), ObjectNames.READINESS_GATE_STATE).isPresent(),
         condition(pod, ObjectNames.READINESS_GATE).filter(PodMapper::isTrue).isPresent());
   }
 
@@ -103,14 +122,19 @@ public final class PodMapper {
                 new ObservedVolumeInit(
                     mark,
                     text(annotations, ObjectNames.VOLUME_INIT_COMMAND),
-                    successfulTermination(pod, ObjectNames.VOLUMES_CONTAINER).isPresent()));
+                    successfulTermination(pod, ObjectNames.VOLUMES_CONTAINER).isPresent(),
+                    time(pod.getMetadata().getCreationTimestamp())));
   }
 
   private static String copiedConfigHash(Pod pod) {
+    return initReport(pod).map(report -> report.group(1)).orElse("");
+  }
+
+  private static Optional<Matcher> initReport(Pod pod) {
     return successfulTermination(pod, ObjectNames.INIT_CONTAINER)
         .map(ContainerStateTerminated::getMessage)
-        .filter(HASH.asMatchPredicate())
-        .orElse("");
+        .map(INIT_REPORT::matcher)
+        .filter(Matcher::matches);
   }
 
   private static Optional<ContainerStateTerminated> successfulTermination(

@@ -247,7 +247,9 @@ public final class KubernetesResourceWriter implements ResourceWriter {
     return merge(owner, step, JsonObject.EMPTY.with("metadata", metadata));
   }
 
-  /** Patches one pod condition and keeps the kubelet's conditions. */
+  /**
+   * Patches one pod condition and keeps the kubelet's. The status subresource accepts annotations.
+   */
   private StepOutcome setReadinessGate(
       ClusterResource owner, WriteStep.SetReadinessGate setReadinessGate) {
     JsonObject condition =
@@ -260,7 +262,14 @@ public final class KubernetesResourceWriter implements ResourceWriter {
             .build();
     JsonObject patch =
         JsonObject.build()
-            .put("metadata", JsonObject.build().put("uid", setReadinessGate.uid().text()).build())
+            .put(
+                "metadata",
+                JsonObject.build()
+                    .put("uid", setReadinessGate.uid().text())
+                    .put(
+                        "annotations",
+                        JsonObject.of(ObjectNames.READINESS_GATE_STATE, setReadinessGate.state()))
+                    .build())
             .put("status", JsonObject.build().put("conditions", JsonArray.of(condition)).build())
             .build();
     ApiPath path =

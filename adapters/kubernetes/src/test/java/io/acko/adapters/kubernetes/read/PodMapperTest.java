@@ -139,7 +139,7 @@ class PodMapperTest {
     String status = "status: {phase: Pending, initContainerStatuses: " + containers + "}\n";
 
     assertThat(PodMapper.of(YAML.unmarshal(marked + status, Pod.class)).volumes())
-        .contains(new ObservedVolumeInit("m", "prep", carriedOut));
+        .contains(new ObservedVolumeInit("m", "prep", carriedOut, Optional.empty()));
     assertThat(read(status).volumes()).isEmpty();
   }
 
@@ -159,6 +159,28 @@ class PodMapperTest {
     pod.getMetadata().getAnnotations().put("acko.io/dynamic-config-run-id", changedIn);
 
     assertThat(PodMapper.of(pod).revision().configHash()).isEqualTo(hash);
+  }
+
+  @Test
+  void reportsTheAddressesThatTheInitContainerUsed() {
+    ObservedPod pod =
+        read(
+            "status: {initContainerStatuses: [{name: aerospike-init, state: {terminated:"
+                + " {exitCode: 0, message: '0123456789abcdef MY_ACCESS_PORT=31000'}}}]}");
+
+    assertThat(pod.network().advertisedAddresses()).contains("MY_ACCESS_PORT=31000");
+    assertThat(pod.revision().configHash()).isEqualTo("c1+0123456789abcdef");
+  }
+
+  @Test
+  void usesIpv4AddressesOfDualStackPod() {
+    ObservedPod pod =
+        read(
+            "status: {podIP: 'fd00::7', podIPs: [{ip: 'fd00::7'}, {ip: 10.0.0.7}],"
+                + " hostIP: 'fd01::1', hostIPs: [{ip: 'fd01::1'}, {ip: 192.168.0.1}]}");
+
+    assertThat(pod.network().podIp()).contains("10.0.0.7");
+    assertThat(pod.network().hostIp()).contains("192.168.0.1");
   }
 
   @Test

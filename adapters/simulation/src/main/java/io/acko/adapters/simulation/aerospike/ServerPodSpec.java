@@ -34,7 +34,7 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
         pod.key().name(),
         address(),
         pod.pod().node(),
-        pod.annotation(ObjectNames.ADVERTISED_ADDRESSES).orElse(""));
+        PodFiles.addresses(pod, PodFiles.of(store, pod)));
   }
 
   /** Any address suffices for validation. The kubelet assigns the real one at startup. */

@@ -3,8 +3,10 @@ package io.acko.adapters.simulation.kubernetes;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,6 +27,7 @@ final class Kubelet implements StoreChange.Listener {
   private final SimulationEngine world;
   private final ObjectStore store;
   private final RandomStream random;
+  private final InitContainers initContainers;
   private final Set<String> begun = new TreeSet<>();
   private final Set<String> ending = new TreeSet<>();
   private PodBehavior behavior = PodBehavior.HEALTHY;
@@ -36,6 +39,7 @@ final class Kubelet implements StoreChange.Listener {
   Kubelet(SimulationEngine world, ObjectStore store) {
     this.world = world;
     this.store = store;
+    this.initContainers = new InitContainers(store);
     this.random = world.seed().stream("kubelet");
   }
 
@@ -68,9 +72,11 @@ final class Kubelet implements StoreChange.Listener {
       end(pod);
     } else if (!pod.pod().node().isEmpty() && begun.add(pod.uid().text())) {
       Duration pull = random.between(Duration.ofMillis(500), Duration.ofSeconds(15));
-      world.after(pull, () -> start(pod, FIRST_CRASH_WAIT));
+      world.after(pull, () -> initialize(pod, world.now()));
     } else if (isGated(pod) && !pod.pod().nodeUnreachable()) {
       updateReadiness(pod);
+    } else if (isGateClosed(pod) != isGateClosed(change.before())) {
+      world.after(JOIN_PROBE_PERIOD, () -> probe(pod, pod.pod().address()));
     }
   }
 
@@ -82,14 +88,26 @@ final class Kubelet implements StoreChange.Listener {
     }
   }
 
+  /** Runs the init containers, which started at the given time, and then the server. */
+  private void initialize(StoredObject seen, Instant since) {
+    living(seen)
+        .ifPresent(
+            pod -> {
+              boolean timedOut = !world.now().isBefore(since.plus(StartupFiles.OPERATOR_TIMEOUT));
+              if (initContainers.haveAddresses(pod, timedOut)
+                  && initContainers.prepareVolumes(
+                      pod, timedOut, () -> update(pod, PodState::withVolumesPrepared))) {
+                start(pod, FIRST_CRASH_WAIT);
+              } else {
+                world.after(INIT_POLL_INTERVAL, () -> initialize(pod, since));
+              }
+            });
+  }
+
   private void start(StoredObject seen, Duration crashWait) {
     living(seen)
         .ifPresent(
             pod -> {
-              if (awaitsAddresses(pod) || waitsForItsVolumes(pod)) {
-                world.after(INIT_POLL_INTERVAL, () -> start(pod, crashWait));
-                return;
-              }
               if (lacksServerImage(pod)) {
                 update(pod, state -> state.pullFailed(world.now()));
                 return;
@@ -127,24 +145,6 @@ final class Kubelet implements StoreChange.Listener {
         .equals(Optional.of(ObjectNames.SERVER_CONTAINER));
   }
 
-  /** The init container waits for the access address annotation. */
-  private static boolean awaitsAddresses(StoredObject pod) {
-    return pod.annotation(ObjectNames.ADVERTISED_ADDRESSES).isEmpty()
-        && pod.spec().list("volumes").maps().stream()
-            .anyMatch(
-                volume -> volume.text("name").equals(Optional.of(ObjectNames.ADVERTISED_VOLUME)));
-  }
-
-  /** Simulates the volume init containers. Returns true while they block the start. */
-  private boolean waitsForItsVolumes(StoredObject pod) {
-    String order = pod.annotation(ObjectNames.VOLUME_INIT_COMMAND).orElse("");
-    boolean allowed = pod.annotation(ObjectNames.VOLUME_INIT_ID).isEmpty() || order.equals("start");
-    if (!allowed && order.startsWith("prepare ") && !pod.pod().volumesInitialized()) {
-      update(pod, PodState::withVolumesPrepared);
-    }
-    return !allowed;
-  }
-
   private Optional<ContainerExit> endsAtOnce(StoredObject pod) {
     return behavior.crashes(pod) ? Optional.of(ContainerExit.ERROR) : startupCheck.apply(pod);
   }
@@ -170,7 +170,9 @@ final class Kubelet implements StoreChange.Listener {
         .filter(pod -> pod.pod().running() && pod.pod().address().equals(ip))
         .ifPresent(
             pod -> {
-              if (!joinCheck.test(pod)) {
+              if (isGateClosed(pod)) {
+                update(pod, state -> state.probed(false, isGated(pod), world.now()));
+              } else if (!joinCheck.test(pod)) {
                 world.after(JOIN_PROBE_PERIOD, () -> probe(pod, ip));
               } else if (behavior.passesProbes(pod)) {
                 update(pod, state -> state.probed(true, isGated(pod), world.now()));
@@ -270,6 +272,11 @@ final class Kubelet implements StoreChange.Listener {
         next.ready() && pod.unpullableContainer().isPresent()
             ? next.unreadySince(pod.pod().notReadySince())
             : next);
+  }
+
+  private static boolean isGateClosed(StoredObject pod) {
+    return pod.annotation(ObjectNames.READINESS_GATE_STATE)
+        .equals(Optional.of(ObjectNames.GATE_CLOSED));
   }
 
   private static boolean isGated(StoredObject pod) {

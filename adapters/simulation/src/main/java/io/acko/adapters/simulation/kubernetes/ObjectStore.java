@@ -266,7 +266,8 @@ public final class ObjectStore {
   private WriteResponse add(StoreWriter by, ObjectKey key, JsonObject next, FieldOwners owners) {
     Uid uid = new Uid(Long.toHexString(uids.next()));
     StoredObject fresh =
-        StoredObject.created(key, uid, ++version, ApiDefaults.onCreate(key.kind(), next))
+        StoredObject.created(
+                key, uid, world.now(), ++version, ApiDefaults.onCreate(key.kind(), next))
             .ownedBy(owners);
     return accept(StoreChange.Kind.ADDED, by, fresh, fresh);
   }

@@ -1,10 +1,13 @@
 package io.acko.adapters.simulation.kubernetes;
 
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The configuration files that a pod's server starts with. */
 public final class PodFiles {
@@ -38,5 +41,26 @@ public final class PodFiles {
           }
         });
     return JsonObject.ofTexts(files);
+  }
+
+  /** Returns the access addresses in the pod's annotation, or else those that its files record. */
+  public static String addresses(StoredObject pod, JsonObject files) {
+    return pod.annotation(ObjectNames.ADVERTISED_ADDRESSES)
+        .orElseGet(
+            () ->
+                Stream.concat(
+                        pairs(files, StartupFiles.POD_ADDRESSES, pod.key().name()),
+                        pairs(files, StartupFiles.NODE_ADDRESSES, pod.pod().node()))
+                    .collect(Collectors.joining(" ")));
+  }
+
+  private static Stream<String> pairs(JsonObject files, String file, String name) {
+    return files
+        .text(file)
+        .orElse("")
+        .lines()
+        .filter(line -> line.startsWith(name + " "))
+        .flatMap(line -> Stream.of(line.split(" ", -1)))
+        .filter(word -> word.contains("="));
   }
 }

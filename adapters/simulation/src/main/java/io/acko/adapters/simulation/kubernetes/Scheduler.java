@@ -36,6 +36,10 @@ final class Scheduler implements StoreChange.Listener {
     }
   }
 
+  List<String> nodes() {
+    return nodes;
+  }
+
   void nodes(List<String> all) {
     nodes = List.copyOf(all);
   }

@@ -106,6 +106,11 @@ public final class SimulatedKubernetes {
     scheduler.nodes(names);
   }
 
+  /** Returns all Kubernetes nodes. */
+  public List<String> nodes() {
+    return scheduler.nodes();
+  }
+
   /** Returns the schedulable Kubernetes nodes. */
   public SortedSet<String> schedulableNodes() {
     return scheduler.schedulableNodes();

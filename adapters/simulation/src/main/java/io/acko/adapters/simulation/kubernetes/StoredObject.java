@@ -26,6 +26,7 @@ public final class StoredObject {
 
   private final ObjectKey key;
   private final Uid uid;
+  private final Instant createdAt;
   private final long version;
   private final long generation;
   private final Optional<Instant> deletedAt;
@@ -39,6 +40,7 @@ public final class StoredObject {
   private StoredObject(
       ObjectKey key,
       Uid uid,
+      Instant createdAt,
       long version,
       long generation,
       Optional<Instant> deletedAt,
@@ -47,6 +49,7 @@ public final class StoredObject {
       ObjectStatus status) {
     this.key = key;
     this.uid = uid;
+    this.createdAt = createdAt;
     this.version = version;
     this.generation = generation;
     this.deletedAt = deletedAt;
@@ -56,29 +59,32 @@ public final class StoredObject {
     this.owner = controller(written);
   }
 
-  static StoredObject created(ObjectKey key, Uid uid, long version, JsonObject written) {
+  static StoredObject created(
+      ObjectKey key, Uid uid, Instant createdAt, long version, JsonObject written) {
     ObjectStatus status = ObjectStatus.initial(key.kind());
     long first = Kinds.WITH_GENERATION.contains(key.kind()) ? 1 : 0;
     return new StoredObject(
-        key, uid, version, first, Optional.empty(), written, FieldOwners.NONE, status);
+        key, uid, createdAt, version, first, Optional.empty(), written, FieldOwners.NONE, status);
   }
 
   StoredObject ownedBy(FieldOwners known) {
-    return new StoredObject(key, uid, version, generation, deletedAt, written, known, status);
+    return new StoredObject(
+        key, uid, createdAt, version, generation, deletedAt, written, known, status);
   }
 
   StoredObject rewritten(JsonObject next, long at) {
     boolean meant = !next.without("metadata").equals(written.without("metadata"));
     return new StoredObject(
-        key, uid, at, meant ? counted() : generation, deletedAt, next, owners, status);
+        key, uid, createdAt, at, meant ? counted() : generation, deletedAt, next, owners, status);
   }
 
   StoredObject withStatus(ObjectStatus next, long at) {
-    return new StoredObject(key, uid, at, generation, deletedAt, written, owners, next);
+    return new StoredObject(key, uid, createdAt, at, generation, deletedAt, written, owners, next);
   }
 
   StoredObject deleted(Instant when, long at) {
-    return new StoredObject(key, uid, at, counted(), Optional.of(when), written, owners, status);
+    return new StoredObject(
+        key, uid, createdAt, at, counted(), Optional.of(when), written, owners, status);
   }
 
   private long counted() {
@@ -86,7 +92,8 @@ public final class StoredObject {
   }
 
   StoredObject atVersion(long at) {
-    return new StoredObject(key, uid, at, generation, deletedAt, written, owners, status);
+    return new StoredObject(
+        key, uid, createdAt, at, generation, deletedAt, written, owners, status);
   }
 
   public ObjectKey key() {
@@ -95,6 +102,10 @@ public final class StoredObject {
 
   public Uid uid() {
     return uid;
+  }
+
+  public Instant createdAt() {
+    return createdAt;
   }
 
   public long version() {
@@ -192,6 +203,10 @@ public final class StoredObject {
             .with("resourceVersion", JsonValue.of(Long.toString(version)));
     if (deletedAt.isPresent()) {
       metadata = metadata.with("deletionTimestamp", JsonValue.of(deletedAt.get().toString()));
+    }
+    if (key.kind().equals(Kinds.PVC)) {
+      // The operator reads it from no other body.
+      metadata = metadata.with("creationTimestamp", JsonValue.of(createdAt.toString()));
     }
     JsonObject whole =
         written.with(

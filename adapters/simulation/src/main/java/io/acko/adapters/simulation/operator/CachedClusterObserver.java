@@ -73,16 +73,20 @@ final class CachedClusterObserver implements ClusterObserver {
         .withHosts(hosts);
   }
 
-  /** Every simulated Kubernetes node has an external address and the address annotations. */
   private static Reading<KubernetesNodeAddresses> host(String name) {
+    return name.isEmpty()
+        ? new Reading.Unknown<>("the pod is not scheduled")
+        : new Reading.Known<>(addressesOf(name));
+  }
+
+  /** Every simulated Kubernetes node has an external address and the address annotations. */
+  static KubernetesNodeAddresses addressesOf(String name) {
     TreeMap<String, String> configured = new TreeMap<>();
     for (AccessAddressType channel : AccessAddressType.values()) {
       configured.put(channel.nodeAnnotation(), name + "." + channel.addressSetting() + ".example");
     }
-    return name.isEmpty()
-        ? new Reading.Unknown<>("the pod is not scheduled")
-        : new Reading.Known<>(
-            new KubernetesNodeAddresses(name, Optional.of(name + ".example"), configured));
+    return new KubernetesNodeAddresses(
+        name, Optional.empty(), Optional.of(name + ".example"), configured);
   }
 
   /** PVCs have no owner reference, so they are matched by label. */

@@ -158,17 +158,17 @@ final class StoreResourceWriter implements ResourceWriter {
         Verb.STATUS,
         key,
         same,
-        () ->
-            api.store()
-                .updateStatus(
-                    StoreWriter.OPERATOR,
-                    key,
-                    same,
-                    api.store()
-                        .get(key)
-                        .map(StoredObject::pod)
-                        .orElse(PodState.PENDING)
-                        .gated(setGate.satisfied())));
+        () -> {
+          api.store()
+              .edit(
+                  StoreWriter.OPERATOR,
+                  key,
+                  same,
+                  pod -> annotated(pod, ObjectNames.READINESS_GATE_STATE, setGate.state()));
+          PodState state = api.store().get(key).map(StoredObject::pod).orElse(PodState.PENDING);
+          return api.store()
+              .updateStatus(StoreWriter.OPERATOR, key, same, state.gated(setGate.satisfied()));
+        });
   }
 
   private static JsonObject marked(JsonObject pod, WriteStep.RecordConfigHash mark) {

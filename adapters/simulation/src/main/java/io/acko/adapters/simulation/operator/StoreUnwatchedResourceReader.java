@@ -41,7 +41,11 @@ final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
             ? new Reading.Known<>(kubernetes.schedulableNodes())
             : new Reading.Unknown<>("not requested"),
         Collections.emptySortedMap(),
-        events);
+        events,
+        inquiry.nodeAddresses()
+            ? new Reading.Known<>(
+                kubernetes.nodes().stream().map(CachedClusterObserver::addressesOf).toList())
+            : new Reading.Unknown<>("not requested"));
   }
 
   private List<ObservedEvent> events(Uid object) {

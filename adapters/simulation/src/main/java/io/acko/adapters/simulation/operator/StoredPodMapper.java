@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.operator;
 
+import io.acko.adapters.simulation.kubernetes.PodFiles;
 import io.acko.adapters.simulation.kubernetes.PodState;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
@@ -45,7 +46,7 @@ final class StoredPodMapper {
             nonEmpty(state.node()),
             servicePort(server),
             hasAddressVolume(pod),
-            pod.annotation(ObjectNames.ADVERTISED_ADDRESSES).flatMap(StoredPodMapper::nonEmpty)),
+            nonEmpty(PodFiles.addresses(pod, state.configFiles()))),
         new ObservedPod.Containers(
             server(state),
             PodProblem.ofAddresses(nonEmpty(state.address()).stream().toList())
@@ -61,7 +62,8 @@ final class StoredPodMapper {
                     new ObservedVolumeInit(
                         mark,
                         pod.annotation(ObjectNames.VOLUME_INIT_COMMAND).orElse(""),
-                        state.volumesInitialized())));
+                        state.volumesInitialized(),
+                        Optional.of(pod.createdAt()))));
   }
 
   private static Optional<PodProblem> problem(StoredObject pod) {
@@ -98,9 +100,10 @@ final class StoredPodMapper {
   }
 
   private static boolean isGated(StoredObject pod) {
-    return pod.spec().list("readinessGates").maps().stream()
-        .anyMatch(
-            gate -> gate.text("conditionType").equals(Optional.of(ObjectNames.READINESS_GATE)));
+    return pod.annotation(ObjectNames.READINESS_GATE_STATE).isPresent()
+        || pod.spec().list("readinessGates").maps().stream()
+            .anyMatch(
+                gate -> gate.text("conditionType").equals(Optional.of(ObjectNames.READINESS_GATE)));
   }
 
   private static ServerContainerState server(PodState state) {

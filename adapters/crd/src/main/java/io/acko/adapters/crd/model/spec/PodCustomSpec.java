@@ -60,8 +60,8 @@ record PodCustomSpec(
     @JsonPropertyDescription("Additional labels and annotations for the pods.")
         @Nullable MetadataSpec metadata,
     @JsonPropertyDescription(
-            "Add the acko.io/aerospike-ready readiness gate, so that a pod becomes Ready "
-                + "only after its Aerospike node has joined the cluster.")
+            "Set the pod condition acko.io/aerospike-ready, and make a pod unready "
+                + "while its Aerospike node is outside the majority cluster.")
         @Nullable Boolean readinessGateEnabled,
     @JsonPropertyDescription("PriorityClass name of the pods.")
         @Nullable String priorityClassName) {}

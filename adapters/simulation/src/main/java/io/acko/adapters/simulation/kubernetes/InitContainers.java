@@ -1,0 +1,81 @@
+package io.acko.adapters.simulation.kubernetes;
+
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.spec.ObjectNames;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** Simulates the init containers that wait for access addresses and for volume initialization. */
+final class InitContainers {
+  private static final Pattern PLACEHOLDER =
+      Pattern.compile("\\bMY_(ALTERNATE_)?ACCESS_(ADDRESS|PORT)\\b");
+
+  private final ObjectStore store;
+
+  /** The UIDs of the PVCs on which a server was allowed to start. */
+  private final Set<String> used = new TreeSet<>();
+
+  InitContainers(ObjectStore store) {
+    this.store = store;
+  }
+
+  /**
+   * Returns whether the pod has all addresses that it needs.
+   *
+   * @param timedOut whether it has waited long enough to start without the operator
+   */
+  boolean haveAddresses(StoredObject pod, boolean timedOut) {
+    if (pod.annotation(ObjectNames.ADVERTISED_ADDRESSES).isPresent()
+        || pod.spec().list("volumes").maps().stream()
+            .noneMatch(
+                one -> one.text("name").equals(Optional.of(ObjectNames.ADVERTISED_VOLUME)))) {
+      return true;
+    }
+    JsonObject files = PodFiles.of(store, pod);
+    String addresses = PodFiles.addresses(pod, files);
+    return timedOut
+        && !addresses.isEmpty()
+        && PLACEHOLDER
+            .matcher(files.text("aerospike.conf").orElse(""))
+            .results()
+            .allMatch(name -> addresses.contains(name.group() + "="));
+  }
+
+  /**
+   * Returns whether the volume init containers let the server start.
+   *
+   * @param complete reports that the init container that erases volumes has succeeded
+   */
+  boolean prepareVolumes(StoredObject pod, boolean timedOut, Runnable complete) {
+    if (pod.annotation(ObjectNames.VOLUME_INIT_ID).isEmpty()) {
+      return true;
+    }
+    String command = pod.annotation(ObjectNames.VOLUME_INIT_COMMAND).orElse("");
+    boolean unattended =
+        command.isEmpty() && timedOut && isListed(pod) && used.containsAll(pvcs(pod));
+    if ((unattended || command.startsWith("prepare ")) && !pod.pod().volumesInitialized()) {
+      complete.run();
+    }
+    if (command.equals("start")) {
+      used.addAll(pvcs(pod));
+    }
+    return unattended || command.equals("start");
+  }
+
+  private boolean isListed(StoredObject pod) {
+    return PodFiles.of(store, pod).text(StartupFiles.INITIALIZED_PODS).stream()
+        .flatMap(String::lines)
+        .anyMatch(pod.key().name()::equals);
+  }
+
+  private List<String> pvcs(StoredObject pod) {
+    return pod.pvcNames().stream()
+        .flatMap(name -> store.get(pod.key().sibling(Kinds.PVC, name)).stream())
+        .map(pvc -> pvc.uid().text())
+        .toList();
+  }
+}

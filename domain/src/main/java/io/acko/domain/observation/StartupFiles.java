@@ -1,0 +1,25 @@
+package io.acko.domain.observation;
+
+import java.time.Duration;
+
+/**
+ * The ConfigMap keys with which a recreated pod starts while the operator is stopped (ADR 0069).
+ */
+public final class StartupFiles {
+  /** How long an init container waits for the operator before it uses these files. */
+  public static final Duration OPERATOR_TIMEOUT = Duration.ofSeconds(20);
+
+  /** One line per pod: its name and the {@code PLACEHOLDER=value} pairs from its Service. */
+  public static final String POD_ADDRESSES = "pod-addresses";
+
+  /**
+   * One line per Kubernetes node: its name, its boot ID or {@code -}, and its {@code
+   * PLACEHOLDER=value} pairs.
+   */
+  public static final String NODE_ADDRESSES = "node-addresses";
+
+  /** One line per pod whose volumes have been initialized: its name. */
+  public static final String INITIALIZED_PODS = "initialized-pods";
+
+  private StartupFiles() {}
+}

@@ -1,0 +1,49 @@
+package io.acko.domain.state.storage;
+
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.spec.ObjectNames;
+import java.util.List;
+import java.util.Optional;
+
+/** The pods that may start without the operator if their volumes show that they were used. */
+public final class InitializedPods {
+
+  private InitializedPods() {}
+
+  /** Returns the pods that the ConfigMap of a rack lists. */
+  public static List<String> listed(ObservedCluster observed, int rack) {
+    return observed.object(observed.resource().names().configMap(rack)).stream()
+        .flatMap(map -> map.body().text("data", StartupFiles.INITIALIZED_PODS).stream())
+        .flatMap(String::lines)
+        .toList();
+  }
+
+  /**
+   * Returns which of a rack's pods to list. A pod stays listed when its PVC is replaced, because
+   * the list is the only record that a server may have started on that PVC without the operator.
+   */
+  public static List<String> desired(
+      ObservedCluster observed, int rack, List<String> pods, VolumeInitMarker mark) {
+    List<String> listed = listed(observed, rack);
+    return pods.stream()
+        .filter(
+            pod ->
+                mark.volumes().stream()
+                    .map(volume -> observed.object(ObjectNames.pvc(volume, pod)))
+                    .allMatch(pvc -> allowsStart(pvc, listed.contains(pod))))
+        .toList();
+  }
+
+  private static boolean allowsStart(Optional<ObservedObject> pvc, boolean listed) {
+    return switch (pvc.map(VolumeInitState::of).orElseGet(VolumeInitState.Unknown::new)) {
+      case VolumeInitState.InUse _ -> true;
+      case VolumeInitState.Unknown _ -> listed;
+      case VolumeInitState.Pending(VolumeInitState.Task task, String _) ->
+          listed && task == VolumeInitState.Task.INIT;
+      case VolumeInitState.InProgress(VolumeInitState.Task task, String _, var _) ->
+          listed && task == VolumeInitState.Task.INIT;
+    };
+  }
+}
