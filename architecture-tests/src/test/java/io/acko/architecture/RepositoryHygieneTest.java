@@ -26,7 +26,7 @@ class RepositoryHygieneTest {
           "names a package host",
           Pattern.compile(
               "(?<![\\w.-])(?:repo\\d*|registry|mirrors?|proxy|packages?|artifacts?|nexus|artifactory"
-                  + "|central|pypi|archive|security)(?:-\\w+)?\\.(?!k8s\\.io\\b)[\\w-]+(?:\\.[\\w-]+)*?"
+                  + "|central|pypi|archive|security)(?:-\\w+)?\\.(?!(?:k8s|openshift)\\.io\\b)[\\w-]+(?:\\.[\\w-]+)*?"
                   + "\\.?(?<=\\.)(?:org|com|net|io|dev|cloud)(?![\\w.(-])"),
           "names a directory of one machine",
           Pattern.compile("(?<![\\w.:/}*<-])/(?:work|root|home)(?![\\w.-])"),

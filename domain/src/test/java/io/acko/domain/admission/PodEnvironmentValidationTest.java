@@ -105,7 +105,7 @@ class PodEnvironmentValidationTest {
       logging: [{name: stdout}]                           | true
       mod-lua: {user-path: /mnt/c/}                       | false
       mod-lua: {user-path: /opt/aerospike/usr/udf/lua/}   | false
-      mod-lua: {user-path: /home/me/lua}                  | true
+      mod-lua: {user-path: /srv/mine/lua}                 | true
       namespaces: [{name: a, storage-engine: {type: device, file: /ssd/a.dat, filesize: 1G}}] | true
       """)
   void reportsDirectoryThatThePodLacks(String config, boolean missing) {
