@@ -55,8 +55,8 @@ enum CheckGroup {
   POD_RECREATION(RESTART, RESTART_STALLED_CLUSTER, REPLACE_UNREADY_POD, REPLACE_DEAD_POD),
   /** Restarting a ready pod. */
   ROLLING_RESTART(RESTART, RESTART_STALLED_CLUSTER),
-  /** Like {@link #ROLLING_RESTART}, but pods may stay unready until stalled migrations resume. */
-  ROLLOUT_PROGRESS(RESTART),
+  /** Like {@link #PLANNED}, but pods may stay unready until stalled migrations resume. */
+  ROLLOUT_PROGRESS(RESTART, SCALE_DOWN),
   /** Replacing a pod that is not ready. */
   POD_REPLACEMENT(REPLACE_UNREADY_POD, REPLACE_DEAD_POD),
   /** Replacing a pod whose server may hold data. */

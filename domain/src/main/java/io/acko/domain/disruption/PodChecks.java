@@ -136,10 +136,14 @@ final class PodChecks {
   }
 
   /**
-   * Stops a rolling restart at a pod that is not Ready because of a container other than the
-   * server. Pods that are still to be restarted do not count, because the restart may fix them.
+   * Stops a rolling restart or the replacement of a rack at a pod that is not Ready because of a
+   * container other than the server. Pods that are still to be restarted do not count, because the
+   * restart may fix them.
    */
   static List<String> checkUpdatedPodsReady(SafetyContext context) {
+    if (context.targetIsDown()) {
+      return List.of();
+    }
     List<ObservedPod> updated =
         context.topology().pods().stream()
             .filter(

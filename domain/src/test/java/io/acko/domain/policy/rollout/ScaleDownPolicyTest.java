@@ -63,6 +63,15 @@ class ScaleDownPolicyTest {
   }
 
   @Test
+  void keepsReadyPodWhileSidecarOfRemainingPodIsUnready() {
+    TestCluster cluster = scalingDown(4, 3);
+    cluster.pod(cluster.podNames().getFirst()).withUnreadySidecar();
+
+    assertThat(next(cluster, Duration.ofMinutes(5))).noneMatch(WriteStep.Scale.class::isInstance);
+    assertThat(cluster.status().phaseReason()).contains("is up to date but not Ready");
+  }
+
+  @Test
   void waitsForScaleDownDelay() {
     TestCluster cluster = scalingDown(4, 3);
     assertThat(cluster.reconcile().plan().steps()).isEmpty();
