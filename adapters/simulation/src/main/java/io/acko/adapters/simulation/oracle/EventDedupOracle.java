@@ -48,6 +48,7 @@ public final class EventDedupOracle implements Oracle {
   private long state;
   private long generation;
   private int openingsSeen;
+  private int upgrades;
 
   public EventDedupOracle(SimulationEngine world, OracleViolations violations) {
     this.world = world;
@@ -109,6 +110,12 @@ public final class EventDedupOracle implements Oracle {
     return response instanceof IoResponse.VersionsRead(Failed _);
   }
 
+  /** An upgrade is a new input, so the breaker opens anew. */
+  @Override
+  public void upgradedFrom(String version) {
+    upgrades++;
+  }
+
   /** After a crash, the operator may repeat an event whose status update was not written. */
   @Override
   public void onCrash() {
@@ -120,7 +127,8 @@ public final class EventDedupOracle implements Oracle {
     String uid = about(event.written());
     String message = event.written().text("message").orElse("");
     if (OPENINGS.contains(reason)) {
-      Opening opening = new Opening(openings.getOrDefault(uid, 0), message.replaceAll("\\d", ""));
+      Opening opening =
+          new Opening(openings.getOrDefault(uid, 0), upgrades + message.replaceAll("\\d", ""));
       Opening previous = lastOpening.put(uid, opening);
       int count = emitted.merge(uid, opening.replaces(previous) ? 0 : 1, Integer::sum);
       // The event precedes the status update that counts it.
@@ -153,7 +161,7 @@ public final class EventDedupOracle implements Oracle {
    * An opening that was reported by an event.
    *
    * @param recorded the number of openings in the stored status at that time
-   * @param cause the message without times and counts
+   * @param cause the number of operator upgrades, and the message without times and counts
    */
   private record Opening(int recorded, String cause) {
     /** Whether the previous opening was never stored, and this one has another cause. */
