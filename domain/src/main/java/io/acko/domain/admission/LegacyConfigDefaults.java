@@ -14,6 +14,7 @@ import java.util.TreeMap;
  */
 final class LegacyConfigDefaults {
   private static final String CONFIG = "spec.aerospikeConfig.";
+  private static final String CLUSTER_NAME = CONFIG + "service.cluster-name";
 
   private LegacyConfigDefaults() {}
 
@@ -26,14 +27,26 @@ final class LegacyConfigDefaults {
     return written(request.after()).entrySet().stream()
         .filter(one -> at(request.before().get(), one.getKey()).equals(Optional.of(one.getValue())))
         .filter(one -> at(template.get(), one.getKey()).isEmpty())
+        .filter(one -> !one.getKey().equals(CLUSTER_NAME) || !runsUnnamed(request.before().get()))
         .map(one -> new FieldDefault(one.getKey(), _ -> true, one.getValue()))
         .toList();
   }
 
+  /**
+   * Returns whether the last valid spec sets no {@code cluster-name}. The stored name may then be a
+   * rename that the reconcile has rejected, and the user must be able to remove it.
+   */
+  private static boolean runsUnnamed(JsonObject stored) {
+    return stored
+        .at("status", "acceptedSpec")
+        .or(() -> stored.at("status", "appliedSpec"))
+        .filter(spec -> at(JsonObject.of("spec", spec), CLUSTER_NAME).isEmpty())
+        .isPresent();
+  }
+
   private static TreeMap<String, JsonValue> written(JsonObject object) {
     TreeMap<String, JsonValue> defaults = new TreeMap<>();
-    defaults.put(
-        CONFIG + "service.cluster-name", JsonValue.of(object.text("metadata", "name").orElse("")));
+    defaults.put(CLUSTER_NAME, JsonValue.of(object.text("metadata", "name").orElse("")));
     defaults.put(CONFIG + "service.proto-fd-max", JsonValue.of(15_000));
     defaults.put(CONFIG + "network.service.port", JsonValue.of(3000));
     defaults.put(CONFIG + "network.fabric.port", JsonValue.of(3001));

@@ -6,6 +6,7 @@ import io.acko.domain.Doc;
 import io.acko.domain.admission.AdmissionOperation;
 import io.acko.domain.admission.AdmissionRequest;
 import io.acko.domain.admission.AdmissionResult;
+import io.acko.domain.admission.SpecDefaulter;
 import io.acko.domain.admission.SpecValidator;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.json.JsonObject;
@@ -62,5 +63,40 @@ class DefaultClusterNameTest {
                 after));
 
     assertThat(result instanceof AdmissionResult.Allowed).as("%s", result).isEqualTo(allowed);
+  }
+
+  /** Admission accepts either default while no node reports a name, as during hibernation. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      demo      | appliedSpec  | {}
+      demo      | acceptedSpec | {demo-0-0: {clusterName: demo.data}, demo-0-1: {}}
+      demo.data | appliedSpec  | {demo-0-0: {clusterName: demo}}
+      """)
+  void renameThatTheReconcileRejectedCanBeReverted(String rejected, String field, String pods) {
+    JsonObject spec =
+        Doc.of(
+            """
+            {size: 2, image: "aerospike:ce-8.1.1.1", aerospikeConfig: {
+               namespaces: [{name: test, storage-engine: {type: memory, data-size: 1073741824}}]}}
+            """);
+    JsonObject reverted =
+        Doc.of("{metadata: {name: demo, namespace: data}}")
+            .with("spec", spec)
+            .with("status", Doc.of("{pods: " + pods + "}").with(field, spec));
+    JsonObject stored =
+        reverted.overlaidBy(
+            Doc.of("{spec: {aerospikeConfig: {service: {cluster-name: " + rejected + "}}}}"));
+    AdmissionRequest request =
+        AdmissionRequest.of(
+            AdmissionOperation.UPDATE,
+            ValidatedResourceKind.CLUSTER,
+            Optional.of(stored),
+            reverted);
+
+    assertThat(SpecDefaulter.applyDefaults(request)).isEqualTo(reverted);
+    assertThat(SpecValidator.validate(request)).isInstanceOf(AdmissionResult.Allowed.class);
   }
 }

@@ -39,8 +39,7 @@ final class DataSafetyUpdateRules {
               "cannot be changed to '{}' from '{}', because the rolling restart would split"
                   + " the cluster in two",
               "revert the change, or create a new cluster with the new name",
-              UpdateRules.of(
-                  (before, after) -> entry(before, after, List.of("service"), "cluster-name"))),
+              UpdateRules.of(DataSafetyUpdateRules::renamed)),
           ValidationRule.error(
               "heartbeat-port-changed",
               CONFIG + "network.heartbeat.port",
@@ -76,6 +75,24 @@ final class DataSafetyUpdateRules {
     return then.keySet().equals(now.keySet())
         && Stream.concat(then.values().stream(), now.values().stream())
             .allMatch(layout -> layout.input().size().filter(size -> size > 1).isEmpty());
+  }
+
+  /** A change to the name that the nodes report reverts a rename that was never applied. */
+  private static Stream<RuleMatch> renamed(ValidationInput before, ValidationInput after) {
+    List<Optional<String>> reported =
+        before.object().map("status").map("pods").entries().values().stream()
+            .map(pod -> pod.asMap().text("clusterName"))
+            .filter(Optional::isPresent)
+            .distinct()
+            .toList();
+    List<Optional<String>> desired =
+        RackStorageLayout.of(after)
+            .map(rack -> rack.entry(List.of("service"), "cluster-name").map(ConfigValue::text))
+            .distinct()
+            .toList();
+    return reported.size() == 1 && reported.equals(desired)
+        ? Stream.empty()
+        : entry(before, after, List.of("service"), "cluster-name");
   }
 
   private static Stream<RuleMatch> entry(
