@@ -38,6 +38,9 @@ public record PodTemplate(
     Optional<VolumeInitMarker> mark,
     DefaultSecurityContext security) {
 
+  private static final JsonArray SERVER_ENV =
+      JsonArray.of(envFromField("POD_NAME", "metadata.name"));
+
   /** The value of {@code spec.template} in the StatefulSet. */
   public JsonObject build() {
     return JsonObject.of("metadata", metadata()).with("spec", podSpec());
@@ -147,6 +150,8 @@ public record PodTemplate(
         .map(
             command ->
                 withServerImage(ObjectNames.DIRECTORIES_CONTAINER, command.toArray(String[]::new)))
+        // A subPathExpr in the server's mounts is expanded from the container's own environment.
+        .map(container -> container.put("env", SERVER_ENV))
         .map(container -> container.put("volumeMounts", JsonArray.of(layout.dataMounts())).build())
         .ifPresent(containers::add);
     return JsonArray.of(containers);
@@ -204,7 +209,7 @@ public record PodTemplate(
         .put("startupProbe", ServerProbes.startup(port, probes))
         .put("readinessProbe", ServerProbes.readiness(names, port, probes))
         .put("livenessProbe", ServerProbes.liveness(port, probes))
-        .put("env", JsonArray.of(envFromField("POD_NAME", "metadata.name")))
+        .put("env", SERVER_ENV)
         .put("volumeMounts", layout.serverMounts(directories))
         .putUnlessEmpty("volumeDevices", layout.serverDevices())
         .build();

@@ -141,6 +141,28 @@ class PodTemplateTest {
     assertThat(mountPaths(pod)).containsExactly("/opt/aerospike", "/etc/aerospike", "/configmap");
   }
 
+  /** The kubelet does not create a container whose subPathExpr has an undefined variable. */
+  @Test
+  void containersWithTheServersMountsCanExpandTheirSubPathExpr() {
+    JsonObject pod =
+        pod(
+            """
+            {storage: {volumes: [{name: data, source: {persistentVolume: {}},
+              aerospike: {path: /opt/aerospike/data, subPathExpr: $(POD_NAME)}}]}}
+            """);
+
+    assertThat(containers(pod))
+        .filteredOn(
+            one ->
+                one.list("volumeMounts").maps().stream()
+                    .anyMatch(mount -> mount.get("subPathExpr").isPresent()))
+        .hasSize(2)
+        .allSatisfy(
+            one ->
+                assertThat(one.list("env").maps())
+                    .anyMatch(variable -> variable.text("name").equals(Optional.of("POD_NAME"))));
+  }
+
   @Test
   void nonRootServerGetsWritableDirectoriesWithoutVolumes() {
     JsonObject pod =
