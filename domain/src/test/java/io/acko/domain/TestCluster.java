@@ -71,6 +71,7 @@ public final class TestCluster {
     private Optional<ObservedVolumeInit> volumes = Optional.empty();
     private boolean gated;
     private boolean satisfied;
+    private boolean gateOpen;
     private String machine = "";
     private final TreeMap<String, String> settings = new TreeMap<>();
     private Optional<FakeInfoResponses> responses;
@@ -172,6 +173,14 @@ public final class TestCluster {
     public Pod gated(boolean opened) {
       gated = true;
       satisfied = opened;
+      gateOpen = false;
+      return this;
+    }
+
+    /** Adds the open readiness gate of a new pod, which has no condition yet. */
+    public Pod withOpenGate() {
+      gated(false);
+      gateOpen = true;
       return this;
     }
 
@@ -201,7 +210,9 @@ public final class TestCluster {
 
     private ObservedPod observed() {
       boolean ready =
-          server == ServerContainerState.READY && sidecarsReady && (satisfied || !gated);
+          server == ServerContainerState.READY
+              && sidecarsReady
+              && (satisfied || gateOpen || !gated);
       return TestPod.named(name)
           .uid(new Uid(uid))
           .rack(made.rack())
@@ -220,7 +231,11 @@ public final class TestCluster {
               new ObservedPod.Containers(server, problem, Optional.of("run-" + runs), changedIn))
           .readiness(
               new ObservedPod.Readiness(
-                  ready, ready ? Optional.empty() : Optional.of(Clusters.NOON), gated, satisfied))
+                  ready,
+                  ready ? Optional.empty() : Optional.of(Clusters.NOON),
+                  gated,
+                  satisfied,
+                  gateOpen))
           .volumes(volumes)
           .build();
     }

@@ -56,7 +56,7 @@ public final class TestPod {
             new Network(
                 none, Optional.of("10.0.0.1"), Optional.of("192.168.0.1"), 3000, false, none),
             new Containers(ServerContainerState.READY, Optional.empty(), none, none),
-            new Readiness(true, Optional.empty(), false, false),
+            new Readiness(true, Optional.empty(), false, false, false),
             Optional.empty()));
   }
 
@@ -124,7 +124,8 @@ public final class TestPod {
             ready,
             ready ? Optional.empty() : Optional.of(Clusters.NOON),
             readiness.hasGate(),
-            readiness.gateSatisfied());
+            readiness.gateSatisfied(),
+            readiness.gateOpen());
     return this;
   }
 

@@ -77,9 +77,14 @@ public record ObservedPod(
    * @param hasGate whether the pod has the operator's readiness gate, in its spec or as an
    *     annotation
    * @param gateSatisfied whether the condition of that gate is true
+   * @param gateOpen whether the annotation of that gate lets the readiness probe pass
    */
   public record Readiness(
-      boolean ready, Optional<Instant> notReadySince, boolean hasGate, boolean gateSatisfied) {}
+      boolean ready,
+      Optional<Instant> notReadySince,
+      boolean hasGate,
+      boolean gateSatisfied,
+      boolean gateOpen) {}
 
   /** Returns the state of the server container. */
   public ServerContainerState server() {

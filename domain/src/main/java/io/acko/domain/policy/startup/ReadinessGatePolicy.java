@@ -48,12 +48,16 @@ public final class ReadinessGatePolicy implements ReconcilePolicy {
   private static Optional<WriteStep> update(
       ReconcileContext context, MajorityCluster majority, ObservedPod pod) {
     Optional<AerospikeNodeInfo> node = context.observed().node(pod.name()).known();
-    return pod.readiness().gateSatisfied()
-        ? node.filter(one -> majority.excludes(one.membership()))
-            .map(_ -> setCondition(context, pod, false))
-        : node.filter(one -> majority.includes(one.membership()))
-            .filter(one -> hasItsRecords(one.migrations()))
-            .map(_ -> setCondition(context, pod, true));
+    boolean satisfied = pod.readiness().gateSatisfied();
+    if (node.filter(one -> majority.excludes(one.membership())).isPresent()) {
+      // A pod that started while the operator was stopped is ready without the condition.
+      return satisfied || (pod.ready() && pod.readiness().gateOpen())
+          ? Optional.of(setCondition(context, pod, false))
+          : Optional.empty();
+    }
+    return node.filter(one -> !satisfied && majority.includes(one.membership()))
+        .filter(one -> hasItsRecords(one.migrations()))
+        .map(_ -> setCondition(context, pod, true));
   }
 
   /**

@@ -131,6 +131,26 @@ class ReadinessGatePolicyTest {
   }
 
   @Test
+  void closesGateOnceForIsolatedPodThatStartedWithoutOperator() {
+    TestCluster cluster = gated(3, true);
+    cluster.pod(FIRST).withOpenGate();
+    apart(cluster);
+    assertThat(words(cluster.reconcile())).containsExactly("demo-0-0=false");
+
+    cluster.pod(FIRST).gated(false);
+    assertThat(words(cluster.reconcile())).isEmpty();
+  }
+
+  /** A closed gate would make the start of the pod depend on the operator. */
+  @Test
+  void keepsGateOpenForStartingPodThatIsStillAlone() {
+    TestCluster cluster = gated(3, true);
+    cluster.pod(FIRST).withOpenGate().server(ServerContainerState.JOINING);
+    apart(cluster);
+    assertThat(words(cluster.reconcile())).isEmpty();
+  }
+
+  @Test
   void clearsGateOfNonMember() {
     TestCluster cluster = gated(3, true);
     apart(cluster);

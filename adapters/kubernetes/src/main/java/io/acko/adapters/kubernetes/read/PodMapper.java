@@ -96,14 +96,16 @@ public final class PodMapper {
 
   private static ObservedPod.Readiness readiness(Pod pod) {
     Optional<PodCondition> ready = condition(pod, "Ready");
+    Optional<String> gate = annotation(pod.getMetadata(), ObjectNames.READINESS_GATE_STATE);
     return new ObservedPod.Readiness(
         status(pod, PodStatus::getPhase).equals(Optional.of("Running"))
             && ready.filter(PodMapper::isTrue).isPresent(),
         ready
             .filter(condition -> !isTrue(condition))
             .flatMap(condition -> time(condition.getLastTransitionTime())),
-        isGated(pod) || annotation(pod.getMetadata(), ObjectNames.READINESS_GATE_STATE).isPresent(),
-        condition(pod, ObjectNames.READINESS_GATE).filter(PodMapper::isTrue).isPresent());
+        isGated(pod) || gate.isPresent(),
+        condition(pod, ObjectNames.READINESS_GATE).filter(PodMapper::isTrue).isPresent(),
+        gate.equals(Optional.of(ObjectNames.GATE_OPEN)));
   }
 
   private static boolean hasAddressVolume(Pod pod) {

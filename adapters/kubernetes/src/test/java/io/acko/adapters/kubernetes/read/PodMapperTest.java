@@ -77,7 +77,7 @@ class PodMapperTest {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty()),
-                new ObservedPod.Readiness(true, Optional.empty(), false, true),
+                new ObservedPod.Readiness(true, Optional.empty(), false, true, false),
                 Optional.empty()));
   }
 

@@ -55,7 +55,12 @@ final class StoredPodMapper {
             nonEmpty(state.address()),
             pod.annotation(ObjectNames.DYNAMIC_CONFIG_RUN_ID)),
         new ObservedPod.Readiness(
-            state.ready(), state.notReadySince(), isGated(pod), state.gateOpen()),
+            state.ready(),
+            state.notReadySince(),
+            isGated(pod),
+            state.gateOpen(),
+            pod.annotation(ObjectNames.READINESS_GATE_STATE)
+                .equals(Optional.of(ObjectNames.GATE_OPEN))),
         pod.annotation(ObjectNames.VOLUME_INIT_ID)
             .map(
                 mark ->
