@@ -156,8 +156,8 @@ class DisruptionGuardPropertiesTest {
   }
 
   /**
-   * Shows that every check can fail. The exceptions are covered by the guard and rolling restart
-   * tests.
+   * Shows that every check can fail. The exceptions are covered by the guard, rolling restart and
+   * mutating admission tests.
    */
   @Test
   void everyCheckFailsInSomeCase() {
@@ -176,6 +176,7 @@ class DisruptionGuardPropertiesTest {
     assertThat(silent)
         .containsExactlyInAnyOrder(
             SafetyCheck.IN_MAINTENANCE_WINDOW,
+            SafetyCheck.RESTART_EFFECTIVE,
             SafetyCheck.TARGET_READY,
             SafetyCheck.TARGET_UNHEALTHY,
             SafetyCheck.NO_EPHEMERAL_DATA,

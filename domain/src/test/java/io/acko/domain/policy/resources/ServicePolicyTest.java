@@ -26,6 +26,12 @@ class ServicePolicyTest {
   }
 
   @Test
+  void headlessServiceResolvesToIpv4OnDualStack() {
+    assertThat(service(Clusters.specDocument(3)).map("spec").list("ipFamilies").texts())
+        .containsExactly("IPv4");
+  }
+
+  @Test
   @Tag("F120")
   void usesConfiguredPorts() {
     JsonObject config =
