@@ -110,7 +110,7 @@ public final class EventDedupOracle implements Oracle {
     return response instanceof IoResponse.VersionsRead(Failed _);
   }
 
-  /** An upgrade is a new input, so the breaker opens anew. */
+  /** An upgrade is a new input, so the breaker opens again. */
   @Override
   public void upgradedFrom(String version) {
     upgrades++;
