@@ -6,6 +6,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -85,12 +86,14 @@ public enum MutatingAdmission {
 
   private static JsonObject withProxy(JsonObject spec) {
     List<JsonObject> containers = spec.list("containers").maps();
-    JsonObject proxy = JsonObject.build().put("name", PROXY).put("image", "proxy:1").build();
-    return containers.stream().anyMatch(one -> one.text("name").equals(Optional.of(PROXY)))
-        ? spec
-        : spec.with(
-            "containers",
-            JsonArray.of(Stream.concat(Stream.of(proxy), containers.stream()).toList()));
+    Predicate<JsonObject> isProxy = one -> one.text("name").equals(Optional.of(PROXY));
+    JsonObject proxy =
+        containers.stream()
+            .filter(isProxy)
+            .findFirst()
+            .orElse(JsonObject.build().put("name", PROXY).put("image", "proxy:1").build());
+    Stream<JsonObject> others = containers.stream().filter(isProxy.negate());
+    return spec.with("containers", JsonArray.of(Stream.concat(Stream.of(proxy), others).toList()));
   }
 
   private static String image(JsonObject container) {

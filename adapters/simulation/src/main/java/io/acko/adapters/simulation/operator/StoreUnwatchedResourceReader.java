@@ -15,7 +15,7 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import java.util.Collections;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +33,7 @@ final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
   public UnwatchedResources read(ClusterKey cluster, UnwatchedResourceQuery inquiry) {
     TreeMap<ObjectRef, ObjectLookup> objects = new TreeMap<>();
     inquiry.objects().forEach(ref -> objects.put(ref, lookup(cluster, ref)));
-    Map<Uid, List<ObservedEvent>> events = new LinkedHashMap<>();
+    Map<Uid, List<ObservedEvent>> events = new TreeMap<>(Comparator.comparing(Uid::text));
     inquiry.eventsOf().forEach(object -> events.put(object, events(object)));
     return new UnwatchedResources(
         objects,
