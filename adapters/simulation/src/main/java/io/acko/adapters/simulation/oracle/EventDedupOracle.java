@@ -128,7 +128,9 @@ public final class EventDedupOracle implements Oracle {
     String message = event.written().text("message").orElse("");
     if (OPENINGS.contains(reason)) {
       Opening opening =
-          new Opening(openings.getOrDefault(uid, 0), upgrades + message.replaceAll("\\d", ""));
+          new Opening(
+              openings.getOrDefault(uid, 0),
+              upgrades + "/" + generation + message.replaceAll("\\d", ""));
       Opening previous = lastOpening.put(uid, opening);
       int count = emitted.merge(uid, opening.replaces(previous) ? 0 : 1, Integer::sum);
       // The event precedes the status update that counts it.
@@ -161,7 +163,7 @@ public final class EventDedupOracle implements Oracle {
    * An opening that was reported by an event.
    *
    * @param recorded the number of openings in the stored status at that time
-   * @param cause the number of operator upgrades, and the message without times and counts
+   * @param cause the number of upgrades, the generation, and the message without times and counts
    */
   private record Opening(int recorded, String cause) {
     /** Whether the previous opening was never stored, and this one has another cause. */
