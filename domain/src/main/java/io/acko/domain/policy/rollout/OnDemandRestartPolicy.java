@@ -14,6 +14,7 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.RestartReason;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -50,12 +51,16 @@ public final class OnDemandRestartPolicy implements ReconcilePolicy {
         .orElseGet(() -> restart(context, run, remaining.getFirst()));
   }
 
-  /** Returns the pods that still have the UID recorded at the start of the operation. */
+  /**
+   * Returns the pods that still have the UID recorded at the start of the operation, unready ones
+   * first.
+   */
   private static List<ObservedPod> remaining(ReconcileContext context, OperationState run) {
     return RackTopology.of(context.observed()).statefulSets().stream()
         .flatMap(set -> set.pods().reversed().stream())
         .flatMap(name -> context.observed().pod(name).stream())
         .filter(pod -> !pod.terminating() && run.isPending(pod.name(), pod.uid()))
+        .sorted(Comparator.comparing(ObservedPod::ready))
         .toList();
   }
 

@@ -96,11 +96,31 @@ record RollingRestartPlan(
     if (staying.isEmpty()) {
       return List.of();
     }
+    Optional<ObservedPod> requested =
+        observed.pods().stream().filter(this::awaitsRetry).findFirst();
+    if (requested.isPresent()) {
+      return List.of(requested.get());
+    }
     Optional<RackStatefulSet> set = topology.forPod(staying.getFirst().name());
     return staying.stream()
         .filter(pod -> topology.forPod(pod.name()).equals(set))
         .limit(set.map(this::batch).orElse(1))
         .toList();
+  }
+
+  /**
+   * Returns whether an operation restarts the up-to-date pod that stopped the rolling restart. The
+   * safety checks do not wait for such a pod, so it must go before the next outdated one.
+   */
+  private boolean awaitsRetry(ObservedPod pod) {
+    return pod.isServerReady()
+        && !pod.ready()
+        && !pod.terminating()
+        && revisions.isCurrent(pod.name())
+        && operatorState
+            .operation()
+            .filter(run -> run.isInProgress() && run.isPending(pod.name(), pod.uid()))
+            .isPresent();
   }
 
   /** With {@code OrderedReady}, a pod is not recreated while an earlier one is unready. */

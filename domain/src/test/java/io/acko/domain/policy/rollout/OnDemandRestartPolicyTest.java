@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OnDemandRestartPolicyTest {
 
@@ -48,6 +49,24 @@ class OnDemandRestartPolicyTest {
         .isInstanceOf(PolicyResult.InSync.class);
     assertThat(takenWithin(cluster, LONG)).isEmpty();
     assertThat(cluster.operatorState().operation()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void restartsPodWithUnreadySidecarBeforeReadyPods(boolean othersAreOutdated) {
+    TestCluster cluster = TestCluster.stable(3);
+    if (othersAreOutdated) {
+      cluster.withSpec(
+          ClusterSpec.read(
+              cluster.spec().document().with("image", JsonValue.of("aerospike:ce-8.1.2.9"))));
+    }
+    cluster.addPod("demo-0-0", 0, TestCluster.KEY).withUnreadySidecar();
+    cluster.joined("B0B");
+    assertThat(takenWithin(cluster, LONG)).isEmpty();
+
+    cluster.withSpec(asking(cluster.spec(), OperationKind.POD_RESTART, "one"));
+
+    assertThat(takenWithin(cluster, LONG)).containsExactly("demo-0-0");
   }
 
   @ParameterizedTest
