@@ -11,6 +11,7 @@ import io.acko.application.reconcile.ReconcileMemory;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,8 +34,8 @@ class RepeatedReconcileTest {
   private static final Duration FIRST = Duration.ofMillis(100);
   private static final Duration APART = Duration.ofMillis(7_001);
 
-  /** Dynamic configuration takes several steps: record, send and clear. */
-  private static final int MAX_STEPS = 4;
+  /** Dynamic configuration takes several steps: apply the template, record, send and clear. */
+  private static final int MAX_STEPS = 5;
 
   private static final int STATES = Integer.getInteger("standstills", 25);
 
@@ -95,7 +96,12 @@ class RepeatedReconcileTest {
         waitsForObservedGeneration(env),
         env.user().pods().stream().map(pod -> pod.terminating()).toList(),
         env.kubernetes().store().list(Kinds.STATEFUL_SET).stream()
-            .map(set -> set.spec().get("replicas"))
+            .map(
+                set ->
+                    List.of(
+                        set.spec().get("replicas"),
+                        set.spec()
+                            .text("template", "metadata", "annotations", ObjectNames.CONFIG_HASH)))
             .toList());
   }
 
