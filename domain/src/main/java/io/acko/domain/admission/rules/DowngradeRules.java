@@ -27,7 +27,13 @@ final class DowngradeRules {
               "'{}' is a downgrade from '{}' and may be unable to read the existing data",
               "keep the newer version, or check that the Aerospike release notes allow this"
                   + " downgrade",
-              UpdateRules.of(DowngradeRules::downgraded)));
+              UpdateRules.of(DowngradeRules::downgraded)),
+          ValidationRule.warning(
+              "downgrade-allowed",
+              "spec.lifecycle.allowDowngradeTo",
+              "'{}' permits a downgrade of the stored data to that server version",
+              "remove it when the downgrade has completed",
+              FieldCheck.ifSet()));
 
   private DowngradeRules() {}
 
