@@ -8,6 +8,7 @@ import io.acko.adapters.simulation.operator.OperatorListener;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
 import java.util.List;
@@ -40,7 +41,8 @@ final class ChangeEffectRecorder implements StoreChange.Listener, OperatorListen
     if (change.by() != StoreWriter.OPERATOR
         || change.isOf(Kinds.CLUSTER)
         || change.isOf(Kinds.EVENT)
-        || change.isOf(Kinds.POD)) {
+        || change.isOf(Kinds.POD)
+        || changesOnlyTemplateCopy(change)) {
       return;
     }
     objects = true;
@@ -51,6 +53,13 @@ final class ChangeEffectRecorder implements StoreChange.Listener, OperatorListen
                 .spec()
                 .map("template")
                 .equals(change.after().spec().map("template"));
+  }
+
+  private static boolean changesOnlyTemplateCopy(StoreChange change) {
+    return change.isOf(ObjectKind.CONFIG_MAP.kind())
+        && change.kind() == StoreChange.Kind.MODIFIED
+        && ClusterSnapshot.withoutTemplateCopy(change.before())
+            .equals(ClusterSnapshot.withoutTemplateCopy(change.after()));
   }
 
   @Override

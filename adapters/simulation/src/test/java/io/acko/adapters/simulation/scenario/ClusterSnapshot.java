@@ -4,6 +4,8 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.observation.StatusBackup;
+import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ClusterStatus;
 import java.util.List;
@@ -52,10 +54,20 @@ final class ClusterSnapshot {
 
   /** Ignores empty annotation maps and finalizers, which remain after a revert (ADR 0038). */
   private static JsonObject withoutEmptied(StoredObject object) {
-    JsonObject metadata = object.metadata().without("finalizers");
+    JsonObject written = withoutTemplateCopy(object);
+    JsonObject metadata = written.map("metadata").without("finalizers");
     return metadata.map("annotations").isEmpty()
-        ? object.written().with("metadata", metadata.without("annotations"))
-        : object.written().with("metadata", metadata);
+        ? written.with("metadata", metadata.without("annotations"))
+        : written.with("metadata", metadata);
+  }
+
+  /** A ConfigMap's copy of the template snapshot belongs to the status, and has a time. */
+  static JsonObject withoutTemplateCopy(StoredObject object) {
+    JsonObject annotations = object.metadata().map("annotations");
+    JsonObject rest = annotations.without(StatusBackup.TEMPLATE).without(Manifest.DIGEST);
+    return annotations.get(StatusBackup.TEMPLATE).isEmpty()
+        ? object.written()
+        : object.written().with("metadata", object.metadata().with("annotations", rest));
   }
 
   private static String status(ClusterStatus status) {
