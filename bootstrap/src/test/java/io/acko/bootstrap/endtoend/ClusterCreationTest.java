@@ -54,9 +54,9 @@ class ClusterCreationTest {
           .extracting(AuditEntry::resource)
           .containsExactlyInAnyOrder(
               "services", "configmaps", "statefulsets", "poddisruptionbudgets");
-      assertThat(rig.requests(begin))
+      assertThat(rig.requests(begin).stream().dropWhile(entry -> !entry.dryRun()))
           .filteredOn(entry -> !entry.isWrite() && !entry.dryRun())
-          .describedAs("reads after the informers' initial lists")
+          .describedAs("reads after API discovery and the informers' initial lists")
           .filteredOn(entry -> !entry.verb().equals("watch"))
           .isEmpty();
 

@@ -41,7 +41,7 @@ class ExplanationTest {
   void explainsExactlyTheTermsOfTheTroubleshootingPage() throws IOException {
     String page = Files.readString(Path.of("../../bootstrap/docs/reference/troubleshooting.md"));
     List<String> words =
-        Pattern.compile("`([A-Z][A-Za-z]{3,})`")
+        Pattern.compile("`([A-Z][A-Za-z0-9]{3,})`")
             .matcher(page)
             .results()
             .map(found -> found.group(1))
