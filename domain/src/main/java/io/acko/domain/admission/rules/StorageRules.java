@@ -21,7 +21,8 @@ final class StorageRules {
           "aerospike-config",
           "aerospike-config-map",
           ObjectNames.WRITABLE_VOLUME,
-          "aerospike-order");
+          "aerospike-order",
+          "aerospike-readiness-gate");
 
   static final List<ValidationRule> ALL =
       List.of(
