@@ -62,8 +62,22 @@ public final class StatusBackup {
     PersistedOperatorState state = status.operatorState();
     return status.toBuilder()
         .templateSnapshot(status.templateSnapshot().or(() -> template(observed)))
-        .operatorState(state.withOperation(state.operation().or(() -> operation(observed))))
+        .operatorState(state.withOperation(state.operation().or(() -> lostOperation(observed))))
         .build();
+  }
+
+  /**
+   * A status rightly lacks an operation that its last valid spec does not have. Restoring that one
+   * would cancel it again in every reconcile while the circuit breaker is open.
+   */
+  private static Optional<OperationState> lostOperation(ObservedCluster observed) {
+    Optional<JsonObject> lastValid = observed.resource().status().lastValidSpec();
+    return operation(observed)
+        .filter(
+            copy ->
+                lastValid.isEmpty()
+                    || lastValid.get().list("operations").maps().stream()
+                        .anyMatch(one -> one.text("id").equals(Optional.of(copy.id()))));
   }
 
   /** A restarted pod has a new UID, so the copy needs no write after each pod. */
