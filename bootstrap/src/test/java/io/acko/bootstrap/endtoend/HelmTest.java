@@ -68,7 +68,8 @@ class HelmTest {
 
       assertThat(paste(shell, "helm get manifest acko -n acko-system"))
           .contains("helm.sh/resource-policy");
-      paste(shell, "helm uninstall acko -n acko-system --cascade foreground --wait");
+      // The default wait of Helm 4 fails at random during a foreground deletion (helm/helm#31766).
+      paste(shell, "helm uninstall acko -n acko-system --cascade foreground --wait=legacy");
       assertThat(trusted(client)).isEmpty();
       assertThat(paste(shell, "kubectl get asc,aerospikeclustertemplates -o yaml"))
           .contains("name: memory-3")

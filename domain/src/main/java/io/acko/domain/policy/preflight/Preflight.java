@@ -177,7 +177,7 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
             && PreflightPodManifest.lacksVolumes(resource, rack, problem));
   }
 
-  /** Returns whether mutating admission added the container. It is no part of the change. */
+  /** Returns whether mutating admission added the container. It is not part of the change. */
   private boolean isInjected(String container) {
     JsonObject spec = manifest.body().map("spec");
     return !container.isEmpty()
