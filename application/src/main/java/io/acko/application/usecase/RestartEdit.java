@@ -2,6 +2,7 @@ package io.acko.application.usecase;
 
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.OnDemandOperation;
 import io.acko.domain.spec.OperationKind;
@@ -15,8 +16,9 @@ import java.util.TreeSet;
  *
  * @param id the operation ID; must be new, because each ID runs only once
  * @param pods the pods to restart; empty for all
+ * @param refill whether the pods return empty and are filled from the other replicas
  */
-public record RestartEdit(String id, List<String> pods) implements SpecEdit {
+public record RestartEdit(String id, List<String> pods, boolean refill) implements SpecEdit {
   private static final String OPERATIONS = "operations";
   private static final Set<String> ENDED = Set.of("Completed", "Error");
 
@@ -46,6 +48,7 @@ public record RestartEdit(String id, List<String> pods) implements SpecEdit {
         .put("kind", OperationKind.POD_RESTART.text())
         .put("id", id)
         .putUnlessEmpty("podList", JsonArray.ofTexts(pods))
+        .put("refill", Optional.of(JsonValue.of(true)).filter(_ -> refill))
         .build();
   }
 
@@ -79,6 +82,7 @@ public record RestartEdit(String id, List<String> pods) implements SpecEdit {
     String which = pods.isEmpty() ? "all pods" : String.join(", ", pods);
     return "will restart "
         + which
+        + (refill ? " with empty storage, to be refilled from the other replicas" : "")
         + ", one at a time, when the safety checks pass (operation "
         + id
         + "); follow the progress with acko status"

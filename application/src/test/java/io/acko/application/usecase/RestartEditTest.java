@@ -11,14 +11,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RestartEditTest {
-  private static final RestartEdit ALL = new RestartEdit("new", List.of());
+  private static final RestartEdit ALL = new RestartEdit("new", List.of(), false);
 
   @Test
   void addsOperationForAllOrNamedPods() {
     assertThat(operation(ALL, JsonObject.EMPTY))
         .isEqualTo(JsonObject.build().put("kind", "PodRestart").put("id", "new").build());
     assertThat(
-            operation(new RestartEdit("new", List.of("demo-0-1")), JsonObject.EMPTY)
+            operation(new RestartEdit("new", List.of("demo-0-1"), false), JsonObject.EMPTY)
                 .list("podList"))
         .isEqualTo(JsonArray.ofTexts(List.of("demo-0-1")));
   }
@@ -54,7 +54,7 @@ class RestartEditTest {
   @Test
   void rejectsUnknownPod() {
     assertThat(
-            new RestartEdit("new", List.of("demo-0-1", "demo-0-7"))
+            new RestartEdit("new", List.of("demo-0-1", "demo-0-7"), false)
                 .on(stored(JsonObject.EMPTY, "")))
         .isInstanceOfSatisfying(
             SpecEdit.Reject.class,

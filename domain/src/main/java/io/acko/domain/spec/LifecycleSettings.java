@@ -10,6 +10,8 @@ import java.util.Optional;
  * @param hasCanary whether a rolling restart waits for the user's approval after the first pod
  * @param isHibernated whether all pods are stopped while the PVCs are kept
  * @param hasPreflight whether a change is tested in a preflight pod before any pod is restarted
+ * @param refillsOnRestart whether {@code onPlannedRestart} is {@code Refill}: a pod that the
+ *     operator restarts returns empty and is filled from the other replicas
  * @param allowDowngradeTo the minor server version to which stored data may be downgraded
  */
 public record LifecycleSettings(
@@ -17,6 +19,7 @@ public record LifecycleSettings(
     boolean hasCanary,
     boolean isHibernated,
     boolean hasPreflight,
+    boolean refillsOnRestart,
     Optional<String> allowDowngradeTo) {
 
   /** Parses the section of a spec, merged or not: a template cannot set it. */
@@ -27,6 +30,7 @@ public record LifecycleSettings(
         lifecycle.isTrue("canary"),
         lifecycle.isTrue("hibernated"),
         !lifecycle.text("preflight").equals(Optional.of("false")),
+        lifecycle.text("onPlannedRestart").equals(Optional.of("Refill")),
         lifecycle.nonEmptyText("allowDowngradeTo"));
   }
 }

@@ -8,8 +8,10 @@ import java.util.Optional;
  * An entry of {@code spec.operations}.
  *
  * @param pods the pods to restart; empty for all
+ * @param refill whether the pods return empty, regardless of {@code
+ *     spec.lifecycle.onPlannedRestart}
  */
-public record OnDemandOperation(String id, OperationKind kind, List<String> pods) {
+public record OnDemandOperation(String id, OperationKind kind, List<String> pods, boolean refill) {
 
   public OnDemandOperation {
     pods = List.copyOf(pods);
@@ -22,7 +24,10 @@ public record OnDemandOperation(String id, OperationKind kind, List<String> pods
         .text("kind")
         .flatMap(OperationKind::of)
         .flatMap(
-            kind -> operation.nonEmptyText("id").map(id -> new OnDemandOperation(id, kind, pods)));
+            kind ->
+                operation
+                    .nonEmptyText("id")
+                    .map(id -> new OnDemandOperation(id, kind, pods, operation.isTrue("refill"))));
   }
 
   /** Whether the operation applies to this pod. */

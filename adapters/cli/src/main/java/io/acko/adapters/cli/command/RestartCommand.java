@@ -38,6 +38,12 @@ public final class RestartCommand implements Callable<Integer> {
       description = "Pod to restart. Repeatable (default: all pods).")
   private List<String> pods = List.of();
 
+  @Option(
+      names = "--refill",
+      description =
+          "Empty each pod's storage and refill it from the other replicas, so that the restart brings no deleted records back.")
+  private boolean refill;
+
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
   public RestartCommand(CliEnvironment env) {
@@ -47,6 +53,7 @@ public final class RestartCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     String id = "cli-" + ID.format(env.time().now());
-    return new EditRunner(env, connection, spec.commandLine()).run(name, new RestartEdit(id, pods));
+    return new EditRunner(env, connection, spec.commandLine())
+        .run(name, new RestartEdit(id, pods, refill));
   }
 }

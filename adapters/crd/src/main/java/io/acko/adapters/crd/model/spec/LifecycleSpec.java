@@ -2,9 +2,10 @@ package io.acko.adapters.crd.model.spec;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.crd.generator.annotation.SchemaFrom;
 import org.jspecify.annotations.Nullable;
 
-/** Deletion protection, canary restarts, downgrades, hibernation and the preflight. */
+/** Deletion protection, canary restarts, downgrades, hibernation, refills and the preflight. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record LifecycleSpec(
     @JsonPropertyDescription(
@@ -28,6 +29,13 @@ record LifecycleSpec(
                 + "would lose data, unless the acko.io/allow-data-loss annotation lists it. "
                 + "Defaults to false.")
         @Nullable Boolean hibernated,
+    @JsonPropertyDescription(
+            "What happens to the stored records of a pod that the operator restarts. With Keep, "
+                + "the server reads them again, which can bring deleted records back. With Refill, "
+                + "the pod returns empty and is filled from the other replicas; this requires a "
+                + "replication factor of at least 2. Defaults to Keep.")
+        @SchemaFrom(type = SchemaEnums.OnPlannedRestart.class)
+        @Nullable String onPlannedRestart,
     @JsonPropertyDescription(
             "Test a new image, static configuration or container in a short-lived pod "
                 + "with scratch storage before any pod is restarted. If false, a bad change stops "

@@ -25,4 +25,7 @@ record OperationSpec(
             "Names of the pods to restart. Defaults to all pods that exist when the "
                 + "operation starts. A pod that is recreated after that for any reason counts "
                 + "as restarted.")
-        @Nullable List<String> podList) {}
+        @Nullable List<String> podList,
+    @JsonPropertyDescription(
+            "Restart the pods as with spec.lifecycle.onPlannedRestart: Refill, for this operation only. Defaults to false.")
+        @Nullable Boolean refill) {}

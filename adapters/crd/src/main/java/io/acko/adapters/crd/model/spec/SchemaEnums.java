@@ -32,6 +32,13 @@ public final class SchemaEnums {
     POD_RESTART
   }
 
+  enum OnPlannedRestart {
+    @JsonProperty("Keep")
+    KEEP,
+    @JsonProperty("Refill")
+    REFILL
+  }
+
   enum ServiceType {
     @JsonProperty("ClusterIP")
     CLUSTER_IP,
