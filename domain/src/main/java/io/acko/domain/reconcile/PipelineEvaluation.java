@@ -207,8 +207,9 @@ final class PipelineEvaluation {
         .anyMatch(
             retry ->
                 (retry.appliesTo(step) && retry.isWaiting(stage.role(), context.now()))
-                    || (stage.role() != PlannedStep.Role.PROTECTIVE
-                        && retry.isThrottling(context.now())));
+                    || (retry.isThrottling(context.now())
+                        && (stage.role() != PlannedStep.Role.PROTECTIVE
+                            || retry.last().planned().step().target().equals(step.target()))));
   }
 
   ReconcilePlan plan() {

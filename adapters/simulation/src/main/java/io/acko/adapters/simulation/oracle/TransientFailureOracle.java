@@ -209,6 +209,7 @@ public final class TransientFailureOracle implements Oracle {
                 .anyMatch(
                     one ->
                         one.role() == PlannedStep.Role.REQUIRED
+                            && one.step() instanceof WriteStep.Apply
                             && backingOff.contains(one.step().target())
                             && report.steps().stream()
                                 .anyMatch(run -> run.step().equals(one.step())));
