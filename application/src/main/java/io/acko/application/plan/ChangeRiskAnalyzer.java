@@ -7,6 +7,7 @@ import io.acko.domain.aerospike.diff.ParameterChange;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.NonPersistentNamespaces;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,7 +49,7 @@ public final class ChangeRiskAnalyzer {
             .ifPresent(_ -> lastReplica(data));
       }
     }
-    hibernation(now, select(pods, PodImpact.Action.HIBERNATE));
+    hibernation(select(pods, PodImpact.Action.HIBERNATE));
     return List.copyOf(found);
   }
 
@@ -61,7 +62,7 @@ public final class ChangeRiskAnalyzer {
     }
   }
 
-  private void hibernation(List<NamespaceDurability> now, List<String> stopped) {
+  private void hibernation(List<String> stopped) {
     if (!stopped.isEmpty()) {
       found.add(
           new ChangeRisk(
@@ -69,13 +70,14 @@ public final class ChangeRiskAnalyzer {
               String.join(", ", stopped),
               "stop at the same time: the cluster is unavailable until "
                   + "spec.lifecycle.hibernated is removed and all pods are ready"));
-      now.stream()
-          .filter(data -> !data.persistent())
+      NonPersistentNamespaces.causes(before, names)
           .forEach(
-              data ->
-                  addDataRisk(
-                      data,
-                      "is not stored on a PVC: all its data is lost when the cluster hibernates"));
+              (name, cause) ->
+                  found.add(
+                      new ChangeRisk(
+                          ChangeRisk.Type.DATA_LOSS,
+                          "namespace " + name,
+                          cause + ": all its data is lost when the cluster hibernates")));
     }
   }
 

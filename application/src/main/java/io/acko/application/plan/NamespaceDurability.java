@@ -1,7 +1,6 @@
 package io.acko.application.plan;
 
 import io.acko.domain.aerospike.conffile.ConfBlock;
-import io.acko.domain.aerospike.conffile.ConfSetting;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.parameter.ConfigParameter;
 import io.acko.domain.aerospike.parameter.ParameterDefault;
@@ -10,9 +9,7 @@ import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
-import io.acko.domain.spec.Volume;
-import io.acko.domain.spec.VolumeMount;
-import io.acko.domain.spec.VolumeSource;
+import io.acko.domain.state.storage.NamespaceStorage;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,7 +26,7 @@ record NamespaceDurability(String namespace, int replicas, boolean persistent) {
   static List<NamespaceDurability> of(
       ServerConfig config, ClusterSpec spec, Rack rack, ObjectNames names) {
     return config.validate(names, spec).conf().blocks(NAMESPACE).stream()
-        .map(block -> of(block, spec, rack))
+        .map(block -> of(block, spec, NamespaceStorage.of(spec, rack, names)))
         .toList();
   }
 
@@ -38,7 +35,9 @@ record NamespaceDurability(String namespace, int replicas, boolean persistent) {
     return before.namespace().equals(namespace) && replicas < before.replicas();
   }
 
-  private static NamespaceDurability of(ConfBlock block, ClusterSpec spec, Rack rack) {
+  private static NamespaceDurability of(
+      ConfBlock block, ClusterSpec spec, List<NamespaceStorage> storage) {
+    String name = String.join(" ", block.label());
     int factor =
         block
             .values(FACTOR)
@@ -47,9 +46,10 @@ record NamespaceDurability(String namespace, int replicas, boolean persistent) {
             .map(NamespaceDurability::number)
             .orElse(1);
     return new NamespaceDurability(
-        String.join(" ", block.label()),
+        name,
         Math.min(factor, Math.max(1, spec.size())),
-        persistent(block, spec, rack));
+        storage.stream()
+            .anyMatch(one -> one.name().equals(name) && one.lossOnPlannedRestart().isEmpty()));
   }
 
   private static Optional<String> defaultFactor(ClusterSpec spec) {
@@ -61,42 +61,5 @@ record NamespaceDurability(String namespace, int replicas, boolean persistent) {
 
   private static int number(String text) {
     return text.matches("\\d{1,4}") ? Integer.parseInt(text) : 1;
-  }
-
-  /** Returns whether there are devices or files, and each of them or its shadow is on a PVC. */
-  private static boolean persistent(ConfBlock namespace, ClusterSpec spec, Rack rack) {
-    List<List<String>> locations =
-        namespace.block("storage-engine").stream()
-            .flatMap(engine -> engine.items().stream())
-            .filter(ConfSetting.class::isInstance)
-            .map(ConfSetting.class::cast)
-            .filter(line -> line.name().equals("device") || line.name().equals("file"))
-            .map(ConfSetting::values)
-            .toList();
-    return !locations.isEmpty()
-        && locations.stream()
-            .allMatch(paths -> paths.stream().anyMatch(path -> isOnPvc(path, spec, rack)));
-  }
-
-  /** The volume with the longest matching mount path decides. */
-  private static boolean isOnPvc(String path, ClusterSpec spec, Rack rack) {
-    return spec.storageOf(rack).volumes().stream()
-        .filter(volume -> containsPath(volume, path))
-        .reduce((one, other) -> mount(one).length() >= mount(other).length() ? one : other)
-        .filter(volume -> volume.source() instanceof VolumeSource.PvcTemplate)
-        .isPresent();
-  }
-
-  private static boolean containsPath(Volume volume, String path) {
-    String mount = mount(volume);
-    return !mount.isEmpty() && (path.equals(mount) || path.startsWith(mount + "/"));
-  }
-
-  private static String mount(Volume volume) {
-    return volume
-        .aerospike()
-        .map(VolumeMount::path)
-        .map(path -> path.replaceFirst("/+$", ""))
-        .orElse("");
   }
 }

@@ -1,20 +1,10 @@
 package io.acko.domain.disruption;
 
-import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.json.JsonArray;
-import io.acko.domain.json.JsonBoolean;
-import io.acko.domain.json.JsonNull;
-import io.acko.domain.json.JsonNumber;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonString;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.spec.Rack;
-import io.acko.domain.spec.Volume;
-import io.acko.domain.spec.VolumeMount;
-import io.acko.domain.spec.VolumeSource;
+import io.acko.domain.state.storage.NamespaceStorage;
+import io.acko.domain.state.storage.StorageLocation;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -26,41 +16,15 @@ import java.util.stream.Stream;
 final class EphemeralStorageCheck {
   private EphemeralStorageCheck() {}
 
-  /** Returns the emptyDir volumes of a rack that may hold data. */
-  static List<Volume> volumesWithData(ClusterResource resource, Rack rack) {
-    return resource.spec().storageOf(rack).volumes().stream()
-        .filter(EphemeralStorageCheck::isEphemeral)
-        .filter(volume -> mayHoldRecords(resource, rack, volume))
-        .toList();
-  }
-
-  private static boolean isEphemeral(Volume volume) {
-    return volume.aerospike().isPresent()
-        && volume.source() instanceof VolumeSource.PassedThrough(String field, var _)
-        && field.equals("emptyDir");
-  }
-
-  private static boolean mayHoldRecords(ClusterResource resource, Rack rack, Volume volume) {
-    String path = volume.aerospike().map(VolumeMount::path).orElse("/");
+  /** Returns the names of the emptyDir volumes of a rack that may hold data. */
+  static List<String> volumesWithData(ClusterResource resource, Rack rack) {
     return Stream.concat(Stream.of(resource.spec()), resource.appliedSpec().stream())
-        .map(spec -> ServerConfig.of(spec, rack).document())
-        .anyMatch(config -> usesDirectory(config, path.endsWith("/") ? path : path + "/"));
-  }
-
-  /** An unknown configuration counts as using the directory. */
-  private static boolean usesDirectory(Optional<JsonObject> config, String directory) {
-    return config
-        .flatMap(known -> known.get("namespaces"))
-        .map(namespaces -> tokens(namespaces).anyMatch(word -> word.startsWith(directory)))
-        .orElse(true);
-  }
-
-  private static Stream<String> tokens(JsonValue value) {
-    return switch (value) {
-      case JsonObject map -> map.entries().values().stream().flatMap(EphemeralStorageCheck::tokens);
-      case JsonArray list -> list.items().stream().flatMap(EphemeralStorageCheck::tokens);
-      case JsonString(String text) -> Stream.of(text.split("\\s+", -1));
-      case JsonNumber _, JsonBoolean _, JsonNull _ -> Stream.empty();
-    };
+        .map(spec -> NamespaceStorage.of(spec, spec.rack(rack.id()).orElse(rack), resource.names()))
+        .flatMap(List::stream)
+        .flatMap(namespace -> namespace.files().stream())
+        .filter(file -> file.medium() == StorageLocation.Medium.EMPTY_DIR)
+        .map(StorageLocation::volume)
+        .distinct()
+        .toList();
   }
 }

@@ -119,15 +119,15 @@ final class NamespaceHealthChecks {
 
   /** When all pods stop together, no replica survives unless it is on a PVC. */
   static List<String> checkPersisted(SafetyContext context) {
-    return NonPersistentNamespaces.namespaces(context.spec(), context.observed().resource().names())
+    return NonPersistentNamespaces.causes(context.spec(), context.observed().resource().names())
+        .entrySet()
         .stream()
-        .filter(name -> !context.dataLossOverride().covers(name))
+        .filter(lost -> !context.dataLossOverride().covers(lost.getKey()))
         .map(
-            name ->
-                "namespace "
-                    + name
-                    + " is not stored on a PVC, so its data is lost when all pods stop; "
-                    + DataLossOverride.hint(name))
+            lost ->
+                "namespace %s %s, so its data is lost when all pods stop; %s"
+                    .formatted(
+                        lost.getKey(), lost.getValue(), DataLossOverride.hint(lost.getKey())))
         .toList();
   }
 

@@ -83,7 +83,7 @@ final class PodChecks {
               volume ->
                   failures.add(
                       "emptyDir volume "
-                          + volume.name()
+                          + volume
                           + " of "
                           + name
                           + " may hold data that would be lost"));

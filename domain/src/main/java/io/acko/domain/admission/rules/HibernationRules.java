@@ -18,8 +18,7 @@ final class HibernationRules {
           ValidationRule.error(
               "hibernation-loses-data",
               HIBERNATED,
-              "hibernation would lose all records of these namespaces, which are not stored"
-                  + " on a PVC: {}",
+              "hibernation would lose all records of these namespaces: {}",
               "do not hibernate, or accept the loss by listing them in the annotation "
                   + DataLossOverride.ANNOTATION,
               UpdateRules.of(HibernationRules::lostNamespaces)),
@@ -42,8 +41,9 @@ final class HibernationRules {
     DataLossOverride override =
         DataLossOverride.in(after.object().map("metadata").map("annotations").texts());
     List<String> lost =
-        NonPersistentNamespaces.namespaces(before.cluster(), before.names()).stream()
-            .filter(name -> !override.covers(name))
+        NonPersistentNamespaces.causes(before.cluster(), before.names()).entrySet().stream()
+            .filter(one -> !override.covers(one.getKey()))
+            .map(one -> one.getKey() + " " + one.getValue())
             .toList();
     return lost.isEmpty()
         ? Stream.empty()

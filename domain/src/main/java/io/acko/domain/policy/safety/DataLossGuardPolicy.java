@@ -119,7 +119,8 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
             before ->
                 runsAThirdConfiguration(context, before)
                     ? names(context.spec()).stream()
-                    : NonPersistentNamespaces.moved(before, context.spec(), context.names())
+                    : NonPersistentNamespaces.changed(before, context.spec(), context.names())
+                        .keySet()
                         .stream());
   }
 

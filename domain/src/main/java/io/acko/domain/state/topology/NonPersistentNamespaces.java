@@ -1,95 +1,72 @@
 package io.acko.domain.state.topology;
 
-import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.aerospike.validation.ParsedConfigSection;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
-import io.acko.domain.spec.Storage;
-import io.acko.domain.spec.VolumeSource;
+import io.acko.domain.state.storage.NamespaceStorage;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.function.BiFunction;
 
 /**
- * Finds the namespaces that lose their data when all pods stop: those in memory only, or in files
- * or devices that are not on a PVC.
+ * Finds the namespaces whose records do not survive a restart without another replica, as {@link
+ * NamespaceStorage} defines it. Each cause completes a sentence that starts with the namespace.
  */
 public final class NonPersistentNamespaces {
   private NonPersistentNamespaces() {}
 
+  /** Returns the namespaces that lose their records when all pods stop. */
   public static SortedSet<String> namespaces(ClusterSpec spec, ObjectNames names) {
-    TreeSet<String> result = new TreeSet<>();
-    for (Rack rack : spec.racks()) {
-      stanzas(spec, rack, names)
-          .filter(namespace -> !isPersistent(namespace, spec.storageOf(rack)))
-          .map(ParsedConfigSection::labelText)
-          .forEach(result::add);
-    }
-    return Collections.unmodifiableSortedSet(result);
+    return Collections.unmodifiableSortedSet(new TreeSet<>(causes(spec, names).keySet()));
   }
 
-  /** Returns the namespaces whose storage location differs between two specs. */
-  public static SortedSet<String> moved(ClusterSpec before, ClusterSpec after, ObjectNames names) {
-    TreeSet<String> moved = new TreeSet<>();
+  /** Returns the same namespaces, each with the cause. */
+  public static SortedMap<String, String> causes(ClusterSpec spec, ObjectNames names) {
+    return compare(spec, spec, names, (_, same) -> same.lossOnRestart());
+  }
+
+  /** Returns the namespaces whose records a pod does not find because the spec has changed. */
+  public static SortedMap<String, String> changed(
+      ClusterSpec before, ClusterSpec after, ObjectNames names) {
+    return compare(before, after, names, NamespaceStorage::lossOnChangeTo);
+  }
+
+  /**
+   * Returns the namespaces that a pod loses when the operator restarts it from one spec to another.
+   * It does not consider a refill, or a namespace that only one of the specs has.
+   */
+  public static SortedMap<String, String> onPlannedRestart(
+      ClusterSpec before, ClusterSpec after, ObjectNames names) {
+    return compare(
+        before, after, names, (old, now) -> old.lossOnChangeTo(now).or(now::lossOnPlannedRestart));
+  }
+
+  /** Compares the storage of each namespace in each rack, and returns its first difference. */
+  public static SortedMap<String, String> compare(
+      ClusterSpec before,
+      ClusterSpec after,
+      ObjectNames names,
+      BiFunction<NamespaceStorage, NamespaceStorage, Optional<String>> difference) {
+    SortedMap<String, String> causes = new TreeMap<>();
     for (Rack rack : before.racks()) {
-      Map<String, List<String>> then = locations(before, rack, names);
-      locations(after, after.rack(rack.id()).orElse(rack), names)
-          .forEach(
-              (name, now) -> {
-                if (!then.getOrDefault(name, now).equals(now)) {
-                  moved.add(name);
-                }
-              });
+      List<NamespaceStorage> next = NamespaceStorage.of(after, successor(after, rack), names);
+      for (NamespaceStorage old : NamespaceStorage.of(before, rack, names)) {
+        next.stream()
+            .filter(now -> now.name().equals(old.name()))
+            .flatMap(now -> difference.apply(old, now).stream())
+            .forEach(cause -> causes.putIfAbsent(old.name(), cause));
+      }
     }
-    return Collections.unmodifiableSortedSet(moved);
+    return Collections.unmodifiableSortedMap(causes);
   }
 
-  /** Returns the files and devices of each namespace, with their volumes and mounts. */
-  private static Map<String, List<String>> locations(
-      ClusterSpec spec, Rack rack, ObjectNames names) {
-    Map<String, List<String>> locations = new TreeMap<>();
-    Storage storage = spec.storageOf(rack);
-    stanzas(spec, rack, names)
-        .forEach(
-            one ->
-                locations.put(
-                    one.labelText(),
-                    places(one).stream().map(place -> location(place, storage)).toList()));
-    return locations;
-  }
-
-  private static String location(String place, Storage storage) {
-    return place
-        + storage.volumeContaining(place).map(volume -> volume.name() + volume.aerospike());
-  }
-
-  private static Stream<ParsedConfigSection> stanzas(
-      ClusterSpec spec, Rack rack, ObjectNames names) {
-    return ServerConfig.of(spec, rack).validate(names, spec).stanza().stanzas("namespace").stream();
-  }
-
-  private static List<String> places(ParsedConfigSection namespace) {
-    return namespace.stanzas("storage-engine").stream()
-        .flatMap(engine -> Stream.of("file", "device").map(engine::entries))
-        .flatMap(List::stream)
-        .flatMap(entry -> entry.tokens().stream())
-        .toList();
-  }
-
-  private static boolean isPersistent(ParsedConfigSection namespace, Storage storage) {
-    List<String> places = places(namespace);
-    return !places.isEmpty() && places.stream().allMatch(place -> isInClaim(place, storage));
-  }
-
-  private static boolean isInClaim(String place, Storage storage) {
-    return storage
-        .volumeContaining(place)
-        .filter(volume -> volume.source() instanceof VolumeSource.PvcTemplate)
-        .isPresent();
+  /** Returns the settings that a rack's pods get under a later spec, which may have removed it. */
+  public static Rack successor(ClusterSpec after, Rack rack) {
+    return after.rack(rack.id()).orElse(rack);
   }
 }

@@ -1,0 +1,131 @@
+package io.acko.domain.state.storage;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.validation.ParsedConfigSection;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.spec.Storage;
+import io.acko.domain.spec.VolumeSource;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * How the pods of one rack store a namespace. This is the one definition of whether its records
+ * survive a restart; {@code NonPersistentNamespaces} applies it to a whole cluster.
+ *
+ * @param files the files or devices that the server reads at startup: of a pair, only the shadow
+ * @param fileSize the size of each file; empty for devices
+ * @param startsEmpty whether {@code cold-start-empty} is set. Every start is a cold start
+ * @param deletedOnRestart whether {@code deleteLocalStorageOnRestart} deletes one of its PVCs
+ * @param indexBudget {@code indexes-memory-budget}; a server aborts if it loads a larger index
+ */
+public record NamespaceStorage(
+    String name,
+    List<StorageLocation> files,
+    Optional<BigInteger> fileSize,
+    boolean startsEmpty,
+    boolean deletedOnRestart,
+    Optional<BigInteger> indexBudget) {
+
+  public NamespaceStorage {
+    files = List.copyOf(files);
+  }
+
+  /** Returns the storage of each namespace of a rack. */
+  public static List<NamespaceStorage> of(ClusterSpec spec, Rack rack, ObjectNames names) {
+    return ServerConfig.of(spec, rack).validate(names, spec).stanza().stanzas("namespace").stream()
+        .map(namespace -> of(namespace, spec, rack))
+        .toList();
+  }
+
+  /** Returns the storage of each namespace in each rack. */
+  public static Stream<NamespaceStorage> of(ClusterSpec spec, ObjectNames names) {
+    return spec.racks().stream().flatMap(rack -> of(spec, rack, names).stream()).distinct();
+  }
+
+  private static NamespaceStorage of(ParsedConfigSection namespace, ClusterSpec spec, Rack rack) {
+    Storage storage = spec.storageOf(rack);
+    Optional<ParsedConfigSection> engine = namespace.stanza("storage-engine");
+    List<StorageLocation> files =
+        engine.stream()
+            .flatMap(one -> Stream.of("file", "device").map(one::entries))
+            .flatMap(List::stream)
+            .filter(entry -> !entry.tokens().isEmpty())
+            .map(entry -> StorageLocation.of(entry.tokens().getLast(), storage))
+            .toList();
+    return new NamespaceStorage(
+        namespace.labelText(),
+        files,
+        engine.filter(one -> one.has("file")).flatMap(one -> one.number("filesize")),
+        engine.filter(one -> one.isTrue("cold-start-empty")).isPresent(),
+        files.stream()
+            .flatMap(file -> storage.pvcVolume(file.volume()).stream())
+            .anyMatch(volume -> isLocal(volume.source(), spec.storage())),
+        namespace.number("indexes-memory-budget").filter(bytes -> bytes.signum() > 0));
+  }
+
+  /** The default StorageClass is unknown here, so it may be one of those listed. */
+  private static boolean isLocal(VolumeSource source, Storage storage) {
+    List<String> local = storage.classesDeletedOnRestart();
+    return source instanceof VolumeSource.PvcTemplate claim
+        && claim.storageClass().map(local::contains).orElse(!local.isEmpty());
+  }
+
+  /** Returns why a new pod does not find the records of its predecessor; empty if it does. */
+  public Optional<String> lossOnRestart() {
+    if (!isOnPvc()) {
+      return Optional.of("is not stored on a PVC");
+    }
+    return startsEmpty ? Optional.of("has cold-start-empty: true") : Optional.empty();
+  }
+
+  /** Like {@link #lossOnRestart}, for a restart by the operator, which may delete local PVCs. */
+  public Optional<String> lossOnPlannedRestart() {
+    return lossOnRestart()
+        .or(
+            () ->
+                deletedOnRestart
+                    ? Optional.of("is on a PVC that deleteLocalStorageOnRestart deletes")
+                    : Optional.empty());
+  }
+
+  /** Returns why a pod that starts with {@code next} does not find the records stored this way. */
+  public Optional<String> lossOnChangeTo(NamespaceStorage next) {
+    if (files.isEmpty() && !next.files.isEmpty()) {
+      return Optional.of("moves from memory to " + next.files.getFirst().text());
+    }
+    if (next.startsEmpty && !startsEmpty) {
+      return Optional.of("gets cold-start-empty: true");
+    }
+    return files.stream()
+        .filter(file -> file.outlivesPod() ? !next.files.contains(file) : next.isOnPvc())
+        .findFirst()
+        .map(file -> "no longer uses " + file.text())
+        .or(() -> isTruncatedBy(next) ? Optional.of("gets a smaller filesize") : Optional.empty());
+  }
+
+  /** Returns whether {@code next} makes an existing file smaller. */
+  public boolean isTruncatedBy(NamespaceStorage next) {
+    return !filesReadBy(next).isEmpty()
+        && fileSize.flatMap(old -> next.fileSize.filter(now -> now.compareTo(old) < 0)).isPresent();
+  }
+
+  /** Returns the files written this way that a pod reads when it starts with {@code next}. */
+  public List<StorageLocation> filesReadBy(NamespaceStorage next) {
+    return files.stream()
+        .filter(file -> file.outlivesPod() && !next.startsEmpty && next.files.contains(file))
+        .toList();
+  }
+
+  /** Returns whether a new pod may read old files, and with them records that were deleted. */
+  public boolean canRestoreDeletedRecords() {
+    return !filesReadBy(this).isEmpty();
+  }
+
+  private boolean isOnPvc() {
+    return !files.isEmpty() && files.stream().allMatch(StorageLocation::isOnPvc);
+  }
+}

@@ -1,0 +1,79 @@
+package io.acko.domain.state.storage;
+
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.Storage;
+import io.acko.domain.spec.Volume;
+import io.acko.domain.spec.VolumeMount;
+import io.acko.domain.spec.VolumeSource;
+
+/**
+ * Where a file, device or directory of the server is stored, wherever its volume is mounted.
+ *
+ * @param volume the name of the volume; empty for the container's own file system
+ * @param path the path inside the volume, or on the Kubernetes node for a hostPath volume
+ */
+public record StorageLocation(Medium medium, String volume, String path) {
+
+  /** How long the contents last. */
+  public enum Medium {
+    /** Every pod with the same name finds them. */
+    PVC,
+    /** A new pod finds them only if it is scheduled on the same Kubernetes node. */
+    HOST_PATH,
+    /** They are deleted with the pod. */
+    EMPTY_DIR,
+    /** They are deleted with the container, or cannot be written at all. */
+    CONTAINER
+  }
+
+  public StorageLocation {
+    path = ("/" + path + "/").replaceAll("/(\\.?/)+", "/").replaceFirst("/$", "");
+  }
+
+  /** Resolves a path in the server container. */
+  public static StorageLocation of(String path, Storage storage) {
+    return storage
+        .volumeContaining(path)
+        .map(volume -> on(volume, path.substring(volume.mount().length())))
+        .orElseGet(() -> new StorageLocation(Medium.CONTAINER, "", path));
+  }
+
+  /** Resolves a path that is relative to the server's mount of a volume. */
+  static StorageLocation on(Volume volume, String relative) {
+    JsonObject options = volume.aerospike().map(VolumeMount::options).orElse(JsonObject.EMPTY);
+    String path = subPath(options) + "/" + relative;
+    return switch (volume.source()) {
+      case VolumeSource.PvcTemplate _ -> new StorageLocation(Medium.PVC, volume.name(), path);
+      case VolumeSource.PassedThrough(var _, var body) when volume.isHostPath() ->
+          new StorageLocation(
+              Medium.HOST_PATH, "", body.asMap().text("path").orElse("") + "/" + path);
+      case VolumeSource.PassedThrough(String type, var _) when type.equals("emptyDir") ->
+          new StorageLocation(Medium.EMPTY_DIR, volume.name(), path);
+      case VolumeSource.PassedThrough _, VolumeSource.Missing _ ->
+          new StorageLocation(Medium.CONTAINER, volume.name(), path);
+    };
+  }
+
+  /** Returns the part of its volume that a Kubernetes VolumeMount mounts. */
+  static String subPath(JsonObject mount) {
+    return mount.text("subPathExpr").or(() -> mount.text("subPath")).orElse("");
+  }
+
+  public boolean isOnPvc() {
+    return medium == Medium.PVC;
+  }
+
+  /** Returns whether a new pod may find what an earlier pod wrote. */
+  public boolean outlivesPod() {
+    return medium == Medium.PVC || medium == Medium.HOST_PATH;
+  }
+
+  /** Describes the location for a message. */
+  public String text() {
+    return switch (medium) {
+      case PVC, EMPTY_DIR -> (path.isEmpty() ? "" : path + " on ") + "volume " + volume;
+      case HOST_PATH -> path + " on the Kubernetes node";
+      case CONTAINER -> path + " in the container";
+    };
+  }
+}
