@@ -56,6 +56,13 @@ public final class AcknowledgedWrites {
         key, Account.NEW.after(value, outcome), (known, _) -> known.after(value, outcome));
   }
 
+  /** Records the outcome of a delete. A record that may have been deleted is no longer audited. */
+  public void deleted(String key, Write outcome) {
+    if (!(outcome instanceof Write.Rejected)) {
+      accounts.remove(key);
+    }
+  }
+
   /** Returns the number of keys with an acknowledged write. */
   public long acknowledged() {
     return accounts.values().stream().filter(account -> account.acknowledged().isPresent()).count();

@@ -30,6 +30,17 @@ public final class SimulatedClient {
     return outcome;
   }
 
+  /** Deletes a record and tracks the outcome. */
+  public Write delete(String key) {
+    Write outcome =
+        connection
+            .get()
+            .map(path -> path.delete("", key))
+            .orElseGet(() -> new Write.Rejected(Write.UNAVAILABLE));
+    writeLog.deleted(key, outcome);
+    return outcome;
+  }
+
   public Read read(String key) {
     return connection
         .get()

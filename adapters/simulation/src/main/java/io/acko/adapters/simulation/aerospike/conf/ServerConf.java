@@ -61,6 +61,10 @@ public record ServerConf(ConfBlock root) {
         .map(id -> id.toUpperCase(Locale.ROOT).replaceFirst("^0+(?=.)", ""));
   }
 
+  public String workDirectory() {
+    return root.block("service").value("work-directory").orElse("/opt/aerospike");
+  }
+
   public List<ConfBlock> namespaces() {
     return root.all("namespace");
   }

@@ -3,10 +3,11 @@ package io.acko.adapters.simulation.aerospike.data;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Client reads and writes through one node.
+ * Client reads, writes and deletes through one node.
  *
  * <p>The node forwards to the acting master, which resolves duplicates, writes to every replica and
  * then acknowledges.
@@ -54,11 +55,46 @@ public final class DataPath {
     String name = name(set, key);
     int generation = latest(partition, name).map(StoredRecord::generation).orElse(0) + 1;
     StoredRecord record = new StoredRecord(set, value, generation, master.node().clock(now));
-    partition.copyOf(master).put(name, record);
+    if (master.isTruncated(record)) {
+      return new Write.Rejected(Write.FORBIDDEN);
+    }
+    return replicate(partition, generation, copy -> copy.put(name, record));
+  }
+
+  /**
+   * Deletes a record, even in stop-writes. Community Edition leaves no tombstone, and only the
+   * acting master and the final replicas learn of the delete.
+   *
+   * @param set empty if the record has no set
+   */
+  public Write delete(String set, String key) {
+    PartitionTable territory = asked.partitionTable();
+    if (territory == null) {
+      return new Write.Rejected(Write.UNAVAILABLE);
+    }
+    Partition partition = partition(territory, set, key);
+    NodeNamespace master = partition.working();
+    if (!master.node().isRunning()) {
+      return new Write.InDoubt("the master does not answer");
+    }
+    String name = name(set, key);
+    Optional<StoredRecord> record = latest(partition, name);
+    if (record.isEmpty()) {
+      return new Write.Rejected(Write.NOT_FOUND);
+    }
+    // Duplicate resolution stores the winning version on the master first.
+    partition.copyOf(master).put(name, record.get());
+    master.countDelete();
+    return replicate(partition, record.get().generation(), copy -> copy.remove(name));
+  }
+
+  private Write replicate(Partition partition, int generation, Consumer<PartitionReplica> change) {
+    NodeNamespace master = partition.working();
+    change.accept(partition.copyOf(master));
     boolean all = true;
     for (NodeNamespace replica : partition.places()) {
       if (replica != master && replica.node().isRunning()) {
-        partition.copyOf(replica).put(name, record);
+        change.accept(partition.copyOf(replica));
       }
       all &= replica.node().isRunning();
     }
@@ -92,7 +128,7 @@ public final class DataPath {
     return territory.partition(Digest160.partition(set, key) % territory.partitions().size());
   }
 
-  private static String name(String set, String key) {
+  static String name(String set, String key) {
     return set.isEmpty() ? key : set + OF_SET + key;
   }
 
@@ -112,8 +148,14 @@ public final class DataPath {
     return Optional.ofNullable(best);
   }
 
-  /** The outcome of a write. */
+  /** The outcome of a write or a delete. */
   public sealed interface Write {
+    /** The result code for a delete of a missing record. */
+    int NOT_FOUND = 2;
+
+    /** The result code for a write that is older than a truncation mark. */
+    int FORBIDDEN = 22;
+
     /** The result code for an unavailable partition. */
     int UNAVAILABLE = 11;
 

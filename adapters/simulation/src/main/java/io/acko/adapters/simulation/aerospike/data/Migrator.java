@@ -120,7 +120,9 @@ public final class Migrator {
       return;
     }
     Partition partition = migration.partition();
-    partition.copyOf(to).takeOver(partition.copyOf(from), to.node().latestWins(to.namespace()));
+    partition
+        .copyOf(to)
+        .takeOver(partition.copyOf(from), to.node().latestWins(to.namespace()), to::isTruncated);
     from.counters().sent(partition.copyOf(from).size());
     to.counters().received(partition.copyOf(from).size());
     handler(from.node().id()).sending--;

@@ -14,6 +14,13 @@ public final class NodeNamespace {
   private final MigrationCounters counters = new MigrationCounters();
   private final RequestRates workload = new RequestRates();
   private @Nullable PartitionTable partitionTable;
+  private long deletes;
+
+  /**
+   * The truncation marks that this process has received, by set; the empty name is the namespace.
+   * Community Edition ignores the marks that it finds in its system metadata at startup.
+   */
+  private final TreeMap<String, Long> truncationMarks = new TreeMap<>();
 
   private NodeNamespace(MigrationNode holder, String namespace, PartitionReplica[] copies) {
     this.node = holder;
@@ -27,10 +34,15 @@ public final class NodeNamespace {
     return new NodeNamespace(holder, namespace, copies);
   }
 
-  /** Loads the data of a previous process. Its partition versions are no longer trusted. */
+  /**
+   * Loads the data of a previous process, including deleted and truncated records, because every
+   * start of Community Edition is a cold start. Its partition versions are no longer trusted.
+   */
   public static NodeNamespace reloaded(MigrationNode holder, NodeNamespace left) {
     NodeNamespace nodeNamespace = new NodeNamespace(holder, left.namespace, left.copies);
     nodeNamespace.distrust();
+    Arrays.stream(left.copies).forEach(PartitionReplica::coldStart);
+
     return nodeNamespace;
   }
 
@@ -51,9 +63,42 @@ public final class NodeNamespace {
     return workload;
   }
 
+  /** Returns the number of client deletes served as acting master since the process started. */
+  public long deletes() {
+    return deletes;
+  }
+
+  void countDelete() {
+    deletes++;
+  }
+
+  /**
+   * Removes the records of a set that are older than the mark, and rejects them from now on.
+   *
+   * @param set empty for the whole namespace
+   * @param mark milliseconds since {@link SystemMetadata#EPOCH}; 0 removes the mark
+   */
+  public void truncate(String set, long mark) {
+    truncationMarks.put(set, mark);
+    for (PartitionReplica copy : copies) {
+      copy.removeIf(this::isTruncated);
+    }
+  }
+
+  /** Returns the mark in effect for a set, or for the namespace if the set is empty; 0 for none. */
+  public long truncationMark(String set) {
+    return truncationMarks.getOrDefault(set, 0L);
+  }
+
+  boolean isTruncated(StoredRecord record) {
+    long mark = Math.max(truncationMark(""), truncationMark(record.set()));
+    return mark > 0 && record.at() - SystemMetadata.EPOCH.toEpochMilli() < mark;
+  }
+
   /** Returns the record count per set, including replicas. */
   public SortedMap<String, Integer> sets() {
     TreeMap<String, Integer> sizes = new TreeMap<>();
+    truncationMarks.tailMap("", false).keySet().forEach(set -> sizes.put(set, 0));
     for (PartitionReplica copy : copies) {
       copy.countSets(sizes);
     }
@@ -77,7 +122,12 @@ public final class NodeNamespace {
 
   /** Returns the local copy of a record without a set, whether or not this node owns it. */
   public Optional<StoredRecord> record(String key) {
-    return copies[Digest160.partition("", key) % copies.length].get(key);
+    return record("", key);
+  }
+
+  /** Returns the local copy of a record, whether or not this node owns it. */
+  public Optional<StoredRecord> record(String set, String key) {
+    return copies[Digest160.partition(set, key) % copies.length].get(DataPath.name(set, key));
   }
 
   /** Returns the printed partition version, or zeros if there is no replica. */

@@ -3,12 +3,19 @@ package io.acko.adapters.simulation.aerospike.data;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One node's version and records of one partition. */
 final class PartitionReplica {
   private @Nullable PartitionVersion version;
   private Map<String, StoredRecord> records = Map.of();
+
+  /**
+   * The records that a delete or a truncation removed from the primary index only. They stay on the
+   * device; the model assumes that defragmentation never overwrites them.
+   */
+  private final Map<String, StoredRecord> removed = new TreeMap<>();
 
   @Nullable PartitionVersion version() {
     return version;
@@ -39,24 +46,50 @@ final class PartitionReplica {
       records = new TreeMap<>();
     }
     records.put(key, record);
+    removed.remove(key);
   }
 
-  void takeOver(PartitionReplica other, boolean latestWins) {
+  void remove(String key) {
+    get(key)
+        .ifPresent(
+            record -> {
+              records.remove(key);
+              removed.put(key, record);
+            });
+  }
+
+  void removeIf(Predicate<StoredRecord> which) {
+    records.keySet().stream()
+        .filter(key -> get(key).filter(which).isPresent())
+        .toList()
+        .forEach(this::remove);
+  }
+
+  /** Rebuilds the primary index from everything on the device. */
+  void coldStart() {
+    new TreeMap<>(removed).forEach(this::put);
+  }
+
+  void takeOver(PartitionReplica other, boolean latestWins, Predicate<StoredRecord> rejected) {
     other.records.forEach(
         (key, theirs) -> {
-          if (get(key).filter(ours -> !theirs.beats(ours, latestWins)).isEmpty()) {
+          if (!rejected.test(theirs)
+              && get(key).filter(ours -> !theirs.beats(ours, latestWins)).isEmpty()) {
             put(key, theirs);
           }
         });
   }
 
+  /** A cold start ignores the records of a dropped partition. */
   void drop() {
+    removed.clear();
     version = null;
     records = Map.of();
   }
 
   /** Drops the writes after {@code time}. */
   void loseAfter(long time) {
+    removed.values().removeIf(record -> record.at() > time);
     if (!records.isEmpty()) {
       records.values().removeIf(record -> record.at() > time);
     }

@@ -1,10 +1,13 @@
 package io.acko.adapters.simulation.aerospike.info;
 
+import io.acko.adapters.simulation.aerospike.data.SystemMetadata;
+import io.acko.adapters.simulation.aerospike.data.SystemMetadata.Module;
+import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Info commands for secondary indexes. */
 final class Indexes {
@@ -29,10 +32,11 @@ final class Indexes {
     }
   }
 
+  private final Mesh mesh;
   private final Server server;
-  private final TreeMap<String, Index> indexes = new TreeMap<>();
 
-  Indexes(Server server) {
+  Indexes(Mesh mesh, Server server) {
+    this.mesh = mesh;
     this.server = server;
   }
 
@@ -41,7 +45,7 @@ final class Indexes {
         .add("sindex-list", this::list)
         .add("sindex-create", this::create)
         .add("sindex-delete", this::delete)
-        .add("sindex-exists", command -> Boolean.toString(indexes.containsKey(key(command))))
+        .add("sindex-exists", command -> Boolean.toString(exists(key(command))))
         .add("sindex-stat", this::statistics)
         .add("sindex", this::old)
         .add("histogram", Indexes::histogram)
@@ -53,10 +57,18 @@ final class Indexes {
     if (namespace.filter(name -> server.nodeNamespace(name).isEmpty()).isPresent()) {
       return Commands.UNKNOWN_NAMESPACE + ";" + Commands.UNKNOWN_NAMESPACE;
     }
-    return indexes.values().stream()
-        .filter(index -> namespace.map(index.namespace()::equals).orElse(true))
-        .map(Index::toString)
+    return definitions(namespace.map(name -> name + "/").orElse(""))
         .collect(Collectors.joining(";"));
+  }
+
+  private Stream<String> definitions(String keyPrefix) {
+    return server.metadata().entries(Module.SINDEX).stream()
+        .filter(index -> index.key().startsWith(keyPrefix))
+        .map(SystemMetadata.Entry::value);
+  }
+
+  private boolean exists(String key) {
+    return server.metadata().get(Module.SINDEX, key).isPresent();
   }
 
   private String create(Command command) {
@@ -76,8 +88,8 @@ final class Indexes {
     String name = command.parameter("indexname").orElse("");
     String set = command.parameter("set").orElse("");
     if (server.nodeNamespace(namespace).isPresent()) {
-      indexes.put(
-          key(command), new Index(namespace, set, name, command.parameter("bin").orElse(""), type));
+      Index index = new Index(namespace, set, name, command.parameter("bin").orElse(""), type);
+      mesh.setMetadata(server, Module.SINDEX, key(command), Optional.of(index.toString()));
     }
     return "ok";
   }
@@ -85,13 +97,13 @@ final class Indexes {
   private String delete(Command command) {
     Optional<String> missing = Command.complaint(command.namespace());
     if (missing.isEmpty()) {
-      indexes.remove(key(command));
+      mesh.setMetadata(server, Module.SINDEX, key(command), Optional.empty());
     }
     return missing.orElse("ok");
   }
 
   private String statistics(Command command) {
-    return indexes.containsKey(key(command))
+    return exists(key(command))
         ? "entries=0;used_bytes=16777216;entries_per_bval=0;entries_per_rec=0;load_pct=100"
             + ";load_time=0;stat_gc_recs=0"
         : "ERROR:201:no index";
@@ -102,7 +114,7 @@ final class Indexes {
       return "ns_type=unknown";
     }
     String key = command.word(0) + "/" + command.word(1);
-    return command.path().size() > 1 && !indexes.containsKey(key) ? "ERROR:201:no index" : "";
+    return command.path().size() > 1 && !exists(key) ? "ERROR:201:no index" : "";
   }
 
   private static String histogram(Command command) {
@@ -117,8 +129,8 @@ final class Indexes {
 
   /** Returns the number of indexes on a set. */
   long over(String namespace, String set) {
-    return indexes.values().stream()
-        .filter(index -> index.namespace().equals(namespace) && index.set().equals(set))
+    return definitions(namespace + "/")
+        .filter(index -> index.contains(":set=" + set + ":"))
         .count();
   }
 

@@ -22,15 +22,13 @@ public final class InfoHandler {
     new StatisticsCommands(mesh, server, connections).addTo(commands);
     new ConfigurationCommands(mesh, server).addTo(commands);
     new LoggingCommands(server).addTo(commands);
-    Indexes indexes = new Indexes(server);
-    UdfModules modules = new UdfModules();
-    Truncations truncations = new Truncations(mesh, server);
+    Indexes indexes = new Indexes(mesh, server);
     indexes.addTo(commands);
-    new Sets(server, indexes, truncations).addTo(commands);
+    new Sets(server, indexes).addTo(commands);
     new Latencies(mesh, server).addTo(commands);
-    modules.addTo(commands);
-    truncations.addTo(commands);
-    new MetadataCommands(server, modules, truncations).addTo(commands);
+    new UdfModules(mesh, server).addTo(commands);
+    new Truncations(mesh, server).addTo(commands);
+    new MetadataCommands(server).addTo(commands);
     new QueryCommands(server).addTo(commands);
     commands.enterprise(
         "quiesce",

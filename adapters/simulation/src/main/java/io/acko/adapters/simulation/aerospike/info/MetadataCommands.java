@@ -1,18 +1,16 @@
 package io.acko.adapters.simulation.aerospike.info;
 
+import io.acko.adapters.simulation.aerospike.data.SystemMetadata.Module;
 import io.acko.adapters.simulation.aerospike.server.ClusterView;
 import io.acko.adapters.simulation.aerospike.server.Server;
+import java.util.stream.Collectors;
 
 /** Info commands for system metadata. */
 final class MetadataCommands {
   private final Server server;
-  private final UdfModules modules;
-  private final Truncations truncations;
 
-  MetadataCommands(Server server, UdfModules modules, Truncations truncations) {
+  MetadataCommands(Server server) {
     this.server = server;
-    this.modules = modules;
-    this.truncations = truncations;
   }
 
   void addTo(Commands commands) {
@@ -29,9 +27,14 @@ final class MetadataCommands {
         + standing.key()
         + ";"
         + module("evict", 0, 0)
-        + module("sindex", 0, 0)
-        + module("truncate", truncations.size(), truncations.changes())
-        + module("UDF", modules.size(), modules.changes());
+        + module("sindex", Module.SINDEX)
+        + module("truncate", Module.TRUNCATE)
+        + module("UDF", Module.UDF);
+  }
+
+  private String module(String name, Module module) {
+    return module(
+        name, server.metadata().entries(module).size(), server.metadata().changes(module));
   }
 
   private String module(String name, int keys, int changes) {
@@ -48,13 +51,21 @@ final class MetadataCommands {
         + ";";
   }
 
+  private String truncationMarks() {
+    String marks =
+        server.metadata().entries(Module.TRUNCATE).stream()
+            .map(mark -> mark.key() + "=" + mark.value())
+            .collect(Collectors.joining(";"));
+    return marks.isEmpty() ? "<empty>" : marks;
+  }
+
   private String show(Command command) {
     return command
         .missing("module")
         .orElseGet(
             () ->
                 switch (command.parameter("module").orElse("")) {
-                  case "truncate" -> truncations.size() == 0 ? "<empty>" : truncations.toString();
+                  case "truncate" -> truncationMarks();
                   case "evict", "sindex", "UDF" -> "<empty>";
                   case "security", "roster", "XDR", "masking" -> Commands.ENTERPRISE_ONLY;
                   default -> "ERROR:4:unknown 'module'";

@@ -27,6 +27,8 @@ final class NamespaceReport {
           "prole_objects",
           "non_replica_objects",
           "non_expirable_objects",
+          "truncate_lut",
+          "client_delete_success",
           "index_used_bytes",
           "data_total_bytes",
           "data_used_bytes",
@@ -101,6 +103,8 @@ final class NamespaceReport {
         .set("prole_objects", objects.replica())
         .set("non_replica_objects", objects.other())
         .set("non_expirable_objects", objects.all())
+        .set("truncate_lut", nodeNamespace.truncationMark(""))
+        .set("client_delete_success", nodeNamespace.deletes())
         .set("index_used_bytes", (long) objects.all() * A_RECORD)
         .set("data_total_bytes", room.total())
         .set("data_used_bytes", room.used())

@@ -12,12 +12,10 @@ import java.util.stream.Collectors;
 final class Sets {
   private final Server server;
   private final Indexes indexes;
-  private final Truncations truncations;
 
-  Sets(Server server, Indexes indexes, Truncations truncations) {
+  Sets(Server server, Indexes indexes) {
     this.server = server;
     this.indexes = indexes;
-    this.truncations = truncations;
   }
 
   void addTo(Commands commands) {
@@ -78,7 +76,7 @@ final class Sets {
             "objects=" + objects,
             "tombstones=0",
             "data_used_bytes=" + objects * StorageUsage.RECORD_BYTES,
-            "truncate_lut=" + truncations.of(namespace, set),
+            "truncate_lut=" + nodeNamespace.truncationMark(set),
             "sindexes=" + indexes.over(namespace, set),
             "index_populating=false",
             "truncating=false",

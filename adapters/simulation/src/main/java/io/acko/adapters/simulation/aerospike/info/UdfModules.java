@@ -2,6 +2,9 @@ package io.acko.adapters.simulation.aerospike.info;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.acko.adapters.simulation.aerospike.data.SystemMetadata.Module;
+import io.acko.adapters.simulation.aerospike.server.Mesh;
+import io.acko.adapters.simulation.aerospike.server.Server;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
@@ -9,13 +12,17 @@ import java.util.Base64;
 import java.util.Deque;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Info commands for UDF modules, which are stored but never run. */
 final class UdfModules {
-  private final TreeMap<String, String> modules = new TreeMap<>();
-  private int changes;
+  private final Mesh mesh;
+  private final Server server;
+
+  UdfModules(Mesh mesh, Server server) {
+    this.mesh = mesh;
+    this.server = server;
+  }
 
   void addTo(Commands commands) {
     commands
@@ -25,20 +32,9 @@ final class UdfModules {
         .add("udf-remove", this::remove);
   }
 
-  int size() {
-    return modules.size();
-  }
-
-  /** Returns the number of updates. */
-  int changes() {
-    return changes;
-  }
-
   private String list() {
-    return modules.entrySet().stream()
-        .map(
-            entry ->
-                "filename=" + entry.getKey() + ",hash=" + hash(entry.getValue()) + ",type=LUA;")
+    return server.metadata().entries(Module.UDF).stream()
+        .map(entry -> "filename=" + entry.key() + ",hash=" + hash(entry.value()) + ",type=LUA;")
         .collect(Collectors.joining());
   }
 
@@ -56,7 +52,9 @@ final class UdfModules {
     if (name.isEmpty() || name.contains("/")) {
       return "error=invalid_filename";
     }
-    return Optional.ofNullable(modules.get(name))
+    return server
+        .metadata()
+        .get(Module.UDF, name)
         .map(content -> "type=LUA;content=" + content + ";")
         .orElse("error=not_found");
   }
@@ -77,8 +75,7 @@ final class UdfModules {
     } catch (IllegalArgumentException _) {
       return "error=invalid_base64";
     }
-    modules.put(name, content);
-    changes++;
+    mesh.setMetadata(server, Module.UDF, name, Optional.of(content));
     return "ok";
   }
 
@@ -100,9 +97,8 @@ final class UdfModules {
   }
 
   private String remove(Command command) {
-    if (modules.remove(command.parameter("filename").orElse("")) != null) {
-      changes++;
-    }
+    mesh.setMetadata(
+        server, Module.UDF, command.parameter("filename").orElse(""), Optional.empty());
     return "ok";
   }
 }

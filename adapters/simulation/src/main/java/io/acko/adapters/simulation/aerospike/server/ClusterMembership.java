@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.aerospike.data.NodeId;
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.data.PartitionTable;
 import io.acko.adapters.simulation.aerospike.data.Placement;
+import io.acko.adapters.simulation.aerospike.data.SystemMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -121,6 +122,9 @@ final class ClusterMembership {
     if (superseded) {
       return;
     }
+    List<SystemMetadata> metadata =
+        members.stream().filter(Server::isRunning).map(Server::metadata).toList();
+    metadata.forEach(one -> metadata.forEach(one::merge));
     List<PartitionTable> territories = new ArrayList<>();
     for (List<NodeNamespace> all : shelves().values()) {
       int configured = (int) replicationFactor(all.getFirst());

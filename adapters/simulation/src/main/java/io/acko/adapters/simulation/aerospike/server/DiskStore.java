@@ -3,6 +3,7 @@ package io.acko.adapters.simulation.aerospike.server;
 import io.acko.adapters.simulation.aerospike.conf.ConfBlock;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.data.SystemMetadata;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,9 @@ final class DiskStore {
   private final int partitions;
   private final TreeMap<Place, NodeNamespace> stored =
       new TreeMap<>(Comparator.comparing(Place::toString));
+
+  private final TreeMap<Spot, SystemMetadata> metadata =
+      new TreeMap<>(Comparator.comparing(Spot::toString));
 
   /** A namespace's files and devices. Losing one of them loses all its data. */
   private record Place(String namespace, List<Spot> spots) {
@@ -30,16 +34,25 @@ final class DiskStore {
     }
 
     boolean isOn(String volume) {
-      return spots.stream()
-          .map(Spot::volume)
-          .anyMatch(on -> on.equals(volume) || on.startsWith(volume + "/"));
+      return spots.stream().anyMatch(spot -> spot.isOn(volume));
     }
   }
 
-  private record Spot(String volume, String path) {}
+  private record Spot(String volume, String path) {
+    boolean isOn(String whole) {
+      return volume.equals(whole) || volume.startsWith(whole + "/");
+    }
+  }
 
   DiskStore(int partitions) {
     this.partitions = partitions;
+  }
+
+  /** Returns the content of a server's {@code smd} directory, which is written at each change. */
+  SystemMetadata metadata(ServerStartParameters order) {
+    String path = order.conf().workDirectory().replaceAll("/+$", "") + "/smd";
+    return metadata.computeIfAbsent(
+        new Spot(order.mounts().volume(path), path), _ -> new SystemMetadata());
   }
 
   /** Loads a server's namespaces from storage and returns the record count. */
@@ -71,6 +84,7 @@ final class DiskStore {
   }
 
   void wipe(String volume) {
+    metadata.keySet().removeIf(spot -> spot.isOn(volume));
     stored.keySet().removeIf(place -> place.isOn(volume));
   }
 

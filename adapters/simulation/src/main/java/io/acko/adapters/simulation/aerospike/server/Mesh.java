@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.aerospike.server;
 
 import io.acko.adapters.simulation.aerospike.data.DataPath;
+import io.acko.adapters.simulation.aerospike.data.SystemMetadata;
 import io.acko.adapters.simulation.aerospike.data.TimerQueue;
 import io.acko.adapters.simulation.engine.RandomStream;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ public final class Mesh {
   /** Starts a server with a valid configuration. */
   public Server start(ServerStartParameters order, long now) {
     advance(now);
-    Server server = new Server(order, now);
+    Server server = new Server(order, warehouse.metadata(order), now);
     running.add(server);
     int records = warehouse.load(server);
     after(
@@ -103,6 +104,15 @@ public final class Mesh {
     // Without DNS, the probe cannot tell which seeds are running.
     long unknown = time.now() < namesUnresolvedUntil ? server.seeds().size() : 0;
     return 2L * view.size() > Math.max(others, unknown) + 1;
+  }
+
+  /** Sets an item of system metadata in a server's cluster, or removes it if the value is empty. */
+  public void setMetadata(
+      Server server, SystemMetadata.Module module, String key, Optional<String> value) {
+    server.metadata().set(module, key, value, time.now());
+    running.stream()
+        .filter(one -> one.hears(server) && server.clusterView().succession().contains(one.id()))
+        .forEach(one -> one.metadata().merge(server.metadata()));
   }
 
   /** Reforms the cluster if this server is its principal. */

@@ -4,6 +4,7 @@ import io.acko.adapters.simulation.aerospike.conf.RuntimeSettings;
 import io.acko.adapters.simulation.aerospike.data.MigrationNode;
 import io.acko.adapters.simulation.aerospike.data.NodeId;
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.data.SystemMetadata;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ public final class Server implements MigrationNode {
   private final NodeId id;
   private final RuntimeSettings settings;
   private final long started;
+  private final SystemMetadata metadata;
   private final ClusterView clusterView = new ClusterView();
   private final PeerLog peers = new PeerLog();
   private final List<String> seeds;
@@ -28,13 +30,15 @@ public final class Server implements MigrationNode {
   private int orphanStates;
   private Duration skew = Duration.ZERO;
 
-  Server(ServerStartParameters order, long started) {
+  Server(ServerStartParameters order, SystemMetadata metadata, long started) {
+    this.metadata = metadata;
     this.startParameters = order;
     this.id = NodeId.of(order.conf().nodeId().orElse(order.hardwareId()));
     this.settings = new RuntimeSettings(order.conf(), id.toString(), order.host());
     this.started = started;
     this.seeds = new ArrayList<>(order.conf().seeds());
     seeds.removeIf(order::matchesSeed);
+    metadata.onTruncation(this::truncate);
   }
 
   public ServerStartParameters startParameters() {
@@ -44,6 +48,15 @@ public final class Server implements MigrationNode {
   @Override
   public NodeId id() {
     return id;
+  }
+
+  public SystemMetadata metadata() {
+    return metadata;
+  }
+
+  private void truncate(String key, long mark) {
+    String[] names = key.split("\\|", 2);
+    nodeNamespace(names[0]).ifPresent(one -> one.truncate(names.length > 1 ? names[1] : "", mark));
   }
 
   public RuntimeSettings settings() {

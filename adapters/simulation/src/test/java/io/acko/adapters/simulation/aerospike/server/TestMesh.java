@@ -8,6 +8,7 @@ import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.engine.Seed;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -91,7 +92,10 @@ public final class TestMesh {
             address,
             (int) conf.network("service").number("port", 3000),
             new TreeSet<>(List.of(address)),
-            VolumeMounts.all(storage),
+            new VolumeMounts(
+                new TreeMap<>(
+                    Map.of("/opt/aerospike/smd", storage + "/smd", "/data", storage + "/data")),
+                storage),
             host,
             Optional.empty());
     Server server = mesh.start(order, now);
