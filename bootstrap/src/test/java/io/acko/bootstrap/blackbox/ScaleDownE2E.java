@@ -1,4 +1,5 @@
 package io.acko.bootstrap.blackbox;
+import org.junit.jupiter.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +7,25 @@ import org.junit.jupiter.api.Test;
 
 @EndToEnd
 class ScaleDownE2E {
+  @Test
+  @Tag("B181")
+  void removesPendingPodsOfRevertedScaleUpBeforeRollingRestart(ClusterUnderTest cluster) {
+    cluster.start("{size: 2, rackConfig: {racks: [{id: 1}]}}");
+
+    cluster.patch(
+        """
+        size: 4
+        rackConfig: {racks: [{id: 1}, {id: 2, zone: nowhere}]}
+        aerospikeConfig: {service: {proto-fd-max: 16000}}
+        """);
+    cluster.awaitCondition("DisruptionBlocked", "True");
+    cluster.patch("{size: 2, rackConfig: {racks: [{id: 1}]}}");
+    cluster.awaitCompleted();
+
+    assertThat(cluster.history().deleted()).containsExactly("db-2-1", "db-2-0", "db-1-1", "db-1-0");
+    cluster.assertNoRecordLost();
+  }
+
   /** Two nodes that leave together would take both replicas of some records with them. */
   @Test
   void removesTwoPodsInTurnAndKeepsRecordsInMemory(ClusterUnderTest cluster) {

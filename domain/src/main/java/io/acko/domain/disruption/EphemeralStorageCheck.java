@@ -1,4 +1,8 @@
 package io.acko.domain.disruption;
+import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.ObservedCluster;
 
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.spec.Rack;
@@ -26,5 +30,31 @@ final class EphemeralStorageCheck {
         .map(StorageLocation::volume)
         .distinct()
         .toList();
+  }
+
+  /**
+   * Returns whether nothing of a pod outlives its server: its StatefulSet has no hostPath volume, and
+   * each of its PVCs is known to have no volume yet.
+   */
+  static boolean hasNoPersistentData(ObservedCluster observed, RackTopology topology, String pod) {
+    return topology
+        .forPod(pod)
+        .map(set -> set.object().body().map("spec"))
+        .filter(
+            spec ->
+                spec.map("template").map("spec").list("volumes").maps().stream()
+                    .noneMatch(volume -> volume.get("hostPath").isPresent()))
+        .filter(
+            spec ->
+                spec.list("volumeClaimTemplates").maps().stream()
+                    .map(one -> ObjectNames.pvc(one.text("metadata", "name").orElse(""), pod))
+                    .allMatch(
+                        pvc -> observed.object(pvc).filter(EphemeralStorageCheck::isUnbound).isPresent()))
+        .isPresent();
+  }
+
+  private static boolean isUnbound(ObservedObject pvc) {
+    return pvc.body().text("status", "phase").orElse("Pending").equals("Pending")
+        && pvc.body().text("spec", "volumeName").orElse("").isEmpty();
   }
 }

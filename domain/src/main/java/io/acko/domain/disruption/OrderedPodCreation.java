@@ -1,4 +1,6 @@
 package io.acko.domain.disruption;
+import io.acko.domain.state.topology.PendingPods;
+import java.util.Optional;
 
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -31,6 +33,23 @@ public final class OrderedPodCreation {
             .flatMap(node -> node.namespaces())
             .map(OrphanNodes::areEmpty)
             .is(true);
+  }
+
+  /** Explains why a StatefulSet keeps a pod that was scaled down, if an earlier pod has a problem. */
+  public static Optional<String> blockedRemoval(ObservedCluster observed) {
+    return RackTopology.of(observed).statefulSets().stream()
+        .filter(set -> applies(observed))
+        .filter(set -> observed.pod(set.name() + "-" + set.replicas()).filter(pod -> !pod.terminating()).isPresent())
+        .flatMap(set -> set.pods().stream())
+        .flatMap(name -> observed.pod(name).stream())
+        .filter(ObservedPod::isFailing)
+        .findFirst()
+        .map(
+            pod ->
+                "with OrderedReady, a scaled-down pod is deleted only when "
+                    + pod.name()
+                    + " is Ready; "
+                    + PendingPods.remedy(pod));
   }
 
   /** Returns the missing pods that are created only once this outdated pod has been restarted. */

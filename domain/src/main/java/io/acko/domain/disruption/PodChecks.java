@@ -1,4 +1,5 @@
 package io.acko.domain.disruption;
+import io.acko.domain.state.topology.PendingPods;
 
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
@@ -77,7 +78,7 @@ final class PodChecks {
     List<String> failures = new ArrayList<>();
     for (String name : context.targets()) {
       Rack rack =
-          context.topology().forPod(name).flatMap(RackStatefulSet::rack).orElse(Rack.IMPLICIT);
+          context.topology().rackOf(name);
       EphemeralStorageCheck.volumesWithData(context.observed().resource(), rack)
           .forEach(
               volume ->
@@ -88,9 +89,13 @@ final class PodChecks {
                           + name
                           + " may hold data that would be lost"));
     }
-    return context.neverFormed() || context.targets().stream().allMatch(context::neverJoined)
+    return context.neverFormed() || context.targets().stream().allMatch(name -> hasUnusedVolumes(context, name))
         ? List.of()
         : failures;
+  }
+
+  private static boolean hasUnusedVolumes(SafetyContext context, String name) {
+    return context.neverJoined(name) || context.pod(name).filter(pod -> pod.server() == ServerContainerState.ABSENT && pod.awaitsNode()).isPresent();
   }
 
   static List<String> checkUnreadyPodIgnorable(SafetyContext context) {
@@ -129,21 +134,40 @@ final class PodChecks {
         }
       } else if (pod.get().server() != ServerContainerState.READY) {
         String desired = context.revisions().isCurrent(name) ? " is up to date but " : " is ";
-        failures.add(name + desired + "not ready" + problemSuffix(pod.get()));
+        failures.add(name + desired + "not ready" + problemSuffix(pod.get()) + remedy(context, pod.get()));
       }
     }
     return failures;
   }
 
+  /** Names the user's action for an unready pod that the operator cannot safely repair. */
+  private static String remedy(SafetyContext context, ObservedPod pod) {
+    if (pod.awaitsNode() && pod.problem().isPresent()) {
+      return "; " + PendingPods.remedy(pod)
+          + (context.isIgnorable(pod.name())
+              ? ", or continue without it by raising spec.rackConfig.maxIgnorablePods"
+              : "");
+    }
+    return context.targetIsDown()
+            && !context.revisions().isCurrent(pod.name())
+            && pod.server() != ServerContainerState.UNKNOWN
+        ? "; if this lasts, kubectl delete pod "
+            + pod.name()
+            + " applies the change but loses the records that only this pod holds outside a PVC"
+        : "";
+  }
+
   /**
    * Stops a rolling restart or the replacement of a rack at a pod that is not Ready because of a
-   * container other than the server. Pods that are still to be restarted do not count, because the
-   * restart may fix them.
+   * container other than the server. Outdated pods do not count, because the restart may fix them.
+   * Unready pods that need a restart for another reason do not block each other.
    */
   static List<String> checkUpdatedPodsReady(SafetyContext context) {
     if (context.targetIsDown()) {
       return List.of();
     }
+    boolean restartsUnreadyPod =
+        context.targets().stream().flatMap(name -> context.pod(name).stream()).noneMatch(ObservedPod::ready);
     List<ObservedPod> updated =
         context.topology().pods().stream()
             .filter(
@@ -151,8 +175,7 @@ final class PodChecks {
             .flatMap(name -> context.pod(name).stream())
             .filter(
                 pod ->
-                    !isRestartRequested(context, pod)
-                        && !pod.isOnAnyNodeOf(context.spec().blockedNodes()))
+                    !(restartsUnreadyPod && needsRestartAnyway(context, pod)))
             .toList();
     // maxIgnorablePods must not hide the only evidence that the new revision cannot start.
     boolean isUnproven = updated.stream().noneMatch(ObservedPod::ready);
@@ -186,12 +209,12 @@ final class PodChecks {
     return context.observed().pods().stream()
         .map(ObservedPod::name)
         .filter(name -> !expected.contains(name))
-        .map(name -> name + " was scaled down but still exists")
+        .map(name -> name + " was scaled down but still exists" + OrderedPodCreation.blockedRemoval(context.observed()).map(why -> ": " + why).orElse(""))
         .toList();
   }
 
   static List<String> checkMinTwoNodes(SafetyContext context) {
-    return context.ignored().isEmpty() || context.members().size() >= 2
+    return context.members().size() >= 2 || context.ignored().stream().allMatch(context::isEmptySurplus)
         ? List.of()
         : List.of(
             "without "

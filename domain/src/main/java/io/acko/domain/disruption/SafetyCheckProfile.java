@@ -26,7 +26,7 @@ enum SafetyCheckProfile {
   REPLACE_DEAD_POD,
   /** Removes a pod permanently. */
   SCALE_DOWN,
-  /** Removes a pod that never joined the cluster and so holds no data. */
+  /** Removes a pod that holds no data: it never joined, or is down and has no persistent volume. */
   SCALE_DOWN_NEVER_JOINED,
   /** Stops all pods together and keeps their data. */
   HIBERNATE,
@@ -45,7 +45,7 @@ enum SafetyCheckProfile {
       case DisruptionType.Hibernation _ ->
           context.neverFormed() || context.allowsTotalDataLoss() ? HIBERNATE_UNCHECKED : HIBERNATE;
       case DisruptionType.ScaleDown _ ->
-          context.neverJoined(request.pod()) ? SCALE_DOWN_NEVER_JOINED : SCALE_DOWN;
+          context.holdsNoData(request.pod()) ? SCALE_DOWN_NEVER_JOINED : SCALE_DOWN;
     };
   }
 

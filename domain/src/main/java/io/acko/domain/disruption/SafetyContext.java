@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
+
 
 /**
  * The input of the safety checks.
@@ -46,8 +46,7 @@ record SafetyContext(
 
   static SafetyContext withoutTarget(
       ObservedCluster observed, PersistedOperatorState storedState, Instant now) {
-    // Otherwise the previous disruption would never complete, and the excess node never be removed.
-    return of(observed, storedState, List.of(), false, SafetyContext::isExcessNode, now);
+    return of(observed, storedState, List.of(), false, now);
   }
 
   static SafetyContext of(
@@ -68,9 +67,7 @@ record SafetyContext(
         };
     // Hibernation has no single target: every node must pass the checks.
     List<String> subjects = type instanceof DisruptionType.Hibernation ? List.of() : request.pods();
-    BiPredicate<SafetyContext, String> ignoresSurplus =
-        type instanceof DisruptionType.ScaleDown ? SafetyContext::neverJoined : (_, _) -> false;
-    return of(observed, storedState, subjects, apart, ignoresSurplus, now);
+    return of(observed, storedState, subjects, apart, now);
   }
 
   static boolean blocksNewCluster(
@@ -90,7 +87,7 @@ record SafetyContext(
       PersistedOperatorState storedState,
       List<String> subjects,
       boolean apart,
-      BiPredicate<SafetyContext, String> ignoresSurplus,
+      
       Instant now) {
     Map<String, ObservedPod> pods = new TreeMap<>();
     observed.pods().forEach(pod -> pods.put(pod.name(), pod));
@@ -110,7 +107,7 @@ record SafetyContext(
             expected,
             List.of(),
             now);
-    Set<String> ignored = whole.ignorable(ignoresSurplus);
+    Set<String> ignored = whole.ignorable();
     List<String> members =
         expected.stream()
             .filter(pod -> !ignored.contains(pod) && !(apart && subjects.contains(pod)))
@@ -136,23 +133,18 @@ record SafetyContext(
   }
 
   /**
-   * Returns pods that never started, up to {@code maxIgnorablePods} per rack. A pod that the
-   * operator restarted is never ignored, or a bad change would spread to the next pod. In a
-   * scale-down, surplus pods that never joined are ignored without that limit. Pods that will stay
-   * are subject to it, because scale-up comes before scale-down.
+   * Returns pods that never started, up to {@code maxIgnorablePods} per rack. Surplus pods without
+   * data are ignored without that limit, or each would block the removal of the others. Pods that
+   * will stay are subject to it, because scale-up comes before scale-down.
    */
-  private Set<String> ignorable(BiPredicate<SafetyContext, String> ignoresSurplus) {
-    Set<String> own =
-        operatorState
-            .disruption()
-            .current()
-            .filter(disruption -> disruption.type() instanceof DisruptionType.Restart)
-            .map(disruption -> disruption.pods().keySet())
-            .orElse(Set.of());
+  private Set<String> ignorable() {
     Set<String> ignorable = new TreeSet<>();
+    topology.pods().stream()
+        .filter(pod -> !targets.contains(pod) && isEmptySurplus(pod))
+        .forEach(ignorable::add);
     for (RackStatefulSet set : topology.statefulSets()) {
       set.pods().stream()
-          .filter(pod -> !targets.contains(pod) && !own.contains(pod) && isWaiting(pod))
+          .filter(pod -> !targets.contains(pod) && !isEmptySurplus(pod) && isIgnorable(pod))
           .limit(spec().rackConfig().maxIgnorablePods().of(set.replicas()))
           .forEach(ignorable::add);
     }
@@ -161,17 +153,34 @@ record SafetyContext(
         .flatMap(pod -> OrderedPodCreation.podsBlockedBy(observed, pod).stream())
         .filter(pod -> !targets.contains(pod) && neverJoined(pod))
         .forEach(ignorable::add);
-    topology.statefulSets().stream()
-        .flatMap(set -> set.pods().stream().skip(set.target()))
-        .filter(pod -> !targets.contains(pod) && ignoresSurplus.test(this, pod))
-        .forEach(ignorable::add);
     return ignorable;
   }
 
-  private boolean isWaiting(String name) {
+  /**
+   * Returns whether {@code maxIgnorablePods} can exclude the pod. That never applies to a pod that
+   * the operator restarted, or a bad change would spread to the next pod.
+   */
+  boolean isIgnorable(String name) {
     return pod(name)
-        .filter(pod -> pod.server() == ServerContainerState.ABSENT && !pod.terminating())
-        .isPresent();
+            .filter(pod -> pod.server() == ServerContainerState.ABSENT && !pod.terminating())
+            .isPresent()
+        && operatorState
+            .disruption()
+            .current()
+            .filter(one -> one.type() instanceof DisruptionType.Restart && one.pods().containsKey(name))
+            .isEmpty();
+  }
+
+  /** Returns whether a scale-down will remove the pod and lose no data with it. */
+  boolean isEmptySurplus(String name) {
+    return topology.isSurplus(name) && holdsNoData(name);
+  }
+
+  /** Returns whether the pod never joined, or runs no server and has no volume with records. */
+  boolean holdsNoData(String name) {
+    return neverJoined(name)
+        || (server(pods, name) == ServerContainerState.ABSENT
+            && EphemeralStorageCheck.hasNoPersistentData(observed, topology, name));
   }
 
   /**

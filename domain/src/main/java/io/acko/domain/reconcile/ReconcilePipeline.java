@@ -35,7 +35,7 @@ import io.acko.domain.policy.resources.PodDependenciesPolicy;
 import io.acko.domain.policy.resources.PvcPolicy;
 import io.acko.domain.policy.resources.ServicePolicy;
 import io.acko.domain.policy.resources.StatefulSetPolicy;
-import io.acko.domain.policy.rollout.ExcessNodePolicy;
+import io.acko.domain.policy.rollout.SurplusPodPolicy;
 import io.acko.domain.policy.rollout.NodeBlockListPolicy;
 import io.acko.domain.policy.rollout.OnDemandRestartPolicy;
 import io.acko.domain.policy.rollout.RollingRestartPolicy;
@@ -124,9 +124,9 @@ final class ReconcilePipeline {
               Set.of(INVALID_SPEC, WAIT),
               new PreflightPodPolicy(),
               new PreflightResultPolicy()),
-          // A node that cannot join would block a new replication factor and every disruption.
+          // A pod that cannot join would block a new replication factor and every disruption.
           new PipelineStage(
-                  "ExcessNode", Set.of(ACTIVE), Set.of(INVALID_SPEC, WAIT), new ExcessNodePolicy())
+                  "SurplusPod", Set.of(ACTIVE), Set.of(INVALID_SPEC, WAIT), new SurplusPodPolicy())
               .dependingOn(FINALIZER, PDB, FENCE),
           // Running nodes must have a new replication factor before any node starts with it.
           new PipelineStage(

@@ -34,7 +34,7 @@ class ReconcilePipelineTest {
             Fencing              | ACTIVE BREAKER_OPEN PAUSED            | protective        | LateWriteFencingPolicy
             SpecGuards           | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | TemplateSnapshotPolicy DataLossGuardPolicy
             Preflight            | ACTIVE                                | INVALID_SPEC WAIT | PreflightPodPolicy PreflightResultPolicy
-            ExcessNode           | ACTIVE                                | INVALID_SPEC WAIT | ExcessNodePolicy
+            SurplusPod           | ACTIVE                                | INVALID_SPEC WAIT | SurplusPodPolicy
             ReplicationFactor    | ACTIVE                                | INVALID_SPEC WAIT | ReplicationFactorPolicy
             Resources            | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | ConfigMapPolicy ServicePolicy NetworkIsolationPolicy PvcPolicy
             StatefulSets         | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | StatefulSetPolicy
@@ -51,7 +51,7 @@ class ReconcilePipelineTest {
 
   @ParameterizedTest
   @CsvSource({
-    "ExcessNode, FINALIZER PDB FENCE",
+    "SurplusPod, FINALIZER PDB FENCE",
     "ReplicationFactor, PDB FENCE",
     "StatefulSets, FINALIZER CONFIG_MAP NETWORK_CREATION PVC_RESIZE",
     "Rollout, FINALIZER PDB FENCE CONFIG_MAP NETWORK_CREATION POD_SERVICE PVC_RESIZE STATEFUL_SET",

@@ -40,6 +40,10 @@ class AckoCompatibilityTest {
         (path, field) -> {
           Map<String, String> expected = new TreeMap<>(field);
           expected.putAll(ADDED_CONSTRAINTS.getOrDefault(path, Map.of()));
+          if (path.equals("cluster.spec.rackConfig.racks")) {
+            // A cluster without racks can set maxIgnorablePods.
+            expected.remove("required");
+          }
           Map<String, String> actual = new TreeMap<>(ours.getOrDefault(path, new TreeMap<>()));
           if (expected.containsKey("enum")) {
             // Our enums may have additional values.

@@ -81,7 +81,9 @@ final class RackRules {
   private static Stream<RuleMatch> missing(ValidationInput input) {
     SpecField config = input.spec().at("rackConfig");
     SpecField racks = config.at("racks");
-    return config.isPresent() && (!(racks.value() instanceof JsonArray) || racks.value().isEmpty())
+    // The status names maxIgnorablePods as a remedy, and adding a rack would replace every pod.
+    boolean needsRacks = racks.isPresent() || !config.at("maxIgnorablePods").isPresent();
+    return config.isPresent() && needsRacks && (!(racks.value() instanceof JsonArray) || racks.value().isEmpty())
         ? Stream.of(racks.missing())
         : Stream.empty();
   }

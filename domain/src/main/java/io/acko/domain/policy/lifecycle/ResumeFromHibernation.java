@@ -1,4 +1,6 @@
 package io.acko.domain.policy.lifecycle;
+import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.state.topology.PendingPods;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.SetConfigCommand;
@@ -95,9 +97,23 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
         missing.isEmpty()
             ? "All pods are ready, waiting for the cluster to become stable"
             : "The cluster accepts clients only after all pods are back. Waiting for: "
-                + missing.stream().map(this::describe).collect(Collectors.joining(", "));
+                + missing.stream().map(this::describe).collect(Collectors.joining(", ")) + remedy(missing);
     return new PolicyResult.Wait(
         new WaitReason("Resuming", what, mayLoseAll() ? Optional.of(RECHECK) : Optional.empty()));
+  }
+
+  private String remedy(List<String> missing) {
+    return missing.stream()
+        .flatMap(name -> context.observed().pod(name).stream())
+        .filter(ObservedPod::isFailing)
+        .findFirst()
+        .map(
+            pod ->
+                "; "
+                    + PendingPods.remedy(pod)
+                    + ", or resume without its records by adding every namespace to the annotation "
+                    + DataLossOverride.ANNOTATION)
+        .orElse("");
   }
 
   private String describe(String name) {

@@ -1,4 +1,5 @@
 package io.acko.domain.policy.rollout;
+import io.acko.domain.observation.ObservedCluster;
 
 import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.observation.ObservedPod;
@@ -23,7 +24,7 @@ import java.util.Set;
  *
  * <p>A pod moves only if another Kubernetes node can run it and access its volumes; otherwise it
  * would stay Pending or be deleted repeatedly. This policy runs after the rolling restart, which
- * moves pods as well.
+ * moves the outdated and the unready pods.
  */
 public final class NodeBlockListPolicy implements ReconcilePolicy {
   /** Kubernetes nodes are not watched, so they are polled. */
@@ -36,7 +37,7 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
       return new PolicyResult.InSync();
     }
     return blockedPods.stream()
-        .filter(pod -> obstacle(context, pod).isEmpty())
+        .filter(pod -> obstacle(context.observed(), pod).isEmpty())
         .findFirst()
         .map(pod -> move(context, pod))
         .orElseGet(() -> cannotMove(context, blockedPods.getFirst()));
@@ -58,26 +59,19 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
     return down.map(List::of).orElse(all);
   }
 
-  private static Optional<String> obstacle(ReconcileContext context, ObservedPod pod) {
-    Rack rack =
-        RackTopology.of(context.observed())
-            .forPod(pod.name())
-            .flatMap(RackStatefulSet::rack)
-            .orElse(Rack.IMPLICIT);
-    return ReschedulingEstimator.blocker(context.observed(), pod, rack);
+  private static Optional<String> obstacle(ObservedCluster observed, ObservedPod pod) {
+    return ReschedulingEstimator.blocker(observed, pod, RackTopology.of(observed).rackOf(pod.name()));
   }
 
   private static PolicyResult move(ReconcileContext context, ObservedPod pod) {
-    boolean down = pod.server().isKnownToBeDown();
+    
     String why =
         RestartReason.NODE_BLOCKED.text()
             + ": moving off Kubernetes node "
             + pod.nodeName().orElseThrow();
     return DisruptionPlanner.plan(
         context,
-        down
-            ? DisruptionRequest.repair(pod.name(), RestartReason.NODE_BLOCKED)
-            : DisruptionRequest.restart(List.of(pod.name()), RestartReason.NODE_BLOCKED),
+         DisruptionRequest.restart(List.of(pod.name()), RestartReason.NODE_BLOCKED),
         "Move of " + pod.name() + " off Kubernetes node " + pod.nodeName().orElseThrow(),
         List.of(DisruptionPlanner.restartStep(context, pod, why)));
   }
@@ -90,7 +84,7 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
                 + " cannot be moved off Kubernetes node "
                 + pod.nodeName().orElseThrow()
                 + ", which is in spec.k8sNodeBlockList: "
-                + obstacle(context, pod).orElse(""),
+                + obstacle(context.observed(), pod).orElse(""),
             Optional.of(RECHECK)));
   }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /**
  * Restarts the pods of an on-demand operation, one at a time and after the safety checks.
  *
- * <p>A pod that is down goes first, because no other pod passes the checks meanwhile. Rollouts,
+ * <p>{@link RollingRestartPolicy} restarts the unready ones, because no other pod passes the checks meanwhile. Rollouts,
  * repairs and scale-downs take priority. {@code WarmRestart} is also a clean restart, because
  * ACKO's signal crashes a Community Edition server (8.1.2).
  */
@@ -44,11 +44,7 @@ public final class OnDemandRestartPolicy implements ReconcilePolicy {
     if (remaining.size() < run.pendingPods().size()) {
       return awaitOthers(context, run, remaining);
     }
-    return remaining.stream()
-        .filter(pod -> pod.server().isKnownToBeDown())
-        .findFirst()
-        .map(pod -> repair(context, run, pod))
-        .orElseGet(() -> restart(context, run, remaining.getFirst()));
+    return restart(context, run, remaining.getFirst());
   }
 
   /**
@@ -73,22 +69,6 @@ public final class OnDemandRestartPolicy implements ReconcilePolicy {
         List.of(
             DisruptionPlanner.restartStep(
                 context, pod, RestartReason.of(run.kind()).text() + of(run))));
-  }
-
-  /** Deletes rather than evicts: with several pods down, a PDB would block the repair forever. */
-  private static PolicyResult repair(
-      ReconcileContext context, OperationState run, ObservedPod pod) {
-    return DisruptionPlanner.plan(
-        context,
-        DisruptionRequest.repair(pod.name(), RestartReason.of(run.kind())),
-        "Replacement of " + pod.name() + of(run),
-        List.of(
-            new WriteStep.Delete(
-                new ObjectRef(ObjectKind.POD, pod.name()),
-                new WritePrecondition(pod.uid(), pod.version()),
-                "the pod was already not ready and needed a restart: "
-                    + RestartReason.of(run.kind()).text()
-                    + of(run))));
   }
 
   private static PolicyResult awaitOthers(

@@ -1,4 +1,5 @@
 package io.acko.domain.policy.rollout;
+import io.acko.domain.observation.ReschedulingEstimator;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.NamespacePresence;
@@ -22,28 +23,45 @@ import java.util.function.Predicate;
 /**
  * Determines which pods a rolling restart replaces next.
  *
- * @param outdated the outdated pods: racks in spec order, and in each the highest ordinal first
+ * @param due the outdated pods, and the unready pods that need a restart for another reason, because
+ *     every other disruption waits for those. Racks in spec order, in each the highest ordinal first
  */
 record RollingRestartPlan(
     ObservedCluster observed,
     PersistedOperatorState operatorState,
     RackTopology topology,
     PodRevisionComparison revisions,
-    List<ObservedPod> outdated) {
+    List<ObservedPod> due) {
 
   static RollingRestartPlan of(ObservedCluster observed, PersistedOperatorState storedState) {
     RackTopology formation = RackTopology.of(observed);
     PodRevisionComparison revisions = PodRevisionComparison.of(observed);
-    List<ObservedPod> outdated = new ArrayList<>();
+    List<ObservedPod> due = new ArrayList<>();
     for (RackStatefulSet set : formation.statefulSets()) {
       for (String name : set.pods().reversed()) {
         observed
             .pod(name)
-            .filter(pod -> !pod.terminating() && !revisions.isCurrent(name))
-            .ifPresent(outdated::add);
+            .filter(pod -> !pod.terminating())
+            .filter(pod -> !revisions.isCurrent(name) || (!pod.ready() && otherReason(observed, storedState, pod).isPresent()))
+            .ifPresent(due::add);
       }
     }
-    return new RollingRestartPlan(observed, storedState, formation, revisions, outdated);
+    return new RollingRestartPlan(observed, storedState, formation, revisions, due);
+  }
+
+  /** Returns why a pod needs a restart regardless of its revision, if it does. */
+  private static Optional<RestartReason> otherReason(
+      ObservedCluster observed, PersistedOperatorState state, ObservedPod pod) {
+    Optional<RestartReason> requested =
+        state
+            .operation()
+            .filter(run -> run.isInProgress() && run.isPending(pod.name(), pod.uid()))
+            .map(run -> RestartReason.of(run.kind()));
+    return requested.isEmpty()
+            && pod.isOnAnyNodeOf(observed.resource().spec().blockedNodes())
+            && ReschedulingEstimator.blocker(observed, pod, RackTopology.of(observed).rackOf(pod.name())).isEmpty()
+        ? Optional.of(RestartReason.NODE_BLOCKED)
+        : requested;
   }
 
   /**
@@ -67,7 +85,7 @@ record RollingRestartPlan(
   }
 
   private Optional<ObservedPod> first(Predicate<ObservedPod> test) {
-    return outdated.stream().filter(test).findFirst();
+    return due.stream().filter(test).findFirst();
   }
 
   /**
@@ -79,48 +97,30 @@ record RollingRestartPlan(
   }
 
   /**
-   * Returns the next batch. Pods that will be scaled down are skipped. Pods that lack a namespace
-   * go first, because another pod may hold its only replica so far. Pods that are not ready follow,
-   * so that a change that does not fix it affects no further pod.
+   * Returns the next batch. Pods that will be scaled down are skipped. An up-to-date pod goes first
+   * and alone, because the outdated ones wait until it is Ready. Pods that lack a namespace follow,
+   * because another pod may hold its only replica so far, and then pods that are not ready, so that a
+   * change that does not fix them affects no further pod.
    */
   List<ObservedPod> next() {
     List<ObservedPod> staying =
-        outdated.stream()
-            .filter(pod -> !isSurplus(pod) || wouldFallBelowMinClusterSize())
+        due.stream()
+            .filter(pod -> !topology.isSurplus(pod.name()) || wouldFallBelowMinClusterSize(observed))
             .sorted(
                 Comparator.comparing(
-                        (ObservedPod pod) -> !NamespacePresence.lacksAny(observed, pod.name()))
+                        (ObservedPod pod) -> !revisions.isCurrent(pod.name()))
+.thenComparing(pod -> !NamespacePresence.lacksAny(observed, pod.name()))
                     .thenComparing(ObservedPod::ready)
                     .thenComparingInt(this::creationOrder))
             .toList();
-    if (staying.isEmpty()) {
-      return List.of();
-    }
-    Optional<ObservedPod> requested =
-        observed.pods().stream().filter(this::awaitsRetry).findFirst();
-    if (requested.isPresent()) {
-      return List.of(requested.get());
+    if (staying.isEmpty() || revisions.isCurrent(staying.getFirst().name())) {
+      return staying.stream().limit(1).toList();
     }
     Optional<RackStatefulSet> set = topology.forPod(staying.getFirst().name());
     return staying.stream()
         .filter(pod -> topology.forPod(pod.name()).equals(set))
         .limit(set.map(this::batch).orElse(1))
         .toList();
-  }
-
-  /**
-   * Returns whether an operation restarts the up-to-date pod that stopped the rolling restart. The
-   * safety checks do not wait for such a pod, so it must go before the next outdated one.
-   */
-  private boolean awaitsRetry(ObservedPod pod) {
-    return pod.isServerReady()
-        && !pod.ready()
-        && !pod.terminating()
-        && revisions.isCurrent(pod.name())
-        && operatorState
-            .operation()
-            .filter(run -> run.isInProgress() && run.isPending(pod.name(), pod.uid()))
-            .isPresent();
   }
 
   /** With {@code OrderedReady}, a pod is not recreated while an earlier one is unready. */
@@ -136,10 +136,8 @@ record RollingRestartPlan(
 
   RestartReason reason(ObservedPod pod) {
     return Optional.ofNullable(revisions.outdated().get(pod.name()))
-        .orElse(
-            LostLocalPvcs.block(observed, pod)
-                ? RestartReason.NODE_GONE
-                : RestartReason.MANUAL_RESTART);
+        .or(() -> LostLocalPvcs.block(observed, pod) ? Optional.empty() : otherReason(observed, operatorState, pod))
+        .orElse(RestartReason.NODE_GONE);
   }
 
   /**
@@ -165,16 +163,9 @@ record RollingRestartPlan(
    * Returns whether the applied min-cluster-size exceeds the desired size, so that outdated nodes
    * would stop serving.
    */
-  private boolean wouldFallBelowMinClusterSize() {
+  static boolean wouldFallBelowMinClusterSize(ObservedCluster observed) {
     return observed.resource().appliedSpec().stream()
         .flatMap(spec -> spec.racks().stream().map(rack -> ServerConfig.of(spec, rack)))
         .anyMatch(config -> config.minClusterSize() > observed.resource().spec().size());
-  }
-
-  private boolean isSurplus(ObservedPod pod) {
-    return topology
-        .forPod(pod.name())
-        .filter(set -> set.pods().indexOf(pod.name()) >= set.target())
-        .isPresent();
   }
 }

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * <p>Unhealthy outdated pods go first, because the cluster cannot become stable without them. Then
  * one pod is restarted, and the rest follow in batches. Each batch waits until the previous one has
  * rejoined and migrations have finished, so a bad change affects only the first pod. An up-to-date
- * pod is not replaced for being unready, unless its local volume is lost.
+ * pod is not replaced for being unready, unless its local volume is lost, an operation names it, or
+ * its Kubernetes node is blocked.
  */
 public final class RollingRestartPolicy implements ReconcilePolicy {
 

@@ -1,4 +1,6 @@
 package io.acko.domain.policy.rollout;
+import io.acko.domain.disruption.SafetyCheck;
+import io.acko.domain.disruption.OrderedPodCreation;
 
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
@@ -24,7 +26,13 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
     RackTopology topology = RackTopology.of(context.observed());
     return cleanup(context, topology)
         .or(() -> removal(context, topology))
+        .or(() -> OrderedPodCreation.blockedRemoval(context.observed()).map(ScaleDownPolicy::unfinished))
         .orElseGet(PolicyResult.InSync::new);
+  }
+
+  private static PolicyResult unfinished(String why) {
+    return new PolicyResult.Wait(
+        new WaitReason(SafetyCheck.OTHER_PODS_READY.reason(), "The scale-down is waiting: " + why, Optional.empty()));
   }
 
   /** An empty StatefulSet is kept while its last pod may still be restored by a rollback. */

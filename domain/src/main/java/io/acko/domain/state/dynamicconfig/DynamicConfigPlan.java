@@ -1,4 +1,5 @@
 package io.acko.domain.state.dynamicconfig;
+import io.acko.domain.json.JsonValue;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.ChangeImpact;
@@ -101,12 +102,16 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
 
     SortedMap<String, Target> targets(
         ObservedCluster observed, PodRevisionComparison revisions, RackStatefulSet set) {
+      boolean migrating =
+          observed.servers().stream()
+              .flatMap(server -> observed.node(server.pod()).known().stream())
+              .anyMatch(node -> node.migrations().partitionsRemaining().map(left -> left > 0).is(true));
       boolean allowed = observed.resource().spec().enableDynamicConfigUpdate();
       Optional<List<DynamicSetting>> all = settings(change.commandsOf(change.changes()));
       Optional<List<DynamicSetting>> shared =
           settings(
               change.commandsOf(
-                  change.changes().stream().filter(ParameterChange::requiresAllNodes).toList()));
+                  change.changes().stream().filter(one -> one.requiresAllNodes() || (migrating && speedsUpMigrations(one))).toList()));
       boolean live = allowed && change.impact() == ChangeImpact.DYNAMIC && all.isPresent();
       SortedMap<String, Target> targets = new TreeMap<>();
       for (ObservedPod pod : pods(observed, set)) {
@@ -124,6 +129,20 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
                         pod.name(), new Target(pod, some, whole, change.requiresAllNodes(), to)));
       }
       return targets;
+    }
+
+    /** A restart waits for migrations, so it cannot apply the change that lets them finish. */
+    private static boolean speedsUpMigrations(ParameterChange change) {
+      return switch (change.path().substring(change.path().lastIndexOf(' ') + 1)) {
+        case "migrate-threads" -> number(change.after(), 1) > number(change.before(), 1);
+        case "migrate-max-num-incoming" -> number(change.after(), 4) > number(change.before(), 4);
+        case "migrate-sleep" -> number(change.after(), 1) < number(change.before(), 1);
+        default -> false;
+      };
+    }
+
+    private static int number(Optional<String> value, int serverDefault) {
+      return value.map(JsonValue::of).flatMap(JsonValue::asInteger).orElse(serverDefault);
     }
 
     /**

@@ -47,6 +47,11 @@ public final class PendingPods {
     this.topology = RackTopology.of(observed);
   }
 
+  /** Returns the action that lets a failing pod start. */
+  public static String remedy(ObservedPod pod) {
+    return (pod.awaitsNode() ? "provide a Kubernetes node and volumes for " : "fix ") + pod.name();
+  }
+
   /** Adds the pods and Events that can explain a wait. No watch reports their changes. */
   public UnwatchedResourceQuery addTo(UnwatchedResourceQuery query) {
     if (observed.resource().deleting()) {

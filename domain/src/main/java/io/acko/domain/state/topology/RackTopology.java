@@ -79,6 +79,16 @@ public record RackTopology(List<RackStatefulSet> statefulSets) {
     return List.copyOf(pods);
   }
 
+  /** Returns the rack of a pod, or the implicit rack if the spec no longer lists it. */
+  public Rack rackOf(String pod) {
+    return forPod(pod).flatMap(RackStatefulSet::rack).orElse(Rack.IMPLICIT);
+  }
+
+  /** Returns whether a scale-down will remove the pod. */
+  public boolean isSurplus(String pod) {
+    return forPod(pod).filter(set -> set.pods().indexOf(pod) >= set.target()).isPresent();
+  }
+
   /** Returns the StatefulSet whose replica count includes the pod. */
   public Optional<RackStatefulSet> forPod(String pod) {
     return statefulSets.stream().filter(set -> set.pods().contains(pod)).findFirst();

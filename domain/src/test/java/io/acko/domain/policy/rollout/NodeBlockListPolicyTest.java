@@ -69,6 +69,18 @@ class NodeBlockListPolicyTest {
     return List.of();
   }
 
+  @Test
+  void movesUnreadyPodBeforeTheRollingRestartThatWaitsForIt() {
+    for (boolean down : List.of(true, false)) {
+      TestCluster cluster = blocking("a");
+      cluster.withSpec(TestCluster.changed(cluster.spec()));
+      TestCluster.Pod updated = cluster.addPod("demo-0-0", 0, TestCluster.KEY).on("a");
+      var _ = down ? updated.down("CrashLoopBackOff") : updated.withUnreadySidecar();
+      cluster.joined("B0B");
+      assertThat(takenSoon(cluster)).as("down: %s", down).containsExactly("demo-0-0");
+    }
+  }
+
   private static PolicyResult.Wait held(TestCluster cluster) {
     return (PolicyResult.Wait) new NodeBlockListPolicy().evaluate(cluster.context());
   }

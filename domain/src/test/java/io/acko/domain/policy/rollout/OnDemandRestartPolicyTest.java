@@ -69,6 +69,16 @@ class OnDemandRestartPolicyTest {
     assertThat(takenWithin(cluster, LONG)).containsExactly("demo-0-0");
   }
 
+  @Test
+  void restartsHangingPodThatTheOperationNames() {
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.reconcile();
+    cluster.pod("demo-0-0").server(ServerContainerState.RUNNING).unreachable();
+    cluster.joined("B0B").withSpec(asking(cluster.spec(), OperationKind.POD_RESTART, "one"));
+
+    assertThat(takenWithin(cluster, LONG)).containsExactly("demo-0-0");
+  }
+
   @ParameterizedTest
   @EnumSource
   void restartsEachPodOnceWithReason(OperationKind kind) {

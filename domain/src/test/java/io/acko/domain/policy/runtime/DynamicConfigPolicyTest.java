@@ -1,4 +1,6 @@
 package io.acko.domain.policy.runtime;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -105,6 +107,23 @@ class DynamicConfigPolicyTest {
 
   private List<WriteStep> ofKind(Class<? extends WriteStep> kind) {
     return all.stream().filter(kind::isInstance).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 4, 4", "5, 0, 1", "0, 4, 1"})
+  void setsMigrateThreadsBeforeRestartOnlyToSpeedUpPendingMigrations(int pending, int desired, String running) {
+    String threads = "set-config:context=service;migrate-threads=";
+    TestCluster cluster = world(false);
+    for (String pod : cluster.podNames()) {
+      cluster.pod(pod).has(threads, "1").responses().set("statistics/migrate_partitions_remaining", String.valueOf(pending));
+    }
+    JsonObject spec = cluster.spec().document();
+    JsonObject config = spec.map("aerospikeConfig");
+    JsonObject service = config.map("service").with("migrate-threads", JsonValue.of(desired));
+    cluster.withSpec(ClusterSpec.read(spec.with("aerospikeConfig", config.with("service", service))));
+    runScenario(cluster, 6);
+    assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(threads).equals(running));
+    assertThat(ofKind(WriteStep.RecordConfigHash.class)).isEmpty();
   }
 
   @Test

@@ -35,7 +35,6 @@ class SchemaValidatorTest {
           spec: {paused: 'yes'}                               | spec.paused
           spec: {maxUnavailable: true}                        | spec.maxUnavailable
           spec: {siez: 3}                                     | spec.siez
-          spec: {rackConfig: {}}                              | spec.rackConfig.racks
           spec: {rackConfig: {racks: []}}                     | spec.rackConfig.racks
           spec: {rackConfig: {racks: [{id: 0}]}}              | spec.rackConfig.racks[0].id
           spec: {rackConfig: {racks: [{id: 1}, {zone: a}]}}   | spec.rackConfig.racks[1].id

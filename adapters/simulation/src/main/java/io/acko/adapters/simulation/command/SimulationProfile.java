@@ -16,6 +16,8 @@ public enum SimulationProfile {
   CHAOS,
   /** Random valid and invalid spec changes. */
   SPEC_FUZZ,
+  /** Edits that cannot complete and are reverted. */
+  REVERTS,
   /** A fixed sequence of changes without faults. */
   BASIC,
   /** The mix of profiles that the build runs. */
@@ -28,6 +30,7 @@ public enum SimulationProfile {
       case SHORT -> Scenario.shortSwarm(seed);
       case CHAOS -> Scenario.chaos(seed);
       case SPEC_FUZZ -> Scenario.specFuzz(seed);
+      case REVERTS -> Scenario.of(Scenario.Profile.REVERTS, seed);
       case BASIC -> Scenario.basic(seed);
       case MIXED -> ProfileMix.of(seed);
     };

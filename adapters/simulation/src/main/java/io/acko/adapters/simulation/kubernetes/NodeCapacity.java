@@ -1,4 +1,5 @@
 package io.acko.adapters.simulation.kubernetes;
+import io.acko.domain.json.JsonValue;
 
 import io.acko.domain.json.JsonObject;
 import java.util.Optional;
@@ -15,13 +16,26 @@ public record NodeCapacity(int pods, Optional<String> taint) {
 
   public static final NodeCapacity FULL = new NodeCapacity(0, Optional.empty());
 
+  public static final NodeCapacity ONE_POD = new NodeCapacity(1, Optional.empty());
+
+  /** A zone without Kubernetes nodes. Every other zone has all nodes. */
+  public static final String EMPTY_ZONE = "empty-zone";
+
   public static NodeCapacity tainted(String key) {
     return new NodeCapacity(DEFAULT.pods, Optional.of(key));
   }
 
   /** Whether a pod with this spec fits next to the given number of pods. */
   boolean fits(JsonObject spec, long others) {
-    return others < pods && taint.stream().allMatch(key -> tolerates(spec, key));
+    return others < pods && !requiresEmptyZone(spec) && taint.stream().allMatch(key -> tolerates(spec, key));
+  }
+
+  private static boolean requiresEmptyZone(JsonObject spec) {
+    return spec.map("nodeSelector").entries().containsValue(JsonValue.of(EMPTY_ZONE))
+        || spec.map("affinity").map("nodeAffinity").map("requiredDuringSchedulingIgnoredDuringExecution")
+            .list("nodeSelectorTerms").maps().stream()
+            .flatMap(term -> term.list("matchExpressions").maps().stream())
+            .anyMatch(one -> one.list("values").texts().contains(EMPTY_ZONE));
   }
 
   /** A toleration without a key matches every taint. */

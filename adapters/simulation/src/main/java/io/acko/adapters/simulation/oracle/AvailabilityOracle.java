@@ -1,4 +1,10 @@
 package io.acko.adapters.simulation.oracle;
+import java.util.stream.IntStream;
+import java.util.ArrayList;
+import java.util.List;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.ObservedCluster;
 
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.aerospike.server.Server;
@@ -21,7 +27,8 @@ import java.util.TreeMap;
  * ready, joined and not migrating.
  *
  * <p>A failure after the operator's last info query is excused. A node counts only if it was
- * unavailable both then and at the disruption.
+ * unavailable both then and at the disruption. A pod that the operator saw without a server does not
+ * count if the spec no longer has it or {@code maxIgnorablePods} excludes it.
  */
 public final class AvailabilityOracle implements Oracle {
   private final ObjectStore store;
@@ -29,6 +36,7 @@ public final class AvailabilityOracle implements Oracle {
   private final OracleViolations violations;
   private final Map<ClusterKey, Map<String, Node>> asked = new TreeMap<>();
   private final DelayedWriteDetector late;
+  private Optional<ObservedCluster> observed = Optional.empty();
 
   public AvailabilityOracle(
       ObjectStore store,
@@ -50,6 +58,8 @@ public final class AvailabilityOracle implements Oracle {
   public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
     if (response instanceof IoResponse.NodesRead) {
       asked.put(key, snapshot());
+    } else if (response instanceof IoResponse.Observed(var result)) {
+      observed = result.found();
     }
   }
 
@@ -86,11 +96,42 @@ public final class AvailabilityOracle implements Oracle {
       return;
     }
     String name = pod.key().toString();
-    Map<String, String> still = unavailable(snapshot(), name);
-    asked.values().forEach(then -> still.keySet().retainAll(unavailable(then, name).keySet()));
+    Map<String, String> still = unavailable(expected(snapshot(), name), name);
+    asked.values().forEach(then -> still.keySet().retainAll(unavailable(expected(then, name), name).keySet()));
     if (!still.isEmpty()) {
       violations.report(this, name + " was disrupted while other nodes were unavailable: " + still);
     }
+  }
+
+  private Map<String, Node> expected(Map<String, Node> nodes, String disrupted) {
+    Map<String, Node> expected = new TreeMap<>(nodes);
+    for (StoredObject set : store.list(Kinds.STATEFUL_SET)) {
+      observed.stream()
+          .flatMap(cluster -> excluded(cluster, set).stream())
+          .map(pod -> set.key().sibling(Kinds.POD, pod).toString())
+          .filter(pod -> !pod.equals(disrupted))
+          .forEach(expected::remove);
+    }
+    return expected;
+  }
+
+  private static List<String> excluded(ObservedCluster cluster, StoredObject set) {
+    ClusterSpec spec = cluster.resource().spec();
+    int desired =
+        IntStream.range(0, spec.racks().size())
+            .filter(i -> cluster.resource().names().statefulSet(spec.racks().get(i).id()).name().equals(set.key().name()))
+            .map(spec.rackSizes()::get)
+            .sum();
+    int ignorable = spec.rackConfig().maxIgnorablePods().of(replicas(set));
+    List<String> excluded = new ArrayList<>();
+    for (int i = 0; i < replicas(set); i++) {
+      String pod = set.key().name() + "-" + i;
+      boolean started = cluster.pod(pod).filter(one -> one.server() != ServerContainerState.ABSENT).isPresent();
+      if (!started && (i >= desired || ignorable-- > 0)) {
+        excluded.add(pod);
+      }
+    }
+    return excluded;
   }
 
   private Map<String, Node> snapshot() {

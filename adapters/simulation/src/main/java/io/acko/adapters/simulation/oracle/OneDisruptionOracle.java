@@ -16,13 +16,15 @@ import java.util.TreeSet;
 /**
  * Checks that the operator disrupts a ready pod only after the previous one is ready again or
  * permanently removed. Hibernation is exempt. A batch may be as large as the replication factor
- * minus one.
+ * minus one. {@code maxIgnorablePods} excludes a pod that is still unscheduled after a repair.
  */
 public final class OneDisruptionOracle implements Oracle {
   private final ObjectStore store;
   private final OracleViolations violations;
   private final Map<String, String> disrupted = new TreeMap<>();
   private final Set<String> existing = new TreeSet<>();
+  private final Set<String> repaired = new TreeSet<>();
+  private boolean ignoresPods;
 
   /** The largest batch size so far, since a reconcile may act on an older spec. */
   private int maxBatch = 1;
@@ -39,6 +41,7 @@ public final class OneDisruptionOracle implements Oracle {
     hibernation.changed(change);
     if (change.isOf(Kinds.CLUSTER)) {
       maxBatch = Math.max(maxBatch, batch(change.after().spec()));
+      ignoresPods = change.after().spec().at("rackConfig", "maxIgnorablePods").isPresent();
     } else if (change.isOfDatabasePod()) {
       pod(change);
     } else if (change.isOf(Kinds.STATEFUL_SET)
@@ -67,7 +70,11 @@ public final class OneDisruptionOracle implements Oracle {
             && !change.before().terminating()
             && (pod.terminating() || change.kind() == StoreChange.Kind.DELETED);
     if (taken) {
+      repaired.remove(name);
       take(name, pod.uid().text());
+    } else if (change.by() == StoreWriter.OPERATOR && !change.before().terminating()
+        && (pod.terminating() || change.kind() == StoreChange.Kind.DELETED)) {
+      repaired.add(name);
     }
     boolean back = pod.pod().ready() && !pod.terminating();
     boolean gone =
@@ -100,13 +107,17 @@ public final class OneDisruptionOracle implements Oracle {
 
   private void take(String pod, String uid) {
     store.list(Kinds.POD).stream()
-        .filter(other -> AvailabilityOracle.awaitsSidecarFix(store, other))
+        .filter(other -> AvailabilityOracle.awaitsSidecarFix(store, other) || isIgnorable(other))
         .forEach(other -> disrupted.remove(other.key().toString()));
     if (disrupted.size() >= maxBatch && !disrupted.containsKey(pod)) {
       violations.report(
           this, pod + " was disrupted while " + disrupted.keySet() + " were unavailable");
     }
     disrupted.put(pod, uid);
+  }
+
+  private boolean isIgnorable(StoredObject pod) {
+    return ignoresPods && pod.pod().node().isEmpty() && repaired.contains(pod.key().toString());
   }
 
   private static int batch(JsonObject spec) {

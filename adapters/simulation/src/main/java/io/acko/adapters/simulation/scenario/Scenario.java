@@ -93,6 +93,7 @@ public record Scenario(
       case DURABILITY -> durability(seed);
       case CHAOS -> chaos(seed);
       case SPEC_FUZZ -> specFuzz(seed);
+      case REVERTS -> new Scenario(seed, profile, Optional.of(CrashPlan.NEVER));
       case ROLL,
           ROLL_WITH_PVCS,
           GROW,
@@ -175,6 +176,8 @@ public record Scenario(
     SPEC_FUZZ,
     /** Random spec changes with client writes and one node failure at a time. */
     DURABILITY,
+    /** Edits that cannot complete on the available Kubernetes nodes and are reverted. */
+    REVERTS,
     /** An image change. This and the following profiles make one change, without faults. */
     ROLL,
     ROLL_WITH_PVCS,

@@ -87,7 +87,7 @@ public final class Simulation implements OperatorListener {
     oracles.requireRuntimeConfig(env);
     oracles.ended();
     endState = EndState.of(env.kubernetes().store());
-    if (scenario.profile() != Profile.SHORT) {
+    if (!isBrief()) {
       new ChangeAndRevert(env, oracles)
           .runOccasionally(() -> writes.ifPresent(DurabilityOracle::requireAll));
     }
@@ -111,6 +111,11 @@ public final class Simulation implements OperatorListener {
         SwarmWorkload.run(env, scenario);
       }
       case SPEC_FUZZ -> SpecFuzzWorkload.run(env);
+      case REVERTS -> {
+        ClientLoad load = new ClientLoad(env);
+        writes = Optional.of(oracles.checkDurability(env, load.client()));
+        RevertWorkload.run(env, load);
+      }
       case DURABILITY -> {
         ClientLoad load = new ClientLoad(env);
         writes = Optional.of(oracles.checkDurability(env, load.client()));
@@ -136,6 +141,10 @@ public final class Simulation implements OperatorListener {
     return writes;
   }
 
+  private boolean isBrief() {
+    return scenario.profile() == Profile.SHORT || scenario.profile() == Profile.REVERTS;
+  }
+
   /** Waits for the next reconcile, so that the status is up to date. */
   private void settle() {
     long before = passes;
@@ -146,7 +155,7 @@ public final class Simulation implements OperatorListener {
   /** Requires that the idle cluster causes no writes. */
   private void requireQuiet() {
     oracles.idempotence().setIdle(true);
-    env.engine().run(scenario.profile() == Profile.SHORT ? SHORT_IDLE_TIME : IDLE_TIME);
+    env.engine().run(isBrief() ? SHORT_IDLE_TIME : IDLE_TIME);
     oracles.idempotence().setIdle(false);
     oracles.convergence().requireStillStable();
   }

@@ -1,4 +1,5 @@
 package io.acko.adapters.simulation.scenario;
+import io.acko.adapters.simulation.kubernetes.NodeCapacity;
 
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
@@ -27,6 +28,10 @@ public final class SpecBuilder {
   private boolean paused;
   private boolean pvcs;
   private boolean hibernated;
+  private boolean retainPvcs;
+  private boolean unschedulable;
+  private int rackInEmptyZone;
+  private int maxIgnorablePods;
   private boolean preflight = true;
   private boolean dynamicConfig;
   private String podManagement = "Parallel";
@@ -144,6 +149,33 @@ public final class SpecBuilder {
     return this;
   }
 
+  boolean isHibernated() {
+    return hibernated;
+  }
+
+  /** Sets whether a scale-down keeps the PVCs, which then block a scale-up. */
+  SpecBuilder retainPvcs(boolean on) {
+    retainPvcs = on;
+    return this;
+  }
+
+  /** Sets whether the pods have a node selector that no Kubernetes node matches. */
+  SpecBuilder unschedulable(boolean on) {
+    unschedulable = on;
+    return this;
+  }
+
+  /** Places the rack with this ID in a zone without Kubernetes nodes. */
+  SpecBuilder rackInEmptyZone(int id) {
+    rackInEmptyZone = id;
+    return this;
+  }
+
+  SpecBuilder maxIgnorablePods(int count) {
+    maxIgnorablePods = count;
+    return this;
+  }
+
   /** Sets whether data is stored on PVCs instead of in memory. */
   public SpecBuilder pvcs(boolean on) {
     pvcs = on;
@@ -219,6 +251,7 @@ public final class SpecBuilder {
         JsonObject.build()
             .put("podManagementPolicy", podManagement)
             .putUnlessEmpty("aerospikeContainer", server)
+ .putUnlessEmpty("nodeSelector", unschedulable ? JsonObject.of("zone", NodeCapacity.EMPTY_ZONE) : JsonObject.EMPTY)
             .putUnlessEmpty(
                 "sidecars",
                 sidecar.isEmpty()
@@ -235,7 +268,7 @@ public final class SpecBuilder {
         .put("size", size)
         .put("image", registry + image)
         .put("podSpec", podSpec)
-        .putUnlessEmpty("rackConfig", racks == 0 ? JsonObject.EMPTY : rackConfig())
+        .putUnlessEmpty("rackConfig", rackConfig())
         .put("aerospikeConfig", config())
         .putUnlessEmpty("storage", pvcs ? storage() : JsonObject.EMPTY)
         .putUnlessEmpty("circuitBreaker", breaker)
@@ -258,9 +291,9 @@ public final class SpecBuilder {
   private JsonObject rackConfig() {
     List<JsonObject> listed =
         IntStream.rangeClosed(1, racks)
-            .mapToObj(id -> JsonObject.build().put("id", id).build())
+            .mapToObj(id -> JsonObject.build().put("id", id).putText("zone", Optional.of(NodeCapacity.EMPTY_ZONE).filter(_ -> id == rackInEmptyZone)).build())
             .toList();
-    return JsonObject.build().put("racks", JsonArray.of(listed)).build();
+    return JsonObject.build().putUnlessEmpty("racks", JsonArray.of(listed)).put("maxIgnorablePods", Optional.<JsonValue>of(JsonValue.of(maxIgnorablePods)).filter(_ -> maxIgnorablePods > 0)).build();
   }
 
   private JsonObject namespace(String name) {
@@ -306,7 +339,7 @@ public final class SpecBuilder {
         : JsonObject.build().put("type", "memory").put("data-size", 1_073_741_824L).build();
   }
 
-  private static JsonObject storage() {
+  private JsonObject storage() {
     JsonObject claim =
         JsonObject.build().put("size", "10Gi").put("volumeMode", "Filesystem").build();
     JsonValue volume =
@@ -314,8 +347,7 @@ public final class SpecBuilder {
             .put("name", "data-vol")
             .put("source", JsonObject.build().put("persistentVolume", claim).build())
             .put("aerospike", JsonObject.build().put("path", "/opt/aerospike/data").build())
-            // Otherwise a stale PVC would block a later scale-up.
-            .put("cascadeDelete", true)
+            .put("cascadeDelete", !retainPvcs)
             .build();
     return JsonObject.build().put("volumes", JsonArray.of(volume)).build();
   }

@@ -35,7 +35,7 @@ class CrashDuringChangeTest {
   @ParameterizedTest
   @EnumSource(
       value = Profile.class,
-      names = {"BASIC", "SWARM", "SHORT", "CHAOS", "SPEC_FUZZ", "DURABILITY"},
+      names = {"BASIC", "SWARM", "SHORT", "CHAOS", "SPEC_FUZZ", "REVERTS", "DURABILITY"},
       mode = EnumSource.Mode.EXCLUDE)
   void survivesCrashOrLostResponseAtEveryWrite(Profile change) {
     long began = System.nanoTime();
@@ -70,7 +70,7 @@ class CrashDuringChangeTest {
                         Profile.SWARM,
                         Profile.SHORT,
                         Profile.CHAOS,
-                        Profile.SPEC_FUZZ,
+                        Profile.SPEC_FUZZ, Profile.REVERTS,
                         Profile.DURABILITY)
                     .size());
   }

@@ -57,12 +57,7 @@ class IgnorablePodTest {
         .doesNotContainAnyElementsOf(before);
     assertThat(load.client().acknowledged()).isPositive();
     acknowledged.requireAll();
-    // The availability oracle does not know maxIgnorablePods, so its violations are expected.
-    assertThat(oracles.violations().all())
-        .allMatch(
-            found ->
-                found.oracle().equals("AvailabilityOracle")
-                    && found.message().contains(PENDING + "=not ready"));
+    assertThat(oracles.violations().all()).isEmpty();
   }
 
   /** The PVCs hold no data. They only serve to keep a pod Pending. */

@@ -4,7 +4,7 @@ package io.acko.adapters.crd.model.spec;
 final class RackCelRules {
 
   static final String UNIQUE_IDS =
-      "self.racks.all(r, self.racks.filter(s, s.id == r.id).size() == 1)";
+      "!has(self.racks) || self.racks.all(r, self.racks.filter(s, s.id == r.id).size() == 1)";
   static final String UNIQUE_IDS_MESSAGE =
       "two racks have the same id: use a unique id for each rack";
 
@@ -12,7 +12,7 @@ final class RackCelRules {
       "self.racks.filter(s, has(s.rackLabel) && s.rackLabel == r.rackLabel).size()";
   private static final String UNLABELLED = "!has(r.rackLabel) || r.rackLabel == ''";
   static final String UNIQUE_LABELS =
-      "self.racks.all(r, " + UNLABELLED + " || " + SAME_LABEL + " == 1)";
+      "!has(self.racks) || self.racks.all(r, " + UNLABELLED + " || " + SAME_LABEL + " == 1)";
   static final String UNIQUE_LABELS_MESSAGE =
       "two racks have the same rackLabel: use a unique rackLabel for each rack, or " + "remove it";
 

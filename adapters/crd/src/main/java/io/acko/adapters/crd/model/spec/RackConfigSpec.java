@@ -3,7 +3,6 @@ package io.acko.adapters.crd.model.spec;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
-import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.IntOrString;
@@ -36,8 +35,7 @@ import tools.jackson.databind.JsonNode;
 record RackConfigSpec(
     @JsonPropertyDescription(
             "List of racks. Pods are distributed evenly across them. One update may add "
-                + "or remove racks, but not both.")
-        @Required
+                + "or remove racks, but not both. Required unless maxIgnorablePods is set.")
         @Size(min = 1, max = 64)
         @Nullable List<RackSpec> racks,
     @JsonPropertyDescription(

@@ -4,12 +4,12 @@ import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 
 /**
- * Maps seeds to profiles. Of 20 seeds, 12 are short, 4 are swarm, and basic, durability, chaos and
- * spec-fuzz get one each.
+ * Maps seeds to profiles. Of 20 seeds, 12 are short, 3 are swarm, and basic, durability, chaos,
+ * spec-fuzz and reverts get one each.
  */
 public final class ProfileMix {
   private static final int OF = 20;
-  private static final int SWARMS = 4;
+  private static final int SWARMS = 3;
 
   private ProfileMix() {}
 
@@ -24,6 +24,7 @@ public final class ProfileMix {
       case 1 -> Profile.DURABILITY;
       case 2 -> Profile.CHAOS;
       case 3 -> Profile.SPEC_FUZZ;
+      case 7 -> Profile.REVERTS;
       default -> place < SWARMS + 4 ? Profile.SWARM : Profile.SHORT;
     };
   }

@@ -117,7 +117,8 @@ class SeedRunnerTest {
         .isEqualTo(
             Map.of(
                 Profile.SHORT, 12L,
-                Profile.SWARM, 4L,
+                Profile.SWARM, 3L,
+Profile.REVERTS, 1L,
                 Profile.DURABILITY, 1L,
                 Profile.CHAOS, 1L,
                 Profile.SPEC_FUZZ, 1L,

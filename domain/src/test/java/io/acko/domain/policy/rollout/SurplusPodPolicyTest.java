@@ -1,4 +1,10 @@
 package io.acko.domain.policy.rollout;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.Doc;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ServerContainerState;
+import org.junit.jupiter.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ExcessNodePolicyTest {
+class SurplusPodPolicyTest {
 
   /** Returns a cluster whose StatefulSet was scaled up manually by a node that has not joined. */
   private static TestCluster withExtraNode(int size, int records) {
@@ -43,6 +49,51 @@ class ExcessNodePolicyTest {
       }
     }
     return counts;
+  }
+
+  /** Returns a cluster with a pending change, whose scale-up by Pending pods was reverted. */
+  private static TestCluster withPendingSurplus(int size, int surplus) {
+    TestCluster cluster = TestCluster.stable(size);
+    cluster.reconcile();
+    cluster.withSpec(TestCluster.changed(cluster.spec())).replicas("demo-0", size + surplus);
+    for (int i = size; i < size + surplus; i++) {
+      cluster.addPod("demo-0-" + i, 0, "0").server(ServerContainerState.ABSENT).unreachable();
+    }
+    return cluster;
+  }
+
+  @Test
+  @Tag("B181")
+  void removesPendingSurplusPodBeforeRollingRestart() {
+    assertThat(scaledTo(withPendingSurplus(3, 1))).containsExactly(3);
+  }
+
+  @Test
+  void pendingSurplusPodsDoNotBlockEachOthersRemoval() {
+    TestCluster cluster = withPendingSurplus(3, 2);
+    assertThat(scaledTo(cluster)).containsExactly(4);
+    assertThat(scaledTo(cluster.replicas("demo-0", 4).without("demo-0-4"))).containsExactly(3);
+  }
+
+  @Test
+  void singleNodeWithPendingSurplusPodsIsStable() {
+    assertThat(stability(withPendingSurplus(1, 2))).isInstanceOf(SafetyResult.Safe.class);
+  }
+
+  @Test
+  void removesFormerMemberThatIsPendingOnlyWithoutPersistentData() {
+    assertThat(scaledTo(withPendingMember(TestCluster.spec(4).document()))).containsExactly(3);
+    JsonObject storage =
+        Doc.of("{volumes: [{name: data, source: {hostPath: {path: /data}}, aerospike: {path: /opt/aerospike/data}}]}");
+assertThat(scaledTo(withPendingMember(TestCluster.spec(4).document().with("storage", storage)))).isEmpty();
+  }
+
+  private static TestCluster withPendingMember(JsonObject spec) {
+    TestCluster cluster = TestCluster.stable(ClusterSpec.read(spec));
+    cluster.reconcile();
+    cluster.withSpec(ClusterSpec.read(spec.with("size", JsonValue.of(3))));
+    cluster.without("demo-0-3").joined("ABC").addPod("demo-0-3", 0, "0").server(ServerContainerState.ABSENT).unreachable();
+    return cluster;
   }
 
   @Test

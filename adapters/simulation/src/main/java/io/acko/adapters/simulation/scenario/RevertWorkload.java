@@ -1,0 +1,174 @@
+package io.acko.adapters.simulation.scenario;
+
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.engine.decision.FaultScheduler;
+import io.acko.adapters.simulation.engine.decision.FaultScheduler.PlannedAction;
+import io.acko.adapters.simulation.engine.decision.ScheduledAction;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.NodeCapacity;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Searches for deadlocks. On Kubernetes nodes with room for one pod each, the user makes overlapping
+ * edits that cannot complete and reverts them. The user then does only what the status asks for.
+ */
+final class RevertWorkload {
+  private static final Duration CREATION = Duration.ofMinutes(5);
+  private static final Duration EDITING = Duration.ofSeconds(90);
+  private static final Duration LONGEST_EDIT = Duration.ofMinutes(3);
+  private static final int MAX_EDITS = 4;
+
+  private final SimulationEnvironment env;
+  private final SimulationEngine world;
+  private final FaultScheduler scheduler;
+  private final RandomStream random;
+  private final SpecBuilder spec;
+  private int size;
+  private int racks;
+  private boolean pvcs;
+  private int turns;
+  private int awaitedReverts;
+
+  private enum Edit {
+    SCALE_UP,
+    SCALE_UP_WITH_IMAGE,
+    RACK_IN_EMPTY_ZONE,
+    UNSCHEDULABLE_PODS,
+    UNPULLABLE_IMAGE,
+    HIBERNATE,
+    CHANGE_CONFIG,
+    RESTART_LAST_POD,
+    DELETE_POD,
+    LOSE_NODE_AND_SCALE_DOWN
+  }
+
+  private RevertWorkload(SimulationEnvironment env) {
+    this.env = env;
+    this.world = env.engine();
+    this.scheduler = env.faultScheduler();
+    this.random = world.seed().stream("reverts");
+    this.spec = env.user().spec();
+  }
+
+  static void run(SimulationEnvironment env, ClientLoad load) {
+    new RevertWorkload(env).run(load);
+  }
+
+  private void run(ClientLoad load) {
+    chooseSpec();
+    int room = size + scheduler.number("nodes", "spare", random.happens(0.3) ? 1 : 0, 0);
+    List<String> nodes = env.kubernetes().nodes();
+    for (int i = 0; i < nodes.size(); i++) {
+      env.kubernetes().setCapacity(nodes.get(i), i < room ? NodeCapacity.ONE_POD : NodeCapacity.FULL);
+    }
+    env.operator().start();
+    if (scheduler.flag("cluster", "created too large", random.happens(0.15))) {
+      spec.size(room + 1);
+      env.user().applySpec();
+      world.run(EDITING);
+      apply(one -> one.size(size));
+    } else {
+      env.user().applySpec();
+      world.runUntil(new TrueClusterHealth(env)::isHealthy, CREATION);
+      world.run(Duration.ofSeconds(30));
+    }
+    load.begin();
+    scheduler.plan("edits", 1 + random.nextInt(MAX_EDITS), this::drawn, this::execute);
+    world.run(EDITING);
+    world.runUntil(() -> awaitedReverts == 0, LONGEST_EDIT);
+    new StatusFollower(env).start();
+  }
+
+  private void chooseSpec() {
+    size = scheduler.number("cluster", "size", 2 + random.nextInt(3), 3);
+    racks = scheduler.number("cluster", "racks", random.nextInt(Math.min(size, 3)), 0);
+    pvcs = scheduler.flag("cluster", "pvcs", random.happens(0.5));
+    spec.size(size)
+        .racks(racks)
+        .pvcs(pvcs)
+        .retainPvcs(scheduler.flag("cluster", "retained pvcs", random.happens(0.5)))
+        .preflight(!scheduler.flag("cluster", "no preflight", random.happens(0.5)))
+        .podManagement(
+            scheduler.flag("cluster", "ordered", random.happens(0.3)) ? "OrderedReady" : "Parallel");
+  }
+
+  private PlannedAction drawn() {
+    Edit edit = Edit.values()[random.nextInt(Edit.values().length)];
+    return new PlannedAction(edit.name(), random.between(Duration.ZERO, EDITING));
+  }
+
+  private void execute(ScheduledAction scheduled) {
+    scheduled.markStarted();
+    world.addTrace("edits", "edit", scheduled.name());
+    turns++;
+    switch (Edit.valueOf(scheduled.name())) {
+      case SCALE_UP -> scaleUp(scheduled);
+      case SCALE_UP_WITH_IMAGE -> {
+        spec.image("aerospike:ce-8.1.2." + turns);
+        scaleUp(scheduled);
+      }
+      case RACK_IN_EMPTY_ZONE ->
+          editAndRevert(
+              scheduled, one -> one.racks(racks + 1).rackInEmptyZone(racks + 1), one -> one.racks(racks));
+      case UNSCHEDULABLE_PODS ->
+          editAndRevert(scheduled, one -> one.unschedulable(true), one -> one.unschedulable(false));
+      case UNPULLABLE_IMAGE ->
+          editAndRevert(
+              scheduled, one -> one.registry(StoredObject.EMPTY_REGISTRY), one -> one.registry(""));
+      case HIBERNATE ->
+          editAndRevert(scheduled, one -> one.hibernated(pvcs), one -> one.hibernated(false));
+      case CHANGE_CONFIG -> apply(one -> one.protoFdMax(15_000 + turns));
+      case RESTART_LAST_POD ->
+          env.user().pods().reversed().stream()
+              .findFirst()
+              .ifPresent(
+                  pod -> apply(one -> one.operation("PodRestart", "one-" + turns, pod.key().name())));
+      case DELETE_POD -> loseOnePod(scheduled, _ -> {});
+      case LOSE_NODE_AND_SCALE_DOWN ->
+          loseOnePod(
+              scheduled,
+              pod -> {
+                env.kubernetes().setCapacity(pod.pod().node(), NodeCapacity.FULL);
+                size = Math.max(Math.max(2, racks + 1), size - 1);
+                apply(one -> one.size(size));
+              });
+    }
+  }
+
+  private void scaleUp(ScheduledAction scheduled) {
+    int more = scheduled.number("more", () -> 1 + random.nextInt(3));
+    editAndRevert(scheduled, one -> one.size(size + more), one -> one.size(size));
+  }
+
+  /** Loses no record, because every node runs, nothing migrates and no disruption is pending. */
+  private void loseOnePod(ScheduledAction scheduled, Consumer<StoredObject> also) {
+    boolean quiet =
+        env.user().cluster().orElseThrow().clusterStatus().operatorState().disruption().current().isEmpty();
+    if (quiet && !spec.isHibernated() && new TrueClusterHealth(env).isHealthy()) {
+      StoredObject pod = TargetPod.pod(scheduled, env.user().pods(), random);
+      env.user().delete(Kinds.POD, pod.key().name());
+      also.accept(pod);
+    }
+  }
+
+  private void editAndRevert(
+      ScheduledAction scheduled, Consumer<SpecBuilder> edit, Consumer<SpecBuilder> revert) {
+    apply(edit);
+    awaitedReverts++;
+    world.after(
+        scheduled.time("for", () -> random.between(Duration.ZERO, LONGEST_EDIT)),
+        () -> {
+          apply(revert);
+          awaitedReverts--;
+        });
+  }
+
+  private void apply(Consumer<SpecBuilder> edit) {
+    edit.accept(spec);
+    env.user().applySpec();
+  }
+}

@@ -1,0 +1,55 @@
+package io.acko.domain.policy.rollout;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.ObservedCluster;
+
+import io.acko.domain.disruption.DisruptionGuard;
+
+import io.acko.domain.disruption.SafetyResult;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.state.topology.RackTopology;
+
+/**
+ * Removes a surplus pod that serves no requests before any other change: a pod that is Pending,
+ * crashes, or cannot join a full cluster. Every other disruption would wait for it (ADR 0076).
+ */
+public final class SurplusPodPolicy implements ReconcilePolicy {
+
+  @Override
+  public PolicyResult evaluate(ReconcileContext context) {
+    // A cluster resumes from hibernation at its previous size.
+    if (context.operatorState().disruption().scaleDownRollback().isPresent()
+        || context.operatorState().hibernation().isPresent()) {
+      return new PolicyResult.InSync();
+    }
+    return RackTopology.of(context.observed()).statefulSets().stream()
+        .filter(set -> set.surplus() > 0)
+        .filter(set -> goesFirst(context.observed(), set))
+        // Later stages may have to clear the blocker, so they must not wait for it.
+        .filter(set -> isSafe(context, set))
+        .findFirst()
+        .map(set -> LastPodRemoval.remove(context, set))
+        .orElseGet(PolicyResult.InSync::new);
+  }
+
+  /**
+   * A StatefulSet shrinks from the end, so a Pending pod is removed only after the later ones. Until
+   * then it could take the Kubernetes node of a restarted pod.
+   */
+  private static boolean goesFirst(ObservedCluster observed, RackStatefulSet set) {
+    return observed.pod(set.lastPod()).filter(pod -> pod.server().isServing()).isEmpty()
+        || (!RollingRestartPlan.wouldFallBelowMinClusterSize(observed)
+            && set.pods().stream()
+                .skip(set.target())
+                .flatMap(name -> observed.pod(name).stream())
+                .anyMatch(pod -> pod.server() == ServerContainerState.ABSENT && pod.awaitsNode()));
+  }
+
+  private static boolean isSafe(ReconcileContext context, RackStatefulSet set) {
+    return DisruptionGuard.check(
+            context.observed(), context.operatorState(), LastPodRemoval.request(set), context.now())
+        instanceof SafetyResult.Safe;
+  }
+}
