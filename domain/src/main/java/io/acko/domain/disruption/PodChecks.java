@@ -142,7 +142,7 @@ final class PodChecks {
 
   /** Names the user's action for an unready pod that the operator cannot safely repair. */
   private static String remedy(SafetyContext context, ObservedPod pod) {
-    if (pod.awaitsNode() && pod.problem().isPresent()) {
+    if (pod.server() == ServerContainerState.ABSENT && pod.awaitsNode() && pod.problem().isPresent()) {
       return "; " + PendingPods.remedy(pod)
           + (context.isIgnorable(pod.name())
               ? ", or continue without it by raising spec.rackConfig.maxIgnorablePods"

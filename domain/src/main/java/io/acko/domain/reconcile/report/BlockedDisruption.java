@@ -1,4 +1,5 @@
 package io.acko.domain.reconcile.report;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.state.topology.PendingPods;
 
 import io.acko.domain.disruption.DisruptionProgress;
@@ -74,7 +75,7 @@ record BlockedDisruption(String reason, String message) {
 
   private static Optional<String> problem(ObservedPod pod) {
     return pod.problem().map(problem -> pod.name() + " fails to start: " + problem
-        + (pod.awaitsNode() ? "; " + PendingPods.remedy(pod) + ", or revert the change" : ""));
+        + (pod.server() == ServerContainerState.ABSENT && pod.awaitsNode() ? "; " + PendingPods.remedy(pod) + ", or revert the change" : ""));
   }
 
   /** Returns when the oldest wait becomes overdue; empty without a wait or if already reported. */

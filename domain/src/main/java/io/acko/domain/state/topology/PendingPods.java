@@ -89,7 +89,7 @@ public final class PendingPods {
   /** Returns the known causes. A pod that is starting normally has none. */
   public List<Cause> causes() {
     TreeMap<String, String> causes = new TreeMap<>();
-    observed.pods().forEach(pod -> pod.problem().ifPresent(text -> causes.put(pod.name(), text)));
+    observed.pods().forEach(pod -> pod.problem().ifPresent(text -> causes.put(pod.name(), withRemedy(pod, text))));
     for (RackStatefulSet set : topology.statefulSets()) {
       nextToCreate(set)
           .ifPresent(name -> notCreated(set, name).ifPresent(text -> causes.put(name, text)));
@@ -98,6 +98,12 @@ public final class PendingPods {
           .forEach(pod -> notStarted(set, pod).ifPresent(text -> causes.put(pod.name(), text)));
     }
     return causes.entrySet().stream().map(one -> new Cause(one.getKey(), one.getValue())).toList();
+  }
+
+  private String withRemedy(ObservedPod pod, String problem) {
+    return pod.server() == ServerContainerState.ABSENT && pod.awaitsNode() && !topology.isSurplus(pod.name())
+        ? problem + "; " + remedy(pod)
+        : problem;
   }
 
   /** Returns the pods that the API server has refused to create. */

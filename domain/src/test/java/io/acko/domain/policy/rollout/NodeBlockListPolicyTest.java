@@ -52,7 +52,7 @@ class NodeBlockListPolicyTest {
 
   private static List<String> taken(ReconcileDecision decision) {
     return decision.plan().steps().stream()
-        .filter(WriteStep::disrupts)
+        .filter(WriteStep::removesPod)
         .map(step -> step.target().name())
         .toList();
   }
