@@ -1,13 +1,13 @@
 package io.acko.domain.disruption;
-import io.acko.domain.state.topology.RackTopology;
-import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.observation.ObservedCluster;
 
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.StorageLocation;
+import io.acko.domain.state.topology.RackTopology;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -33,8 +33,8 @@ final class EphemeralStorageCheck {
   }
 
   /**
-   * Returns whether nothing of a pod outlives its server: its StatefulSet has no hostPath volume, and
-   * each of its PVCs is known to have no volume yet.
+   * Returns whether nothing of a pod outlives its server: its StatefulSet has no hostPath volume,
+   * and each of its PVCs is known to have no volume yet.
    */
   static boolean hasNoPersistentData(ObservedCluster observed, RackTopology topology, String pod) {
     return topology
@@ -49,7 +49,11 @@ final class EphemeralStorageCheck {
                 spec.list("volumeClaimTemplates").maps().stream()
                     .map(one -> ObjectNames.pvc(one.text("metadata", "name").orElse(""), pod))
                     .allMatch(
-                        pvc -> observed.object(pvc).filter(EphemeralStorageCheck::isUnbound).isPresent()))
+                        pvc ->
+                            observed
+                                .object(pvc)
+                                .filter(EphemeralStorageCheck::isUnbound)
+                                .isPresent()))
         .isPresent();
   }
 

@@ -1,14 +1,14 @@
 package io.acko.domain.disruption;
-import io.acko.domain.state.topology.PendingPods;
-import java.util.Optional;
 
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.PodSettings.ManagementPolicy;
+import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.PersistedOperatorState;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * With {@code OrderedReady}, a StatefulSet creates no pod after one whose sidecar fails. The
@@ -35,11 +35,18 @@ public final class OrderedPodCreation {
             .is(true);
   }
 
-  /** Explains why a StatefulSet keeps a pod that was scaled down, if an earlier pod has a problem. */
+  /**
+   * Explains why a StatefulSet keeps a pod that was scaled down, if an earlier pod has a problem.
+   */
   public static Optional<String> blockedRemoval(ObservedCluster observed) {
     return RackTopology.of(observed).statefulSets().stream()
         .filter(set -> applies(observed))
-        .filter(set -> observed.pod(set.name() + "-" + set.replicas()).filter(pod -> !pod.terminating()).isPresent())
+        .filter(
+            set ->
+                observed
+                    .pod(set.name() + "-" + set.replicas())
+                    .filter(pod -> !pod.terminating())
+                    .isPresent())
         .flatMap(set -> set.pods().stream())
         .flatMap(name -> observed.pod(name).stream())
         .filter(ObservedPod::isFailing)

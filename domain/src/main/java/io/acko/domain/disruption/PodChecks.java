@@ -1,10 +1,9 @@
 package io.acko.domain.disruption;
-import io.acko.domain.state.topology.PendingPods;
 
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.Rack;
-import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.state.topology.PendingPods;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,8 +76,7 @@ final class PodChecks {
   static List<String> checkNoEphemeralData(SafetyContext context) {
     List<String> failures = new ArrayList<>();
     for (String name : context.targets()) {
-      Rack rack =
-          context.topology().rackOf(name);
+      Rack rack = context.topology().rackOf(name);
       EphemeralStorageCheck.volumesWithData(context.observed().resource(), rack)
           .forEach(
               volume ->
@@ -89,13 +87,18 @@ final class PodChecks {
                           + name
                           + " may hold data that would be lost"));
     }
-    return context.neverFormed() || context.targets().stream().allMatch(name -> hasUnusedVolumes(context, name))
+    return context.neverFormed()
+            || context.targets().stream().allMatch(name -> hasUnusedVolumes(context, name))
         ? List.of()
         : failures;
   }
 
   private static boolean hasUnusedVolumes(SafetyContext context, String name) {
-    return context.neverJoined(name) || context.pod(name).filter(pod -> pod.server() == ServerContainerState.ABSENT && pod.awaitsNode()).isPresent();
+    return context.neverJoined(name)
+        || context
+            .pod(name)
+            .filter(pod -> pod.server() == ServerContainerState.ABSENT && pod.awaitsNode())
+            .isPresent();
   }
 
   static List<String> checkUnreadyPodIgnorable(SafetyContext context) {
@@ -134,7 +137,8 @@ final class PodChecks {
         }
       } else if (pod.get().server() != ServerContainerState.READY) {
         String desired = context.revisions().isCurrent(name) ? " is up to date but " : " is ";
-        failures.add(name + desired + "not ready" + problemSuffix(pod.get()) + remedy(context, pod.get()));
+        failures.add(
+            name + desired + "not ready" + problemSuffix(pod.get()) + remedy(context, pod.get()));
       }
     }
     return failures;
@@ -142,8 +146,11 @@ final class PodChecks {
 
   /** Names the user's action for an unready pod that the operator cannot safely repair. */
   private static String remedy(SafetyContext context, ObservedPod pod) {
-    if (pod.server() == ServerContainerState.ABSENT && pod.awaitsNode() && pod.problem().isPresent()) {
-      return "; " + PendingPods.remedy(pod)
+    if (pod.server() == ServerContainerState.ABSENT
+        && pod.awaitsNode()
+        && pod.problem().isPresent()) {
+      return "; "
+          + PendingPods.remedy(pod)
           + (context.isIgnorable(pod.name())
               ? ", or continue without it by raising spec.rackConfig.maxIgnorablePods"
               : "");
@@ -167,15 +174,15 @@ final class PodChecks {
       return List.of();
     }
     boolean restartsUnreadyPod =
-        context.targets().stream().flatMap(name -> context.pod(name).stream()).noneMatch(ObservedPod::ready);
+        context.targets().stream()
+            .flatMap(name -> context.pod(name).stream())
+            .noneMatch(ObservedPod::ready);
     List<ObservedPod> updated =
         context.topology().pods().stream()
             .filter(
                 name -> !context.targets().contains(name) && context.revisions().isCurrent(name))
             .flatMap(name -> context.pod(name).stream())
-            .filter(
-                pod ->
-                    !(restartsUnreadyPod && needsRestartAnyway(context, pod)))
+            .filter(pod -> !(restartsUnreadyPod && needsRestartAnyway(context, pod)))
             .toList();
     // maxIgnorablePods must not hide the only evidence that the new revision cannot start.
     boolean isUnproven = updated.stream().noneMatch(ObservedPod::ready);
@@ -209,12 +216,19 @@ final class PodChecks {
     return context.observed().pods().stream()
         .map(ObservedPod::name)
         .filter(name -> !expected.contains(name))
-        .map(name -> name + " was scaled down but still exists" + OrderedPodCreation.blockedRemoval(context.observed()).map(why -> ": " + why).orElse(""))
+        .map(
+            name ->
+                name
+                    + " was scaled down but still exists"
+                    + OrderedPodCreation.blockedRemoval(context.observed())
+                        .map(why -> ": " + why)
+                        .orElse(""))
         .toList();
   }
 
   static List<String> checkMinTwoNodes(SafetyContext context) {
-    return context.members().size() >= 2 || context.ignored().stream().allMatch(context::isEmptySurplus)
+    return context.members().size() >= 2
+            || context.ignored().stream().allMatch(context::isEmptySurplus)
         ? List.of()
         : List.of(
             "without "

@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-
 /**
  * The input of the safety checks.
  *
@@ -87,7 +86,6 @@ record SafetyContext(
       PersistedOperatorState storedState,
       List<String> subjects,
       boolean apart,
-      
       Instant now) {
     Map<String, ObservedPod> pods = new TreeMap<>();
     observed.pods().forEach(pod -> pods.put(pod.name(), pod));
@@ -167,7 +165,8 @@ record SafetyContext(
         && operatorState
             .disruption()
             .current()
-            .filter(one -> one.type() instanceof DisruptionType.Restart && one.pods().containsKey(name))
+            .filter(
+                one -> one.type() instanceof DisruptionType.Restart && one.pods().containsKey(name))
             .isEmpty();
   }
 

@@ -83,7 +83,9 @@ final class RackRules {
     SpecField racks = config.at("racks");
     // The status names maxIgnorablePods as a remedy, and adding a rack would replace every pod.
     boolean needsRacks = racks.isPresent() || !config.at("maxIgnorablePods").isPresent();
-    return config.isPresent() && needsRacks && (!(racks.value() instanceof JsonArray) || racks.value().isEmpty())
+    return config.isPresent()
+            && needsRacks
+            && (!(racks.value() instanceof JsonArray) || racks.value().isEmpty())
         ? Stream.of(racks.missing())
         : Stream.empty();
   }

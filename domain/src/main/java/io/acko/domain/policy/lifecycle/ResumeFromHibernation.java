@@ -1,10 +1,9 @@
 package io.acko.domain.policy.lifecycle;
-import io.acko.domain.disruption.DataLossOverride;
-import io.acko.domain.state.topology.PendingPods;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.SetConfigCommand;
 import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.SafetyResult;
 import io.acko.domain.observation.AerospikeEndpoint;
@@ -18,6 +17,7 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.topology.MinClusterSize;
+import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.HibernationState;
@@ -97,7 +97,8 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
         missing.isEmpty()
             ? "All pods are ready, waiting for the cluster to become stable"
             : "The cluster accepts clients only after all pods are back. Waiting for: "
-                + missing.stream().map(this::describe).collect(Collectors.joining(", ")) + remedy(missing);
+                + missing.stream().map(this::describe).collect(Collectors.joining(", "))
+                + remedy(missing);
     return new PolicyResult.Wait(
         new WaitReason("Resuming", what, mayLoseAll() ? Optional.of(RECHECK) : Optional.empty()));
   }

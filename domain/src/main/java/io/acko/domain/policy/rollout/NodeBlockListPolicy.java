@@ -1,7 +1,7 @@
 package io.acko.domain.policy.rollout;
-import io.acko.domain.observation.ObservedCluster;
 
 import io.acko.domain.disruption.DisruptionRequest;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ReschedulingEstimator;
 import io.acko.domain.plan.WaitReason;
@@ -9,8 +9,6 @@ import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.domain.spec.Rack;
-import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
@@ -60,18 +58,19 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
   }
 
   private static Optional<String> obstacle(ObservedCluster observed, ObservedPod pod) {
-    return ReschedulingEstimator.blocker(observed, pod, RackTopology.of(observed).rackOf(pod.name()));
+    return ReschedulingEstimator.blocker(
+        observed, pod, RackTopology.of(observed).rackOf(pod.name()));
   }
 
   private static PolicyResult move(ReconcileContext context, ObservedPod pod) {
-    
+
     String why =
         RestartReason.NODE_BLOCKED.text()
             + ": moving off Kubernetes node "
             + pod.nodeName().orElseThrow();
     return DisruptionPlanner.plan(
         context,
-         DisruptionRequest.restart(List.of(pod.name()), RestartReason.NODE_BLOCKED),
+        DisruptionRequest.restart(List.of(pod.name()), RestartReason.NODE_BLOCKED),
         "Move of " + pod.name() + " off Kubernetes node " + pod.nodeName().orElseThrow(),
         List.of(DisruptionPlanner.restartStep(context, pod, why)));
   }

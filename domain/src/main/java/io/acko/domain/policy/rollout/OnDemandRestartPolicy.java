@@ -3,14 +3,10 @@ package io.acko.domain.policy.rollout;
 import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WaitReason;
-import io.acko.domain.plan.WritePrecondition;
-import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.RestartReason;
@@ -22,9 +18,9 @@ import java.util.stream.Collectors;
 /**
  * Restarts the pods of an on-demand operation, one at a time and after the safety checks.
  *
- * <p>{@link RollingRestartPolicy} restarts the unready ones, because no other pod passes the checks meanwhile. Rollouts,
- * repairs and scale-downs take priority. {@code WarmRestart} is also a clean restart, because
- * ACKO's signal crashes a Community Edition server (8.1.2).
+ * <p>{@link RollingRestartPolicy} restarts the unready ones, because no other pod passes the checks
+ * meanwhile. Rollouts, repairs and scale-downs take priority. {@code WarmRestart} is also a clean
+ * restart, because ACKO's signal crashes a Community Edition server (8.1.2).
  */
 public final class OnDemandRestartPolicy implements ReconcilePolicy {
 

@@ -1,5 +1,4 @@
 package io.acko.domain.policy.rollout;
-import io.acko.domain.observation.ReschedulingEstimator;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.NamespacePresence;
@@ -8,6 +7,7 @@ import io.acko.domain.disruption.OrderedPodCreation;
 import io.acko.domain.disruption.SplitBrainNodes;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ReschedulingEstimator;
 import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -23,8 +23,9 @@ import java.util.function.Predicate;
 /**
  * Determines which pods a rolling restart replaces next.
  *
- * @param due the outdated pods, and the unready pods that need a restart for another reason, because
- *     every other disruption waits for those. Racks in spec order, in each the highest ordinal first
+ * @param due the outdated pods, and the unready pods that need a restart for another reason,
+ *     because every other disruption waits for those. Racks in spec order, in each the highest
+ *     ordinal first
  */
 record RollingRestartPlan(
     ObservedCluster observed,
@@ -42,7 +43,10 @@ record RollingRestartPlan(
         observed
             .pod(name)
             .filter(pod -> !pod.terminating())
-            .filter(pod -> !revisions.isCurrent(name) || (!pod.ready() && otherReason(observed, storedState, pod).isPresent()))
+            .filter(
+                pod ->
+                    !revisions.isCurrent(name)
+                        || (!pod.ready() && otherReason(observed, storedState, pod).isPresent()))
             .ifPresent(due::add);
       }
     }
@@ -59,7 +63,9 @@ record RollingRestartPlan(
             .map(run -> RestartReason.of(run.kind()));
     return requested.isEmpty()
             && pod.isOnAnyNodeOf(observed.resource().spec().blockedNodes())
-            && ReschedulingEstimator.blocker(observed, pod, RackTopology.of(observed).rackOf(pod.name())).isEmpty()
+            && ReschedulingEstimator.blocker(
+                    observed, pod, RackTopology.of(observed).rackOf(pod.name()))
+                .isEmpty()
         ? Optional.of(RestartReason.NODE_BLOCKED)
         : requested;
   }
@@ -99,17 +105,17 @@ record RollingRestartPlan(
   /**
    * Returns the next batch. Pods that will be scaled down are skipped. An up-to-date pod goes first
    * and alone, because the outdated ones wait until it is Ready. Pods that lack a namespace follow,
-   * because another pod may hold its only replica so far, and then pods that are not ready, so that a
-   * change that does not fix them affects no further pod.
+   * because another pod may hold its only replica so far, and then pods that are not ready, so that
+   * a change that does not fix them affects no further pod.
    */
   List<ObservedPod> next() {
     List<ObservedPod> staying =
         due.stream()
-            .filter(pod -> !topology.isSurplus(pod.name()) || wouldFallBelowMinClusterSize(observed))
+            .filter(
+                pod -> !topology.isSurplus(pod.name()) || wouldFallBelowMinClusterSize(observed))
             .sorted(
-                Comparator.comparing(
-                        (ObservedPod pod) -> !revisions.isCurrent(pod.name()))
-.thenComparing(pod -> !NamespacePresence.lacksAny(observed, pod.name()))
+                Comparator.comparing((ObservedPod pod) -> !revisions.isCurrent(pod.name()))
+                    .thenComparing(pod -> !NamespacePresence.lacksAny(observed, pod.name()))
                     .thenComparing(ObservedPod::ready)
                     .thenComparingInt(this::creationOrder))
             .toList();
@@ -136,7 +142,11 @@ record RollingRestartPlan(
 
   RestartReason reason(ObservedPod pod) {
     return Optional.ofNullable(revisions.outdated().get(pod.name()))
-        .or(() -> LostLocalPvcs.block(observed, pod) ? Optional.empty() : otherReason(observed, operatorState, pod))
+        .or(
+            () ->
+                LostLocalPvcs.block(observed, pod)
+                    ? Optional.empty()
+                    : otherReason(observed, operatorState, pod))
         .orElse(RestartReason.NODE_GONE);
   }
 

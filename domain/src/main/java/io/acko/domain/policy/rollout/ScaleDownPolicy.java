@@ -1,7 +1,7 @@
 package io.acko.domain.policy.rollout;
-import io.acko.domain.disruption.SafetyCheck;
-import io.acko.domain.disruption.OrderedPodCreation;
 
+import io.acko.domain.disruption.OrderedPodCreation;
+import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
@@ -26,13 +26,19 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
     RackTopology topology = RackTopology.of(context.observed());
     return cleanup(context, topology)
         .or(() -> removal(context, topology))
-        .or(() -> OrderedPodCreation.blockedRemoval(context.observed()).map(ScaleDownPolicy::unfinished))
+        .or(
+            () ->
+                OrderedPodCreation.blockedRemoval(context.observed())
+                    .map(ScaleDownPolicy::unfinished))
         .orElseGet(PolicyResult.InSync::new);
   }
 
   private static PolicyResult unfinished(String why) {
     return new PolicyResult.Wait(
-        new WaitReason(SafetyCheck.OTHER_PODS_READY.reason(), "The scale-down is waiting: " + why, Optional.empty()));
+        new WaitReason(
+            SafetyCheck.OTHER_PODS_READY.reason(),
+            "The scale-down is waiting: " + why,
+            Optional.empty()));
   }
 
   /** An empty StatefulSet is kept while its last pod may still be restored by a rollback. */

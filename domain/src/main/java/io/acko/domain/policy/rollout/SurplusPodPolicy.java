@@ -1,10 +1,9 @@
 package io.acko.domain.policy.rollout;
-import io.acko.domain.observation.ServerContainerState;
-import io.acko.domain.observation.ObservedCluster;
 
 import io.acko.domain.disruption.DisruptionGuard;
-
 import io.acko.domain.disruption.SafetyResult;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
@@ -35,8 +34,8 @@ public final class SurplusPodPolicy implements ReconcilePolicy {
   }
 
   /**
-   * A StatefulSet shrinks from the end, so a Pending pod is removed only after the later ones. Until
-   * then it could take the Kubernetes node of a restarted pod.
+   * A StatefulSet shrinks from the end, so a Pending pod is removed only after the later ones.
+   * Until then it could take the Kubernetes node of a restarted pod.
    */
   private static boolean goesFirst(ObservedCluster observed, RackStatefulSet set) {
     return observed.pod(set.lastPod()).filter(pod -> pod.server().isServing()).isEmpty()

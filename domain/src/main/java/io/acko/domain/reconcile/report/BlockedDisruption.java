@@ -1,13 +1,13 @@
 package io.acko.domain.reconcile.report;
-import io.acko.domain.observation.ServerContainerState;
-import io.acko.domain.state.topology.PendingPods;
 
 import io.acko.domain.disruption.DisruptionProgress;
 import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.policy.preflight.Preflight;
+import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
@@ -74,8 +74,15 @@ record BlockedDisruption(String reason, String message) {
   }
 
   private static Optional<String> problem(ObservedPod pod) {
-    return pod.problem().map(problem -> pod.name() + " fails to start: " + problem
-        + (pod.server() == ServerContainerState.ABSENT && pod.awaitsNode() ? "; " + PendingPods.remedy(pod) + ", or revert the change" : ""));
+    return pod.problem()
+        .map(
+            problem ->
+                pod.name()
+                    + " fails to start: "
+                    + problem
+                    + (pod.server() == ServerContainerState.ABSENT && pod.awaitsNode()
+                        ? "; " + PendingPods.remedy(pod) + ", or revert the change"
+                        : ""));
   }
 
   /** Returns when the oldest wait becomes overdue; empty without a wait or if already reported. */

@@ -1,5 +1,4 @@
 package io.acko.domain.state.dynamicconfig;
-import io.acko.domain.json.JsonValue;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.ChangeImpact;
@@ -8,6 +7,7 @@ import io.acko.domain.aerospike.diff.ParameterChange;
 import io.acko.domain.aerospike.diff.SetConfigCommand;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.json.JsonDigest;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -105,13 +105,17 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
       boolean migrating =
           observed.servers().stream()
               .flatMap(server -> observed.node(server.pod()).known().stream())
-              .anyMatch(node -> node.migrations().partitionsRemaining().map(left -> left > 0).is(true));
+              .anyMatch(
+                  node -> node.migrations().partitionsRemaining().map(left -> left > 0).is(true));
       boolean allowed = observed.resource().spec().enableDynamicConfigUpdate();
       Optional<List<DynamicSetting>> all = settings(change.commandsOf(change.changes()));
       Optional<List<DynamicSetting>> shared =
           settings(
               change.commandsOf(
-                  change.changes().stream().filter(one -> one.requiresAllNodes() || (migrating && speedsUpMigrations(one))).toList()));
+                  change.changes().stream()
+                      .filter(
+                          one -> one.requiresAllNodes() || (migrating && speedsUpMigrations(one)))
+                      .toList()));
       boolean live = allowed && change.impact() == ChangeImpact.DYNAMIC && all.isPresent();
       SortedMap<String, Target> targets = new TreeMap<>();
       for (ObservedPod pod : pods(observed, set)) {

@@ -89,7 +89,10 @@ public final class PendingPods {
   /** Returns the known causes. A pod that is starting normally has none. */
   public List<Cause> causes() {
     TreeMap<String, String> causes = new TreeMap<>();
-    observed.pods().forEach(pod -> pod.problem().ifPresent(text -> causes.put(pod.name(), withRemedy(pod, text))));
+    observed
+        .pods()
+        .forEach(
+            pod -> pod.problem().ifPresent(text -> causes.put(pod.name(), withRemedy(pod, text))));
     for (RackStatefulSet set : topology.statefulSets()) {
       nextToCreate(set)
           .ifPresent(name -> notCreated(set, name).ifPresent(text -> causes.put(name, text)));
@@ -101,7 +104,9 @@ public final class PendingPods {
   }
 
   private String withRemedy(ObservedPod pod, String problem) {
-    return pod.server() == ServerContainerState.ABSENT && pod.awaitsNode() && !topology.isSurplus(pod.name())
+    return pod.server() == ServerContainerState.ABSENT
+            && pod.awaitsNode()
+            && !topology.isSurplus(pod.name())
         ? problem + "; " + remedy(pod)
         : problem;
   }

@@ -1,20 +1,20 @@
 package io.acko.domain.policy.rollout;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.Doc;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.observation.ServerContainerState;
-import org.junit.jupiter.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.SafetyResult;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ClusterSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SurplusPodPolicyTest {
@@ -84,15 +84,22 @@ class SurplusPodPolicyTest {
   void removesFormerMemberThatIsPendingOnlyWithoutPersistentData() {
     assertThat(scaledTo(withPendingMember(TestCluster.spec(4).document()))).containsExactly(3);
     JsonObject storage =
-        Doc.of("{volumes: [{name: data, source: {hostPath: {path: /data}}, aerospike: {path: /opt/aerospike/data}}]}");
-assertThat(scaledTo(withPendingMember(TestCluster.spec(4).document().with("storage", storage)))).isEmpty();
+        Doc.of(
+            "{volumes: [{name: data, source: {hostPath: {path: /data}}, aerospike: {path: /opt/aerospike/data}}]}");
+    assertThat(scaledTo(withPendingMember(TestCluster.spec(4).document().with("storage", storage))))
+        .isEmpty();
   }
 
   private static TestCluster withPendingMember(JsonObject spec) {
     TestCluster cluster = TestCluster.stable(ClusterSpec.read(spec));
     cluster.reconcile();
     cluster.withSpec(ClusterSpec.read(spec.with("size", JsonValue.of(3))));
-    cluster.without("demo-0-3").joined("ABC").addPod("demo-0-3", 0, "0").server(ServerContainerState.ABSENT).unreachable();
+    cluster
+        .without("demo-0-3")
+        .joined("ABC")
+        .addPod("demo-0-3", 0, "0")
+        .server(ServerContainerState.ABSENT)
+        .unreachable();
     return cluster;
   }
 

@@ -1,6 +1,4 @@
 package io.acko.domain.policy.runtime;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,6 +32,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DynamicConfigPolicyTest {
   private static final String FILES = "set-config:context=service;proto-fd-max=";
@@ -111,18 +111,25 @@ class DynamicConfigPolicyTest {
 
   @ParameterizedTest
   @CsvSource({"5, 4, 4", "5, 0, 1", "0, 4, 1"})
-  void setsMigrateThreadsBeforeRestartOnlyToSpeedUpPendingMigrations(int pending, int desired, String running) {
+  void setsMigrateThreadsBeforeRestartOnlyToSpeedUpPendingMigrations(
+      int pending, int desired, String running) {
     String threads = "set-config:context=service;migrate-threads=";
     TestCluster cluster = world(false);
     for (String pod : cluster.podNames()) {
-      cluster.pod(pod).has(threads, "1").responses().set("statistics/migrate_partitions_remaining", String.valueOf(pending));
+      cluster
+          .pod(pod)
+          .has(threads, "1")
+          .responses()
+          .set("statistics/migrate_partitions_remaining", String.valueOf(pending));
     }
     JsonObject spec = cluster.spec().document();
     JsonObject config = spec.map("aerospikeConfig");
     JsonObject service = config.map("service").with("migrate-threads", JsonValue.of(desired));
-    cluster.withSpec(ClusterSpec.read(spec.with("aerospikeConfig", config.with("service", service))));
+    cluster.withSpec(
+        ClusterSpec.read(spec.with("aerospikeConfig", config.with("service", service))));
     runScenario(cluster, 6);
-    assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(threads).equals(running));
+    assertThat(cluster.podNames())
+        .allMatch(pod -> cluster.pod(pod).setting(threads).equals(running));
     assertThat(ofKind(WriteStep.RecordConfigHash.class)).isEmpty();
   }
 

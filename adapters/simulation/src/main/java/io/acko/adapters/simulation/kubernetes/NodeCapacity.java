@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.kubernetes;
-import io.acko.domain.json.JsonValue;
 
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.util.Optional;
 
 /**
@@ -27,13 +27,20 @@ public record NodeCapacity(int pods, Optional<String> taint) {
 
   /** Whether a pod with this spec fits next to the given number of pods. */
   boolean fits(JsonObject spec, long others) {
-    return others < pods && !requiresEmptyZone(spec) && taint.stream().allMatch(key -> tolerates(spec, key));
+    return others < pods
+        && !requiresEmptyZone(spec)
+        && taint.stream().allMatch(key -> tolerates(spec, key));
   }
 
   private static boolean requiresEmptyZone(JsonObject spec) {
     return spec.map("nodeSelector").entries().containsValue(JsonValue.of(EMPTY_ZONE))
-        || spec.map("affinity").map("nodeAffinity").map("requiredDuringSchedulingIgnoredDuringExecution")
-            .list("nodeSelectorTerms").maps().stream()
+        || spec
+            .map("affinity")
+            .map("nodeAffinity")
+            .map("requiredDuringSchedulingIgnoredDuringExecution")
+            .list("nodeSelectorTerms")
+            .maps()
+            .stream()
             .flatMap(term -> term.list("matchExpressions").maps().stream())
             .anyMatch(one -> one.list("values").texts().contains(EMPTY_ZONE));
   }

@@ -1,10 +1,4 @@
 package io.acko.adapters.simulation.oracle;
-import java.util.stream.IntStream;
-import java.util.ArrayList;
-import java.util.List;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.observation.ServerContainerState;
-import io.acko.domain.observation.ObservedCluster;
 
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.aerospike.server.Server;
@@ -17,18 +11,24 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Checks that the operator disrupts a pod only while all other Aerospike nodes are available:
  * ready, joined and not migrating.
  *
  * <p>A failure after the operator's last info query is excused. A node counts only if it was
- * unavailable both then and at the disruption. A pod that the operator saw without a server does not
- * count if the spec no longer has it or {@code maxIgnorablePods} excludes it.
+ * unavailable both then and at the disruption. A pod that the operator saw without a server does
+ * not count if the spec no longer has it or {@code maxIgnorablePods} excludes it.
  */
 public final class AvailabilityOracle implements Oracle {
   private final ObjectStore store;
@@ -97,7 +97,10 @@ public final class AvailabilityOracle implements Oracle {
     }
     String name = pod.key().toString();
     Map<String, String> still = unavailable(expected(snapshot(), name), name);
-    asked.values().forEach(then -> still.keySet().retainAll(unavailable(expected(then, name), name).keySet()));
+    asked
+        .values()
+        .forEach(
+            then -> still.keySet().retainAll(unavailable(expected(then, name), name).keySet()));
     if (!still.isEmpty()) {
       violations.report(this, name + " was disrupted while other nodes were unavailable: " + still);
     }
@@ -119,14 +122,22 @@ public final class AvailabilityOracle implements Oracle {
     ClusterSpec spec = cluster.resource().spec();
     int desired =
         IntStream.range(0, spec.racks().size())
-            .filter(i -> cluster.resource().names().statefulSet(spec.racks().get(i).id()).name().equals(set.key().name()))
+            .filter(
+                i ->
+                    cluster
+                        .resource()
+                        .names()
+                        .statefulSet(spec.racks().get(i).id())
+                        .name()
+                        .equals(set.key().name()))
             .map(spec.rackSizes()::get)
             .sum();
     int ignorable = spec.rackConfig().maxIgnorablePods().of(replicas(set));
     List<String> excluded = new ArrayList<>();
     for (int i = 0; i < replicas(set); i++) {
       String pod = set.key().name() + "-" + i;
-      boolean started = cluster.pod(pod).filter(one -> one.server() != ServerContainerState.ABSENT).isPresent();
+      boolean started =
+          cluster.pod(pod).filter(one -> one.server() != ServerContainerState.ABSENT).isPresent();
       if (!started && (i >= desired || ignorable-- > 0)) {
         excluded.add(pod);
       }

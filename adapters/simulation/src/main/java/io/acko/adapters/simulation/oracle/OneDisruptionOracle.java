@@ -72,7 +72,8 @@ public final class OneDisruptionOracle implements Oracle {
     if (taken) {
       repaired.remove(name);
       take(name, pod.uid().text());
-    } else if (change.by() == StoreWriter.OPERATOR && !change.before().terminating()
+    } else if (change.by() == StoreWriter.OPERATOR
+        && !change.before().terminating()
         && (pod.terminating() || change.kind() == StoreChange.Kind.DELETED)) {
       repaired.add(name);
     }

@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Searches for deadlocks. On Kubernetes nodes with room for one pod each, the user makes overlapping
- * edits that cannot complete and reverts them. The user then does only what the status asks for.
+ * Searches for deadlocks. On Kubernetes nodes with room for one pod each, the user makes
+ * overlapping edits that cannot complete and reverts them. The user then does only what the status
+ * asks for.
  */
 final class RevertWorkload {
   private static final Duration CREATION = Duration.ofMinutes(5);
@@ -63,7 +64,8 @@ final class RevertWorkload {
     int room = size + scheduler.number("nodes", "spare", random.happens(0.3) ? 1 : 0, 0);
     List<String> nodes = env.kubernetes().nodes();
     for (int i = 0; i < nodes.size(); i++) {
-      env.kubernetes().setCapacity(nodes.get(i), i < room ? NodeCapacity.ONE_POD : NodeCapacity.FULL);
+      env.kubernetes()
+          .setCapacity(nodes.get(i), i < room ? NodeCapacity.ONE_POD : NodeCapacity.FULL);
     }
     env.operator().start();
     if (scheduler.flag("cluster", "created too large", random.happens(0.15))) {
@@ -93,7 +95,9 @@ final class RevertWorkload {
         .retainPvcs(scheduler.flag("cluster", "retained pvcs", random.happens(0.5)))
         .preflight(!scheduler.flag("cluster", "no preflight", random.happens(0.5)))
         .podManagement(
-            scheduler.flag("cluster", "ordered", random.happens(0.3)) ? "OrderedReady" : "Parallel");
+            scheduler.flag("cluster", "ordered", random.happens(0.3))
+                ? "OrderedReady"
+                : "Parallel");
   }
 
   private PlannedAction drawn() {
@@ -113,7 +117,9 @@ final class RevertWorkload {
       }
       case RACK_IN_EMPTY_ZONE ->
           editAndRevert(
-              scheduled, one -> one.racks(racks + 1).rackInEmptyZone(racks + 1), one -> one.racks(racks));
+              scheduled,
+              one -> one.racks(racks + 1).rackInEmptyZone(racks + 1),
+              one -> one.racks(racks));
       case UNSCHEDULABLE_PODS ->
           editAndRevert(scheduled, one -> one.unschedulable(true), one -> one.unschedulable(false));
       case UNPULLABLE_IMAGE ->
@@ -126,7 +132,8 @@ final class RevertWorkload {
           env.user().pods().reversed().stream()
               .findFirst()
               .ifPresent(
-                  pod -> apply(one -> one.operation("PodRestart", "one-" + turns, pod.key().name())));
+                  pod ->
+                      apply(one -> one.operation("PodRestart", "one-" + turns, pod.key().name())));
       case DELETE_POD -> loseOnePod(scheduled, _ -> {});
       case LOSE_NODE_AND_SCALE_DOWN ->
           loseOnePod(
@@ -147,7 +154,14 @@ final class RevertWorkload {
   /** Loses no record, because every node runs, nothing migrates and no disruption is pending. */
   private void loseOnePod(ScheduledAction scheduled, Consumer<StoredObject> also) {
     boolean quiet =
-        env.user().cluster().orElseThrow().clusterStatus().operatorState().disruption().current().isEmpty();
+        env.user()
+            .cluster()
+            .orElseThrow()
+            .clusterStatus()
+            .operatorState()
+            .disruption()
+            .current()
+            .isEmpty();
     if (quiet && !spec.isHibernated() && new TrueClusterHealth(env).isHealthy()) {
       StoredObject pod = TargetPod.pod(scheduled, env.user().pods(), random);
       env.user().delete(Kinds.POD, pod.key().name());

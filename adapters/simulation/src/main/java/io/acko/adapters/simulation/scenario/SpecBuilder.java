@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.scenario;
-import io.acko.adapters.simulation.kubernetes.NodeCapacity;
 
+import io.acko.adapters.simulation.kubernetes.NodeCapacity;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -251,7 +251,9 @@ public final class SpecBuilder {
         JsonObject.build()
             .put("podManagementPolicy", podManagement)
             .putUnlessEmpty("aerospikeContainer", server)
- .putUnlessEmpty("nodeSelector", unschedulable ? JsonObject.of("zone", NodeCapacity.EMPTY_ZONE) : JsonObject.EMPTY)
+            .putUnlessEmpty(
+                "nodeSelector",
+                unschedulable ? JsonObject.of("zone", NodeCapacity.EMPTY_ZONE) : JsonObject.EMPTY)
             .putUnlessEmpty(
                 "sidecars",
                 sidecar.isEmpty()
@@ -291,9 +293,22 @@ public final class SpecBuilder {
   private JsonObject rackConfig() {
     List<JsonObject> listed =
         IntStream.rangeClosed(1, racks)
-            .mapToObj(id -> JsonObject.build().put("id", id).putText("zone", Optional.of(NodeCapacity.EMPTY_ZONE).filter(_ -> id == rackInEmptyZone)).build())
+            .mapToObj(
+                id ->
+                    JsonObject.build()
+                        .put("id", id)
+                        .putText(
+                            "zone",
+                            Optional.of(NodeCapacity.EMPTY_ZONE).filter(_ -> id == rackInEmptyZone))
+                        .build())
             .toList();
-    return JsonObject.build().putUnlessEmpty("racks", JsonArray.of(listed)).put("maxIgnorablePods", Optional.<JsonValue>of(JsonValue.of(maxIgnorablePods)).filter(_ -> maxIgnorablePods > 0)).build();
+    return JsonObject.build()
+        .putUnlessEmpty("racks", JsonArray.of(listed))
+        .put(
+            "maxIgnorablePods",
+            Optional.<JsonValue>of(JsonValue.of(maxIgnorablePods))
+                .filter(_ -> maxIgnorablePods > 0))
+        .build();
   }
 
   private JsonObject namespace(String name) {

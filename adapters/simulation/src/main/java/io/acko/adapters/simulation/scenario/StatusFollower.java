@@ -1,6 +1,4 @@
 package io.acko.adapters.simulation.scenario;
-import java.util.ArrayList;
-import java.util.List;
 
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.NodeCapacity;
@@ -8,6 +6,8 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.Condition;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,9 +19,12 @@ import java.util.stream.IntStream;
  */
 final class StatusFollower {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
-  private static final Pattern STALE_PVC = Pattern.compile("PVC (\\S+) holds stale data[^.]*\\. Delete the PVC");
-  private static final Pattern IGNORABLE = Pattern.compile("(spec\\.rackConfig\\.maxIgnorablePods)");
-  private static final Pattern NODE = Pattern.compile("provide a Kubernetes node and volumes for ([\\w-]+)");
+  private static final Pattern STALE_PVC =
+      Pattern.compile("PVC (\\S+) holds stale data[^.]*\\. Delete the PVC");
+  private static final Pattern IGNORABLE =
+      Pattern.compile("(spec\\.rackConfig\\.maxIgnorablePods)");
+  private static final Pattern NODE =
+      Pattern.compile("provide a Kubernetes node and volumes for ([\\w-]+)");
 
   private final SimulationEnvironment env;
   private String previous = "";

@@ -70,7 +70,8 @@ class CrashDuringChangeTest {
                         Profile.SWARM,
                         Profile.SHORT,
                         Profile.CHAOS,
-                        Profile.SPEC_FUZZ, Profile.REVERTS,
+                        Profile.SPEC_FUZZ,
+                        Profile.REVERTS,
                         Profile.DURABILITY)
                     .size());
   }

@@ -116,12 +116,19 @@ class SeedRunnerTest {
                 .collect(Collectors.groupingBy(profile -> profile, Collectors.counting())))
         .isEqualTo(
             Map.of(
-                Profile.SHORT, 12L,
-                Profile.SWARM, 3L,
-Profile.REVERTS, 1L,
-                Profile.DURABILITY, 1L,
-                Profile.CHAOS, 1L,
-                Profile.SPEC_FUZZ, 1L,
-                Profile.BASIC, 1L));
+                Profile.SHORT,
+                12L,
+                Profile.SWARM,
+                3L,
+                Profile.REVERTS,
+                1L,
+                Profile.DURABILITY,
+                1L,
+                Profile.CHAOS,
+                1L,
+                Profile.SPEC_FUZZ,
+                1L,
+                Profile.BASIC,
+                1L));
   }
 }
