@@ -102,6 +102,7 @@ public final class FakeInfoResponses {
       answers.put("cluster-stable:size=" + asked + ";ignore-migrations=false", stable);
     }
     for (String name : facts.getOrDefault("namespaces", "").split(";", -1)) {
+      answers.put("sets/" + name, facts.getOrDefault("sets/" + name, ""));
       answers.put("namespace/" + name, joined("namespace/" + name + "/"));
     }
     return new NodeInfoQuery(asked)

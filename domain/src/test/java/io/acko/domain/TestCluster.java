@@ -33,6 +33,7 @@ import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.dynamicconfig.GetConfigQuery;
+import io.acko.domain.state.storage.MetadataStorage;
 import io.acko.domain.state.topology.PodSpecHash;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
@@ -66,6 +67,7 @@ public final class TestCluster {
     private boolean sidecarsReady = true;
     private int runs = 1;
     private Optional<String> configHash = Optional.empty();
+    private Optional<List<ObservedPod.Mount>> mounts = Optional.empty();
     private Optional<String> changedIn = Optional.empty();
     private Optional<String> withAddresses = Optional.empty();
     private Optional<ObservedVolumeInit> volumes = Optional.empty();
@@ -92,6 +94,7 @@ public final class TestCluster {
       copy.sidecarsReady = sidecarsReady;
       copy.runs = runs;
       copy.configHash = configHash;
+      copy.mounts = mounts;
       copy.changedIn = changedIn;
       copy.withAddresses = withAddresses;
       copy.volumes = volumes;
@@ -195,6 +198,11 @@ public final class TestCluster {
       return this;
     }
 
+    public Pod mounts(ObservedPod.Mount... all) {
+      mounts = Optional.of(List.of(all));
+      return this;
+    }
+
     public Pod unreachable() {
       responses = Optional.empty();
       return this;
@@ -216,6 +224,7 @@ public final class TestCluster {
       return TestPod.named(name)
           .uid(new Uid(uid))
           .rack(made.rack())
+          .mounts(mounts.orElse(made.mounts()))
           .terminating(terminating)
           .revision(
               "rev-" + made.inputs(), made.image(), configHash.orElse(made.config()), made.inputs())
@@ -246,15 +255,20 @@ public final class TestCluster {
   }
 
   /** The revision of a pod. */
-  private record Making(int rack, String image, String config, String inputs) {
+  private record Making(
+      int rack, String image, String config, String inputs, List<ObservedPod.Mount> mounts) {
     static Making of(ClusterSpec spec, int rack) {
       Rack desired =
           spec.racks().stream().filter(one -> one.id() == rack).findFirst().orElse(Rack.IMPLICIT);
+      MetadataStorage metadata = MetadataStorage.of(spec, desired, Clusters.resource(spec).names());
       return new Making(
           rack,
           spec.image(),
           ServerConfig.of(spec, desired).hash(),
-          PodSpecHash.digest(spec, desired));
+          PodSpecHash.digest(spec, desired),
+          List.of(
+              new ObservedPod.Mount(
+                  metadata.directory(), metadata.location().volume(), metadata.location().path())));
     }
   }
 

@@ -9,6 +9,7 @@ import io.acko.domain.observation.ObservedVolumeInit;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
+import java.util.List;
 import java.util.Optional;
 
 /** Builds an {@link ObservedPod} for tests. */
@@ -52,7 +53,7 @@ public final class TestPod {
             new ResourceVersion("150"),
             0,
             false,
-            new Revision(none, "", "", "", ""),
+            new Revision(none, "", "", "", "", List.of()),
             new Network(
                 none, Optional.of("10.0.0.1"), Optional.of("192.168.0.1"), 3000, false, none),
             new Containers(ServerContainerState.READY, Optional.empty(), none, none),
@@ -81,7 +82,20 @@ public final class TestPod {
   }
 
   public TestPod revision(String id, String image, String configHash, String podSpecHash) {
-    revision = new Revision(Optional.of(id), image, configHash, podSpecHash, "");
+    revision =
+        new Revision(Optional.of(id), image, configHash, podSpecHash, "", revision.serverMounts());
+    return this;
+  }
+
+  public TestPod mounts(List<ObservedPod.Mount> mounts) {
+    revision =
+        new Revision(
+            revision.name(),
+            revision.image(),
+            revision.configHash(),
+            revision.podSpecHash(),
+            revision.blockedNodes(),
+            mounts);
     return this;
   }
 
@@ -92,7 +106,8 @@ public final class TestPod {
             revision.image(),
             revision.configHash(),
             hash,
-            revision.blockedNodes());
+            revision.blockedNodes(),
+            revision.serverMounts());
     return this;
   }
 

@@ -13,6 +13,8 @@ public record ChangeRisk(Type type, String where, String what) {
     /** Reads and writes are temporarily unavailable. */
     DOWNTIME,
     /** Data could be lost. */
-    DATA_LOSS
+    DATA_LOSS,
+    /** Deleted records could return. */
+    DELETED_RECORDS
   }
 }

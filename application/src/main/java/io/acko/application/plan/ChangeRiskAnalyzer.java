@@ -7,7 +7,8 @@ import io.acko.domain.aerospike.diff.ParameterChange;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
-import io.acko.domain.state.topology.NonPersistentNamespaces;
+import io.acko.domain.state.storage.MetadataStorage;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -70,6 +71,16 @@ public final class ChangeRiskAnalyzer {
               String.join(", ", stopped),
               "stop at the same time: the cluster is unavailable until "
                   + "spec.lifecycle.hibernated is removed and all pods are ready"));
+      before.racks().stream()
+          .map(rack -> MetadataStorage.of(before, rack, names))
+          .filter(metadata -> !metadata.location().isOnPvc())
+          .forEach(
+              metadata ->
+                  found.add(
+                      new ChangeRisk(
+                          ChangeRisk.Type.DATA_LOSS,
+                          metadata.directory(),
+                          "is not stored on a PVC: index definitions and UDFs are lost when the cluster hibernates")));
       NonPersistentNamespaces.causes(before, names)
           .forEach(
               (name, cause) ->

@@ -4,6 +4,7 @@ import io.acko.application.observer.TemplateResolvingObserver;
 import io.acko.application.plan.ChangePreview;
 import io.acko.application.plan.ChangeRiskAnalyzer;
 import io.acko.application.plan.ConfigChangeImpact;
+import io.acko.application.plan.DeletedRecordRisks;
 import io.acko.application.plan.PodImpact;
 import io.acko.application.plan.PodImpactAnalyzer;
 import io.acko.application.plan.PreviewResult;
@@ -29,6 +30,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Use case: previews the effect of a spec on a cluster, without changing anything. */
 public final class PlanCluster {
@@ -120,7 +122,11 @@ public final class PlanCluster {
         after.rejection(),
         configuration,
         pods,
-        new ChangeRiskAnalyzer(stored.spec(), desiredSpec, stored.names()).of(pods, configuration));
+        Stream.concat(
+                new ChangeRiskAnalyzer(stored.spec(), desiredSpec, stored.names())
+                    .of(pods, configuration).stream(),
+                DeletedRecordRisks.of(withNodeInfo, pods, next.stateAlways().operation()))
+            .toList());
   }
 
   private Optional<ReconcileDecision> then(

@@ -75,6 +75,16 @@ class PlanClusterTest {
   }
 
   @Test
+  void restartWithoutStatisticsMentionsDeletedRecordsAndTheRemedy() {
+    ClusterSpec spec = Clusters.persistent(3);
+
+    assertThat(preview(running(spec, 3, 3), image(spec)).risks())
+        .singleElement()
+        .satisfies(risk -> assertThat(risk.what()).contains("If there were deletes", "Refill"));
+    assertThat(preview(running(spec, 3, 3), spec).risks()).isEmpty();
+  }
+
+  @Test
   void unchangedClusterHasNoSteps() {
     ChangePreview preview = preview(running(3, 3), Clusters.spec(3));
 

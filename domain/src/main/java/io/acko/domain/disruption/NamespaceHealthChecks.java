@@ -5,7 +5,7 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
-import io.acko.domain.state.topology.NonPersistentNamespaces;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,7 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.state.topology.RemovedRacks;
+import io.acko.domain.state.storage.MetadataStorage;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.Rack;
@@ -99,6 +101,33 @@ final class PodChecks {
             .pod(name)
             .filter(pod -> pod.server() == ServerContainerState.ABSENT && pod.awaitsNode())
             .isPresent();
+  }
+
+  /** Validation covers the spec, but a pod may run a template of ACKO or of an earlier version. */
+  static List<String> checkMetadataPersisted(SafetyContext context) {
+    List<String> without =
+        context.topology().pods().stream()
+            .filter(name -> !context.spec().skipWorkDirValidate() && losesMetadata(context, name))
+            .toList();
+    return without.isEmpty()
+        ? List.of()
+        : List.of(
+            "index definitions and UDFs would be lost, because the older pod template of "
+                + String.join(", ", without)
+                + " does not store them on the PVC; unset spec.lifecycle.hibernated and run acko"
+                + " restart first, or accept the loss with"
+                + " spec.validationPolicy.skipWorkDirValidate: true");
+  }
+
+  private static boolean losesMetadata(SafetyContext context, String name) {
+    return context
+        .topology()
+        .forPod(name)
+        .map(set -> set.rack().orElseGet(() -> RemovedRacks.rack(set.id(), context.observed())))
+        .map(rack -> MetadataStorage.of(context.spec(), rack, context.observed().resource().names()))
+        .filter(metadata -> metadata.location().isOnPvc())
+        .flatMap(metadata -> context.pod(name).filter(pod -> !metadata.isUsedBy(pod)))
+        .isPresent();
   }
 
   static List<String> checkUnreadyPodIgnorable(SafetyContext context) {

@@ -89,6 +89,9 @@ public enum SafetyCheck {
       "LastReplica", NamespaceHealthChecks::checkReplicaAvailable, CheckGroup.PLANNED),
   /** Every namespace is stored on PVCs, or the user accepts data loss in it. */
   DATA_PERSISTED("DataNotPersisted", NamespaceHealthChecks::checkPersisted, CheckGroup.HIBERNATION),
+  /** Every pod stores index definitions and UDFs on the PVC from which its successor reads them. */
+  METADATA_PERSISTED(
+      "MetadataNotPersisted", PodChecks::checkMetadataPersisted, CheckGroup.HIBERNATION),
 
   /** The pods that need no restart are Ready with all their containers. */
   UPDATED_PODS_READY(

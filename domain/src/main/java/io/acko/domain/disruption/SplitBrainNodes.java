@@ -2,7 +2,7 @@ package io.acko.domain.disruption;
 
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.state.topology.NonPersistentNamespaces;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
 import java.util.List;
 import java.util.Optional;
 

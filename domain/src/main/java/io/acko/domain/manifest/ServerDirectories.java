@@ -4,14 +4,13 @@ import static io.acko.domain.manifest.ManifestFragments.mount;
 
 import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.aerospike.conffile.ConfFile;
-import io.acko.domain.aerospike.conffile.ConfSetting;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Storage;
 import io.acko.domain.spec.Volume;
 import io.acko.domain.spec.VolumeMount;
-import java.util.Comparator;
+import io.acko.domain.state.storage.MetadataStorage;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -21,17 +20,14 @@ import java.util.stream.Stream;
 /**
  * Provides the directories that the server writes to. The server creates none of them.
  *
- * <p>A directory on one of the user's volumes is created there. Otherwise, the system metadata
- * (index definitions and UDFs) is mounted from a PVC if there is one, and the other directories
- * from an emptyDir. The server rewrites its Lua files from the metadata at each start.
+ * <p>A directory on one of the user's volumes is created there, and the others are mounted from an
+ * emptyDir. {@link MetadataStorage} selects a PVC for the system metadata. The server rewrites its
+ * Lua files from the metadata at each start.
  *
  * @param canWriteToImage whether the server can use the directories of its image
  */
 record ServerDirectories(ConfFile conf, Storage storage, boolean canWriteToImage) {
   private static final String HOME = "/opt/aerospike";
-
-  /** The directory on a PVC that holds the system metadata. */
-  private static final String METADATA = "aerospike-smd";
 
   /** An empty directory anywhere else could hide programs or devices. */
   private static final List<String> REPLACEABLE = List.of(HOME, "/var/log", "/var/run", "/run");
@@ -52,7 +48,9 @@ record ServerDirectories(ConfFile conf, Storage storage, boolean canWriteToImage
         Stream.of(
                 Stream.of(metadata(), lua()),
                 parentsOfFiles(),
-                metadataVolume().map(volume -> volume.mount() + "/" + METADATA).stream())
+                metadataVolume()
+                    .map(volume -> volume.mount() + "/" + MetadataStorage.PVC_DIRECTORY)
+                    .stream())
             .flatMap(paths -> paths)
             .filter(
                 path ->
@@ -93,22 +91,16 @@ record ServerDirectories(ConfFile conf, Storage storage, boolean canWriteToImage
     JsonObject options = volume.aerospike().map(VolumeMount::options).orElse(JsonObject.EMPTY);
     String field = options.get("subPathExpr").isPresent() ? "subPathExpr" : "subPath";
     String parent = options.text(field).map(path -> path + "/").orElse("");
-    return mount(volume.name(), metadata()).with(field, JsonValue.of(parent + METADATA));
+    return mount(volume.name(), metadata())
+        .with(field, JsonValue.of(parent + MetadataStorage.PVC_DIRECTORY));
   }
 
-  /** Prefers a volume with records, so that both are kept, wiped and restored together. */
   private Optional<Volume> metadataVolume() {
-    List<Volume> withRecords =
-        dataFiles().flatMap(file -> storage.volumeContaining(file).stream()).toList();
-    return storage.writablePvcVolumes().stream()
-        .filter(_ -> storage.volumeContaining(metadata()).isEmpty())
-        .min(
-            Comparator.comparing((Volume volume) -> !withRecords.contains(volume))
-                .thenComparing(Volume::name));
+    return MetadataStorage.of(conf, storage).mountedFrom();
   }
 
   private String metadata() {
-    return directory("service", "work-directory", HOME) + "/smd";
+    return MetadataStorage.of(conf, storage).directory();
   }
 
   /** The default does not follow {@code work-directory}. */
@@ -123,22 +115,12 @@ record ServerDirectories(ConfFile conf, Storage storage, boolean canWriteToImage
   /** Omits a file that is a volume itself. */
   private Stream<String> parentsOfFiles() {
     return Stream.of(
-            dataFiles(),
+            MetadataStorage.dataFiles(conf),
             children("logging", "file").flatMap(sink -> sink.label().stream()),
             setting("service", "pidfile").stream())
         .flatMap(files -> files)
         .filter(file -> storage.volumes().stream().noneMatch(one -> one.mount().equals(file)))
         .map(file -> file.substring(0, Math.max(0, file.lastIndexOf('/'))));
-  }
-
-  private Stream<String> dataFiles() {
-    return children("namespace", "storage-engine")
-        .flatMap(engine -> engine.items().stream())
-        .flatMap(
-            item ->
-                item instanceof ConfSetting setting && setting.name().equals("file")
-                    ? setting.values().stream()
-                    : Stream.empty());
   }
 
   private Optional<String> setting(String block, String name) {

@@ -2,6 +2,7 @@ package io.acko.domain.observation;
 
 import io.acko.domain.aerospike.info.InfoFields;
 import io.acko.domain.failure.Reading;
+import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -12,6 +13,22 @@ import java.util.regex.Pattern;
  */
 record NodeInfoParser(Reading<InfoFields> fields, String command) {
   private static final Pattern IDS = Pattern.compile("null|[0-9A-Fa-f]+(,[0-9A-Fa-f]+)*");
+
+  /** Operations that delete a record, also in a background query, count as its last bin. */
+  private static final List<String> DELETES =
+      List.of(
+          "client_delete_success",
+          "client_lang_delete_success",
+          "batch_sub_delete_success",
+          "batch_sub_lang_delete_success",
+          "from_proxy_delete_success",
+          "from_proxy_lang_delete_success",
+          "from_proxy_batch_sub_delete_success",
+          "from_proxy_batch_sub_lang_delete_success",
+          "udf_sub_lang_delete_success",
+          "deleted_last_bin",
+          "evicted_objects",
+          "truncate_lut");
 
   Reading<Boolean> bool(String key) {
     return fact(response -> response.bool(key));
@@ -46,7 +63,7 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
     return fact(response -> response.hex(key));
   }
 
-  ObservedNamespace namespace() {
+  ObservedNamespace namespace(boolean hasTruncatedSet) {
     return new ObservedNamespace(
         number("ns_cluster_size"),
         number("effective_replication_factor"),
@@ -59,7 +76,8 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
         new ObservedPartitions(
             count("unavailable_partitions"),
             count("dead_partitions"),
-            count("migrate_fresh_partitions")));
+            count("migrate_fresh_partitions")),
+        hasTruncatedSet || DELETES.stream().anyMatch(this::isPositive));
   }
 
   private ObservedStorageUsage storage() {
@@ -71,6 +89,10 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
         percent("data_avail_pct"),
         percent("storage-engine.stop-writes-avail-pct"),
         percent("stop-writes-sys-memory-pct"));
+  }
+
+  private boolean isPositive(String key) {
+    return fields.known().flatMap(all -> all.count(key).known()).orElse(0L) > 0;
   }
 
   private <T> Reading<T> fact(Function<InfoFields, Reading<T>> read) {

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The two info requests that observe one Aerospike node. The second queries the namespaces that the
@@ -51,7 +52,11 @@ public record NodeInfoQuery(int size) {
   public InfoRequest second(InfoResponses first) {
     return new InfoRequest(
         first.reading(NAMESPACES).known().orElse(List.of()).stream()
-            .<InfoCommand<?>>map(ClusterInfoCommands::namespace)
+            .<InfoCommand<?>>flatMap(
+                name ->
+                    Stream.of(
+                        ClusterInfoCommands.namespace(name),
+                        ClusterInfoCommands.hasTruncatedSet(name)))
             .toList());
   }
 
@@ -120,7 +125,9 @@ public record NodeInfoQuery(int size) {
     for (String name : names) {
       InfoCommand<InfoFields> command = ClusterInfoCommands.namespace(name);
       namespaces.put(
-          name, new NodeInfoParser(answers.reading(command), command.text()).namespace());
+          name,
+          new NodeInfoParser(answers.reading(command), command.text())
+              .namespace(answers.reading(ClusterInfoCommands.hasTruncatedSet(name)).is(true)));
     }
     return Collections.unmodifiableSortedMap(namespaces);
   }

@@ -11,6 +11,7 @@ import io.acko.domain.failure.Reading;
  * @param objects the records on this node, including replicas
  * @param masterObjects the master records; their sum over all nodes is the record count
  * @param clockSkewStopWrites whether writes are stopped because of clock skew
+ * @param hasDeletes whether the node reports a delete, truncation or eviction since its start
  */
 public record ObservedNamespace(
     Reading<Integer> clusterSize,
@@ -21,4 +22,5 @@ public record ObservedNamespace(
     ObservedStorageUsage storage,
     Reading<Boolean> stopWrites,
     Reading<Boolean> clockSkewStopWrites,
-    ObservedPartitions partitions) {}
+    ObservedPartitions partitions,
+    boolean hasDeletes) {}

@@ -4,6 +4,7 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -38,7 +39,19 @@ public record ObservedPod(
       String image,
       String configHash,
       String podSpecHash,
-      String blockedNodes) {}
+      String blockedNodes,
+      List<Mount> serverMounts) {
+    public Revision {
+      serverMounts = List.copyOf(serverMounts);
+    }
+  }
+
+  /**
+   * A volume mount of the server container.
+   *
+   * @param subPath its {@code subPath} or {@code subPathExpr}; empty for the whole volume
+   */
+  public record Mount(String path, String volume, String subPath) {}
 
   /**
    * Where the pod runs and how it is reached.

@@ -216,6 +216,11 @@ class ReconcileValidationParityTest {
             example ->
                 Set.of(
                         "claim-changed",
+                        "storage-of-other-namespace",
+                        "storage-filesize-reduced",
+                        "storage-partly-removed",
+                        "hibernation-storage-changed",
+                        "metadata-lost",
                         "downgrade-not-allowed",
                         "server-cluster-name-changed",
                         "heartbeat-port-changed",

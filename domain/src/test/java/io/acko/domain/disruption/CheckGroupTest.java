@@ -48,6 +48,7 @@ class CheckGroupTest {
       NO_CLOCK_SKEW                   . x x . . x . . .
       REPLICA_AVAILABLE               . x x . . x . . .
       DATA_PERSISTED                  . . . . . . . x .
+      METADATA_PERSISTED              . . . . . . . x .
       UPDATED_PODS_READY              . x . . . x . . .
       CANARY_APPROVED                 . x x . . . . . .
       LOSS_HISTORY_KNOWN              . . . x . . . . .

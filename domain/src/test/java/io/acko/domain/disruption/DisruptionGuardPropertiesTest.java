@@ -181,6 +181,7 @@ class DisruptionGuardPropertiesTest {
             SafetyCheck.TARGET_UNHEALTHY,
             SafetyCheck.NO_EPHEMERAL_DATA,
             SafetyCheck.DATA_PERSISTED,
+            SafetyCheck.METADATA_PERSISTED,
             SafetyCheck.MIN_TWO_NODES,
             SafetyCheck.CANARY_APPROVED,
             SafetyCheck.LOSS_HISTORY_KNOWN,

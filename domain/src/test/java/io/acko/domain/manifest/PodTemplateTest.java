@@ -126,6 +126,20 @@ class PodTemplateTest {
   }
 
   @Test
+  void systemMetadataIsOnAPvcAlthoughAnEmptyDirContainsIt() {
+    JsonObject pod =
+        pod(
+            """
+            {storage: {volumes: [
+              {name: work, source: {emptyDir: {}}, aerospike: {path: /opt/aerospike}},
+              {name: data, source: {persistentVolume: {}}, aerospike: {path: /opt/aerospike/data}}]}}
+            """);
+
+    assertThat(server(pod).list("volumeMounts").maps())
+        .contains(Doc.of("{name: data, mountPath: /opt/aerospike/smd, subPath: aerospike-smd}"));
+  }
+
+  @Test
   @Tag("B191")
   @Tag("F066")
   void directoriesAreCreatedOnVolumeThatHidesThem() {

@@ -4,7 +4,8 @@ import io.acko.domain.aerospike.validation.ConfigValue;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.Storage;
 import io.acko.domain.spec.Volume;
-import io.acko.domain.spec.VolumeSource;
+import io.acko.domain.state.storage.MetadataStorage;
+import io.acko.domain.state.storage.StorageLocation;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -97,21 +98,15 @@ final class DataPathRules {
         : layouts(input).flatMap(layout -> lostMetadata(layout).stream()).distinct();
   }
 
-  /** Metadata that no volume contains is stored on a PVC of the pod, if there is a writable one. */
   private static Optional<RuleMatch> lostMetadata(RackStorageLayout layout) {
     Storage storage = layout.storage();
     Optional<ConfigValue> entry = layout.entry(List.of("service"), "work-directory");
     String directory = entry.map(ConfigValue::text).orElse(DEFAULT_DIRECTORY);
-    boolean isKept =
-        storage
-            .volumeContaining(directory + "/smd")
-            .map(DataPathRules::outlivesPod)
-            .orElseGet(() -> !storage.writablePvcVolumes().isEmpty());
+    boolean isKept = MetadataStorage.of(layout.root().conf(), storage).location().outlivesPod();
     boolean keepsRecords =
         Stream.of("file", "device")
             .flatMap(parameter -> layout.dataPaths(parameter).stream())
-            .flatMap(data -> storage.volumeContaining(data.name()).stream())
-            .anyMatch(DataPathRules::outlivesPod);
+            .anyMatch(data -> StorageLocation.of(data.name(), storage).outlivesPod());
     boolean isExpected =
         keepsRecords || (entry.isPresent() && storage.volumeContaining(directory).isEmpty());
     return isKept || !isExpected
@@ -120,9 +115,5 @@ final class DataPathRules {
             RuleMatch.of(
                 entry.map(one -> layout.path(one.path())).orElse(DIRECTORY),
                 JsonValue.of(directory)));
-  }
-
-  private static boolean outlivesPod(Volume volume) {
-    return volume.source() instanceof VolumeSource.PvcTemplate || volume.isHostPath();
   }
 }

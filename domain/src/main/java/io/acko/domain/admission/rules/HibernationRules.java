@@ -2,10 +2,13 @@ package io.acko.domain.admission.rules;
 
 import static io.acko.domain.admission.rules.FieldCheck.ifTrue;
 
+import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.PodSettings.ManagementPolicy;
-import io.acko.domain.state.topology.NonPersistentNamespaces;
+import io.acko.domain.state.storage.MetadataStorage;
+import io.acko.domain.state.storage.NamespaceStorage;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,6 +25,13 @@ final class HibernationRules {
               "do not hibernate, or accept the loss by listing them in the annotation "
                   + DataLossOverride.ANNOTATION,
               UpdateRules.of(HibernationRules::lostNamespaces)),
+          ValidationRule.error(
+              "hibernation-loses-metadata",
+              HIBERNATED,
+              "hibernation would lose index definitions and UDFs, because no PVC stores {}",
+              "move the pods to a new rack that also has a PVC with volumeMode: Filesystem, or"
+                  + " accept the loss with spec.validationPolicy.skipWorkDirValidate: true",
+              HibernationRules::lostMetadata),
           ValidationRule.error(
               "hibernation-ordered-ready",
               HIBERNATED,
@@ -48,6 +58,22 @@ final class HibernationRules {
     return lost.isEmpty()
         ? Stream.empty()
         : Stream.of(RuleMatch.missing(HIBERNATED, String.join(", ", lost)));
+  }
+
+  /** A cluster without persistent records resumes empty, which the user must accept anyway. */
+  private static Stream<RuleMatch> lostMetadata(ValidationInput input) {
+    ClusterSpec spec = input.cluster();
+    return spec.racks().stream()
+        .limit(ConfigValidator.MAX_RACKS)
+        .filter(_ -> spec.lifecycle().isHibernated() && !spec.skipWorkDirValidate())
+        .filter(
+            rack ->
+                NamespaceStorage.of(spec, rack, input.names()).stream()
+                    .anyMatch(namespace -> namespace.lossOnRestart().isEmpty()))
+        .map(rack -> MetadataStorage.of(spec, rack, input.names()).location())
+        .filter(location -> !location.isOnPvc())
+        .map(location -> RuleMatch.missing(HIBERNATED, location.text()))
+        .distinct();
   }
 
   private static boolean startsPodsInOrder(ClusterSpec spec) {

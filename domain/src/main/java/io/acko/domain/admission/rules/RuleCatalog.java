@@ -41,6 +41,7 @@ public final class RuleCatalog {
               IgnoredFieldRules.ALL,
               UpdateRules.ALL,
               DowngradeRules.ALL,
+              StorageChangeRules.ALL,
               DataSafetyUpdateRules.ALL)
           .flatMap(List::stream)
           .toList();
@@ -52,6 +53,11 @@ public final class RuleCatalog {
   private static final Set<String> CHECKED_AGAINST_APPLIED_SPEC =
       Set.of(
           "claim-changed",
+          "storage-of-other-namespace",
+          "storage-filesize-reduced",
+          "storage-partly-removed",
+          "hibernation-storage-changed",
+          "metadata-lost",
           "downgrade-not-allowed",
           "server-cluster-name-changed",
           "heartbeat-port-changed",

@@ -5,6 +5,8 @@ import io.acko.domain.aerospike.validation.ConfigValue;
 import io.acko.domain.aerospike.validation.ParsedConfigSection;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.Volume;
+import io.acko.domain.state.storage.MetadataStorage;
+import io.acko.domain.state.storage.StorageLocation;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,6 +50,12 @@ final class ServerPathRules {
               "{} needs the socket '{}', which no volume provides, so the server cannot start",
               "log to the console instead",
               RackStorageLayout.each(ServerPathRules::missingSockets)),
+          ValidationRule.error(
+              "lua-directory-holds-data",
+              CONFIG + "mod-lua.user-path",
+              "the server deletes every file in '{}' at each start, including {}",
+              "use a directory of its own for the Lua files",
+              RackStorageLayout.each(ServerPathRules::erasedWithLua)),
           ValidationRule.warning(
               "host-data-shared",
               CONFIG + "namespaces[*].storage-engine.*",
@@ -76,6 +84,24 @@ final class ServerPathRules {
         setting(rack, "mod-lua", "user-path")
             .filter(lua -> rack.storage().volumeContaining(lua.name()).isEmpty())
             .flatMap(lua -> missing(rack, lua, trimmed(lua.name()))));
+  }
+
+  private static Stream<RuleMatch> erasedWithLua(RackStorageLayout rack) {
+    return setting(rack, "mod-lua", "user-path")
+        .flatMap(
+            lua -> {
+              StorageLocation directory = StorageLocation.of(lua.name(), rack.storage());
+              return Stream.concat(
+                      rack.dataPaths("file").stream()
+                          .map(file -> StorageLocation.of(file.name(), rack.storage())),
+                      Stream.of(MetadataStorage.of(rack.root().conf(), rack.storage()).location()))
+                  .filter(
+                      data ->
+                          data.outlivesPod()
+                              && (data.equals(directory) || data.parent().equals(directory)))
+                  .limit(1)
+                  .map(data -> RuleMatch.of(lua.path(), JsonValue.of(lua.name()), data.text()));
+            });
   }
 
   private static Stream<RuleMatch> missing(

@@ -1,5 +1,8 @@
 package io.acko.domain.aerospike.info;
 
+import io.acko.domain.failure.Reading;
+import java.util.regex.Pattern;
+
 /** Info commands for the state of the cluster and its namespaces. */
 public final class ClusterInfoCommands {
   /** The statistics of the Aerospike node. */
@@ -17,11 +20,19 @@ public final class ClusterInfoCommands {
   public static final InfoCommand<OkResponse> RECLUSTER =
       new InfoCommand<>("recluster:", InfoValueParser::ok);
 
+  private static final Pattern TRUNCATED = Pattern.compile(":truncate_lut=[1-9]");
+
   private ClusterInfoCommands() {}
 
   /** Returns the command for the statistics and the configuration of a namespace. */
   public static InfoCommand<InfoFields> namespace(String name) {
     return new InfoCommand<>("namespace/" + name, text -> InfoFields.read(text, ';'));
+  }
+
+  /** Returns the command that tells whether a set of a namespace was truncated since the start. */
+  public static InfoCommand<Boolean> hasTruncatedSet(String namespace) {
+    return new InfoCommand<>(
+        "sets/" + namespace, text -> new Reading.Known<>(TRUNCATED.matcher(text).find()));
   }
 
   /**

@@ -10,7 +10,8 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
-import io.acko.domain.state.topology.NonPersistentNamespaces;
+import io.acko.domain.state.storage.NamespaceStorage;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.topology.RackTopology;
 import java.util.List;
 import java.util.Optional;
@@ -119,7 +120,8 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
             before ->
                 runsAThirdConfiguration(context, before)
                     ? names(context.spec()).stream()
-                    : NonPersistentNamespaces.changed(before, context.spec(), context.names())
+                    : NonPersistentNamespaces.compare(
+                        before, context.spec(), context.names(), NamespaceStorage::riskOnChangeTo)
                         .keySet()
                         .stream());
   }

@@ -18,6 +18,7 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.state.storage.DeletedRecords;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
@@ -255,6 +256,25 @@ public final class EventFactory {
                             + rollback.missing(),
                         "undone/" + rollback.generation() + "/" + rollback.replicas())));
     return events;
+  }
+
+  /** Warns once, at the start of a rolling restart, that it can bring deleted records back. */
+  public static Optional<ClusterEvent> deletedRecords(
+      ObservedCluster observed, ClusterStatus after) {
+    ClusterStatus before = observed.resource().status();
+    return becameTrue(before, after, ConditionType.RESTARTING)
+        .map(_ -> DeletedRecords.reported(observed, after.operatorState().operation()))
+        .filter(namespaces -> !namespaces.isEmpty())
+        .map(
+            namespaces ->
+                transition(
+                    Severity.WARNING,
+                    "DeletedRecordsMayReturn",
+                    "This restart can bring back deleted, truncated or evicted records of namespace "
+                        + String.join(", ", namespaces)
+                        + ". To prevent that in later restarts, "
+                        + DeletedRecords.REMEDY,
+                    before));
   }
 
   private static Optional<Condition> foreignNode(ClusterStatus status) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * How the pods of one rack store a namespace. This is the one definition of whether its records
- * survive a restart; {@code NonPersistentNamespaces} applies it to a whole cluster.
+ * survive a restart; {@link NonPersistentNamespaces} applies it to a whole cluster.
  *
  * @param files the files or devices that the server reads at startup: of a pair, only the shadow
  * @param fileSize the size of each file; empty for devices
@@ -123,6 +123,36 @@ public record NamespaceStorage(
   /** Returns whether a new pod may read old files, and with them records that were deleted. */
   public boolean canRestoreDeletedRecords() {
     return !filesReadBy(this).isEmpty();
+  }
+
+  /**
+   * Returns why not all pods may start with {@code next} at the same time. A file that is new to
+   * the spec may still hold older data, on which the server aborts.
+   */
+  public Optional<String> riskOnChangeTo(NamespaceStorage next) {
+    return lossOnChangeTo(next)
+        .or(
+            () ->
+                next.filesMissingFrom(files)
+                    .findFirst()
+                    .map(file -> "starts to use " + file.text()))
+        .or(
+            () ->
+                hasLargerIndexBudgetThan(next)
+                    ? Optional.of("gets a lower indexes-memory-budget, which its index may exceed")
+                    : Optional.empty());
+  }
+
+  /** Returns the files that outlive a pod and are not among the others. */
+  public Stream<StorageLocation> filesMissingFrom(List<StorageLocation> others) {
+    return files.stream().filter(file -> file.outlivesPod() && !others.contains(file));
+  }
+
+  private boolean hasLargerIndexBudgetThan(NamespaceStorage next) {
+    return !filesReadBy(next).isEmpty()
+        && next.indexBudget
+            .filter(now -> indexBudget.map(old -> now.compareTo(old) < 0).orElse(true))
+            .isPresent();
   }
 
   private boolean isOnPvc() {

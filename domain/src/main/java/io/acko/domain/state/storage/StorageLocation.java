@@ -41,7 +41,8 @@ public record StorageLocation(Medium medium, String volume, String path) {
   /** Resolves a path that is relative to the server's mount of a volume. */
   static StorageLocation on(Volume volume, String relative) {
     JsonObject options = volume.aerospike().map(VolumeMount::options).orElse(JsonObject.EMPTY);
-    String path = subPath(options) + "/" + relative;
+    String path =
+        options.text("subPathExpr").or(() -> options.text("subPath")).orElse("") + "/" + relative;
     return switch (volume.source()) {
       case VolumeSource.PvcTemplate _ -> new StorageLocation(Medium.PVC, volume.name(), path);
       case VolumeSource.PassedThrough(var _, var body) when volume.isHostPath() ->
@@ -54,9 +55,9 @@ public record StorageLocation(Medium medium, String volume, String path) {
     };
   }
 
-  /** Returns the part of its volume that a Kubernetes VolumeMount mounts. */
-  static String subPath(JsonObject mount) {
-    return mount.text("subPathExpr").or(() -> mount.text("subPath")).orElse("");
+  /** Returns the directory that contains this location. */
+  public StorageLocation parent() {
+    return new StorageLocation(medium, volume, path.replaceFirst("/[^/]*$", ""));
   }
 
   public boolean isOnPvc() {

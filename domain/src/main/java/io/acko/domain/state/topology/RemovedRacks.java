@@ -23,7 +23,7 @@ public final class RemovedRacks {
   }
 
   /** A rack that was never applied gets the default settings. */
-  private static Rack rack(int id, ObservedCluster observed) {
+  public static Rack rack(int id, ObservedCluster observed) {
     return observed
         .resource()
         .appliedSpec()

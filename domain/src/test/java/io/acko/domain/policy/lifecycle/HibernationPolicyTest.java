@@ -3,10 +3,12 @@ package io.acko.domain.policy.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ScaleDowns;
@@ -69,6 +71,41 @@ class HibernationPolicyTest {
 
     cluster.annotate("acko.io/allow-data-loss", "test");
     assertThat(ScaleDowns.next(cluster, WHILE)).hasSize(2);
+  }
+
+  @Test
+  void podWithMetadataInItsContainerBlocksHibernation() {
+    TestCluster cluster = TestCluster.stable(Clusters.persistent(3)).withSpec(hibernated(3));
+    cluster.pod("demo-0-1").mounts(new ObservedPod.Mount("/opt/aerospike/data", "data", ""));
+
+    assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
+    Condition held = condition(cluster, ConditionType.DISRUPTION_BLOCKED);
+    assertThat(held.reason()).isEqualTo("MetadataNotPersisted");
+    assertThat(held.message()).contains("demo-0-1", "acko restart").doesNotContain("demo-0-0");
+
+    JsonObject skip = Doc.of("{validationPolicy: {skipWorkDirValidate: true}}");
+    cluster.withSpec(ClusterSpec.read(hibernated(3).document().overlaidBy(skip)));
+    assertThat(ScaleDowns.next(cluster, WHILE)).hasSize(2);
+  }
+
+  @Test
+  void storageChangeTogetherWithResumeIsRejectedUntilReverted() {
+    ClusterSpec before = Clusters.persistent(3);
+    TestCluster cluster = sleeping(3);
+    cluster.status(cluster.status().withAppliedSpec(before.document()));
+    JsonObject emptied =
+        Doc.of(
+            """
+            {aerospikeConfig: {namespaces: [{name: test, replication-factor: 2, storage-engine:
+              {type: device, file: /opt/aerospike/data/test.dat, filesize: 4G, cold-start-empty: true}}]}}
+            """);
+
+    cluster.withUnappliedSpec(ClusterSpec.read(before.document().overlaidBy(emptied))).reconcile();
+    assertThat(cluster.status().lastReconcileError()).contains("gets cold-start-empty");
+    assertThat(cluster.replicasOf("demo-0")).isZero();
+
+    cluster.withUnappliedSpec(before).reconcile();
+    assertThat(cluster.replicasOf("demo-0")).isEqualTo(3);
   }
 
   @Test

@@ -228,6 +228,7 @@ public final class PlanPrinter {
 
   private void dangers(TextWriter writer) {
     dangers(writer, ChangeRisk.Type.DOWNTIME, "CAUSES DOWNTIME");
+    dangers(writer, ChangeRisk.Type.DELETED_RECORDS, "COULD BRING DELETED RECORDS BACK");
     if (!dangers(writer, ChangeRisk.Type.DATA_LOSS, "COULD LOSE DATA")) {
       writer.blank();
       writer.line("no risk of data loss found");

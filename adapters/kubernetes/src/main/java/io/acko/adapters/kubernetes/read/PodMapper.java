@@ -17,9 +17,11 @@ import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodIP;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -61,7 +63,17 @@ public final class PodMapper {
         server(pod).map(Container::getImage).orElse(""),
         ConfigHash.of(name -> annotation(meta, name), copiedConfigHash(pod)),
         text(meta.getAnnotations(), ObjectNames.POD_SPEC_HASH),
-        text(meta.getAnnotations(), ObjectNames.BLOCKED_NODES));
+        text(meta.getAnnotations(), ObjectNames.BLOCKED_NODES),
+        server(pod).map(Container::getVolumeMounts).orElse(List.of()).stream()
+            .map(PodMapper::mount)
+            .toList());
+  }
+
+  private static ObservedPod.Mount mount(VolumeMount mount) {
+    return new ObservedPod.Mount(
+        Objects.toString(mount.getMountPath(), ""),
+        Objects.toString(mount.getName(), ""),
+        Objects.toString(mount.getSubPath(), "") + Objects.toString(mount.getSubPathExpr(), ""));
   }
 
   private static ObservedPod.Network network(Pod pod) {

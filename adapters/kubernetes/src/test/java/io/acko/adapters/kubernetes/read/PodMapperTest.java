@@ -10,6 +10,7 @@ import io.acko.domain.spec.Uid;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,7 +65,7 @@ class PodMapperTest {
                 2,
                 false,
                 new ObservedPod.Revision(
-                    Optional.of("db-2-abc"), "aerospike:ce-8.1.2.0", "c1", "p1", ""),
+                    Optional.of("db-2-abc"), "aerospike:ce-8.1.2.0", "c1", "p1", "", List.of()),
                 new ObservedPod.Network(
                     Optional.empty(),
                     Optional.of("10.0.0.7"),

@@ -25,6 +25,13 @@ final class StoredPodMapper {
     return pod.as(SEEN);
   }
 
+  private static ObservedPod.Mount mount(JsonObject mount) {
+    return new ObservedPod.Mount(
+        mount.text("mountPath").orElse(""),
+        mount.text("name").orElse(""),
+        mount.text("subPath").orElse("") + mount.text("subPathExpr").orElse(""));
+  }
+
   private static ObservedPod seen(StoredObject pod) {
     PodState state = pod.pod();
     JsonObject server = server(pod);
@@ -39,7 +46,8 @@ final class StoredPodMapper {
             server.text("image").orElse(""),
             ConfigHash.of(pod::annotation, state.configFilesHash()),
             pod.annotation(ObjectNames.POD_SPEC_HASH).orElse(""),
-            pod.annotation(ObjectNames.BLOCKED_NODES).orElse("")),
+            pod.annotation(ObjectNames.BLOCKED_NODES).orElse(""),
+            server.list("volumeMounts").maps().stream().map(StoredPodMapper::mount).toList()),
         new ObservedPod.Network(
             nonEmpty(state.node()),
             nonEmpty(state.address()),

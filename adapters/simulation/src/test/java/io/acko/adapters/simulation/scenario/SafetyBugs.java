@@ -138,7 +138,8 @@ final class SafetyBugs {
                     one.storage(),
                     one.stopWrites(),
                     one.clockSkewStopWrites(),
-                    one.partitions())));
+                    one.partitions(),
+                    one.hasDeletes())));
     return all;
   }
 

@@ -1,4 +1,4 @@
-package io.acko.domain.state.topology;
+package io.acko.domain.state.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,9 +1,8 @@
-package io.acko.domain.state.topology;
+package io.acko.domain.state.storage;
 
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
-import io.acko.domain.state.storage.NamespaceStorage;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

@@ -1,0 +1,57 @@
+package io.acko.application.plan;
+
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.state.storage.DeletedRecords;
+import io.acko.domain.state.storage.NamespaceStorage;
+import io.acko.domain.status.OperationState;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the namespaces in which a change can bring deleted records back. */
+public final class DeletedRecordRisks {
+  private DeletedRecordRisks() {}
+
+  /**
+   * Returns the risks. Pod IPs are often unreachable from the user's machine, so missing statistics
+   * are a risk too.
+   *
+   * @param cluster the observed cluster with the proposed spec
+   */
+  public static Stream<ChangeRisk> of(
+      ObservedCluster cluster, List<PodImpact> pods, Optional<OperationState> operation) {
+    ClusterResource resource = cluster.resource();
+    if (has(pods, PodImpact.Action.HIBERNATE)) {
+      return risks(
+          NamespaceStorage.of(resource.spec(), resource.names())
+              .filter(NamespaceStorage::canRestoreDeletedRecords)
+              .map(NamespaceStorage::name)
+              .distinct()
+              .toList(),
+          "deleted, truncated or evicted records can return when the cluster resumes; to prevent"
+              + " it, stop deleting and run acko restart --refill before hibernating");
+    }
+    String consequence =
+        "the restart can bring deleted records back; to prevent it, " + DeletedRecords.REMEDY;
+    return has(pods, PodImpact.Action.RESTART)
+        ? Stream.concat(
+            risks(
+                DeletedRecords.reported(cluster, operation),
+                "has had deletes, truncations or evictions, so " + consequence),
+            risks(
+                DeletedRecords.unknown(cluster, operation),
+                "not every Aerospike node reported its statistics. If there were deletes, "
+                    + consequence))
+        : Stream.empty();
+  }
+
+  private static boolean has(List<PodImpact> pods, PodImpact.Action action) {
+    return pods.stream().anyMatch(pod -> pod.action() == action);
+  }
+
+  private static Stream<ChangeRisk> risks(List<String> namespaces, String what) {
+    return namespaces.stream()
+        .map(name -> new ChangeRisk(ChangeRisk.Type.DELETED_RECORDS, "namespace " + name, what));
+  }
+}

@@ -1,0 +1,202 @@
+package io.acko.domain.admission.rules;
+
+import io.acko.domain.aerospike.config.ConfigValidator;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.storage.MetadataStorage;
+import io.acko.domain.state.storage.NamespaceStorage;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.state.storage.StorageLocation;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Detects changes after which a server aborts on its existing files, and changes that would empty
+ * all nodes together. The preflight pod has no data, so it cannot detect them.
+ */
+final class StorageChangeRules {
+  private static final String NAMESPACES = "spec.aerospikeConfig.namespaces";
+  private static final String VOLUMES = "spec.storage.volumes";
+
+  static final List<ValidationRule> ALL =
+      List.of(
+          ValidationRule.error(
+              "storage-of-other-namespace",
+              NAMESPACES,
+              "namespace '{}' would use {}, which holds namespace '{}', so the server would not"
+                  + " start",
+              "use a file name or device that was never used",
+              each(StorageChangeRules::reused)),
+          ValidationRule.error(
+              "storage-filesize-reduced",
+              NAMESPACES,
+              "the filesize of namespace '{}' cannot be reduced from {} to {} bytes, because the"
+                  + " server would truncate its files and may then not start",
+              "keep the filesize, or also give every file a name that was never used",
+              each(StorageChangeRules::truncated)),
+          ValidationRule.error(
+              "storage-partly-removed",
+              NAMESPACES,
+              "namespace '{}' cannot drop {} and keep its other files or devices, because the"
+                  + " server would not start if the change were reverted",
+              "keep it, or replace all of them with ones that were never used",
+              each(StorageChangeRules::partlyRemoved)),
+          ValidationRule.error(
+              "hibernation-storage-changed",
+              NAMESPACES,
+              "namespace '{}' {}, and all pods would start with this change at the same time",
+              "revert it, make the change while the cluster is running, and let that rolling"
+                  + " restart finish before hibernating",
+              each(StorageChangeRules::changedWhileStopped)),
+          ValidationRule.error(
+              "metadata-lost",
+              VOLUMES,
+              "index definitions and UDFs would be lost, because their directory moves from {} to"
+                  + " {} while no other Aerospike node is running",
+              "make the change while at least two nodes are running, or accept the loss with"
+                  + " spec.validationPolicy.skipWorkDirValidate: true",
+              each(change -> change.losesMetadata() ? metadataMoved(change) : Stream.empty())),
+          ValidationRule.warning(
+              "metadata-moved",
+              VOLUMES,
+              "the directory with index definitions and UDFs moves from {} to {}",
+              "make sure that another Aerospike node has them; a restarted pod starts without them",
+              each(change -> change.losesMetadata() ? Stream.empty() : metadataMoved(change))));
+
+  private StorageChangeRules() {}
+
+  /**
+   * The change of one rack.
+   *
+   * @param before the spec with which its volumes were written
+   * @param hibernated whether the update starts, continues or ends a hibernation
+   */
+  private record Change(ClusterSpec before, ValidationInput after, Rack rack, boolean hibernated) {
+    List<NamespaceStorage> then() {
+      return NamespaceStorage.of(before, rack, after.names());
+    }
+
+    List<NamespaceStorage> now() {
+      return NamespaceStorage.of(after.cluster(), successor(), after.names());
+    }
+
+    Rack successor() {
+      return NonPersistentNamespaces.successor(after.cluster(), rack);
+    }
+
+    /** Returns the new storage of a namespace, unless it was removed. */
+    Stream<NamespaceStorage> next(NamespaceStorage old) {
+      return now().stream().filter(one -> one.name().equals(old.name()));
+    }
+
+    boolean losesMetadata() {
+      return (hibernated || before.size() == 1) && !after.cluster().skipWorkDirValidate();
+    }
+  }
+
+  private static Function<ValidationInput, Stream<RuleMatch>> each(
+      Function<Change, Stream<RuleMatch>> check) {
+    return UpdateRules.of((before, after) -> changes(before, after).flatMap(check).distinct());
+  }
+
+  private static Stream<Change> changes(ValidationInput before, ValidationInput after) {
+    boolean hibernated =
+        Stream.of(before, after).anyMatch(one -> one.cluster().lifecycle().isHibernated());
+    return written(before).filter(_ -> before.isComplete() && after.isComplete()).stream()
+        .flatMap(
+            spec ->
+                spec.racks().stream()
+                    .limit(ConfigValidator.MAX_RACKS)
+                    .map(rack -> new Change(spec, after, rack, hibernated)));
+  }
+
+  /**
+   * Prefers the spec in the status, so that a change that was never applied can be reverted. ACKO
+   * records it without the volumes of a template.
+   */
+  private static Optional<ClusterSpec> written(ValidationInput stored) {
+    JsonObject status = stored.object().map("status");
+    return status
+        .optionalMap("appliedSpec")
+        .filter(spec -> !stored.isTemplated() || spec.get("storage").isPresent())
+        .map(ClusterSpec::read)
+        .or(() -> Optional.of(stored.cluster()));
+  }
+
+  /** The header of a file names its namespace. */
+  private static Stream<RuleMatch> reused(Change change) {
+    return change.then().stream()
+        .flatMap(
+            old ->
+                change.now().stream()
+                    .filter(now -> !now.name().equals(old.name()))
+                    .flatMap(
+                        now ->
+                            old.filesReadBy(now).stream()
+                                .map(file -> match(now.name(), file.text(), old.name()))));
+  }
+
+  private static Stream<RuleMatch> truncated(Change change) {
+    return change.then().stream()
+        .flatMap(
+            old ->
+                change
+                    .next(old)
+                    .filter(old::isTruncatedBy)
+                    .map(
+                        now ->
+                            match(
+                                old.name(),
+                                old.fileSize().orElseThrow(),
+                                now.fileSize().orElseThrow())));
+  }
+
+  /** Each start writes a new signature to all files, and requires the previous ones to match. */
+  private static Stream<RuleMatch> partlyRemoved(Change change) {
+    return change.then().stream()
+        .flatMap(
+            old ->
+                change
+                    .next(old)
+                    .filter(now -> !old.filesReadBy(now).isEmpty())
+                    .flatMap(now -> old.filesMissingFrom(now.files()))
+                    .map(file -> match(old.name(), file.text())));
+  }
+
+  private static Stream<RuleMatch> changedWhileStopped(Change change) {
+    return change.hibernated()
+        ? change.now().stream()
+            .flatMap(now -> risk(change, now).map(what -> match(now.name(), what)).stream())
+        : Stream.empty();
+  }
+
+  private static Optional<String> risk(Change change, NamespaceStorage now) {
+    return change.then().stream()
+        .filter(old -> old.name().equals(now.name()))
+        .findFirst()
+        .map(old -> old.riskOnChangeTo(now))
+        .orElseGet(
+            () ->
+                now.filesMissingFrom(List.of())
+                    .findFirst()
+                    .map(file -> "is added on " + file.text()));
+  }
+
+  private static Stream<RuleMatch> metadataMoved(Change change) {
+    ValidationInput after = change.after();
+    StorageLocation then =
+        MetadataStorage.of(change.before(), change.rack(), after.names()).location();
+    StorageLocation now =
+        MetadataStorage.of(after.cluster(), change.successor(), after.names()).location();
+    return then.outlivesPod() && !then.equals(now)
+        ? Stream.of(RuleMatch.missing(VOLUMES, then.text(), now.text()))
+        : Stream.empty();
+  }
+
+  private static RuleMatch match(Object... values) {
+    return RuleMatch.missing(NAMESPACES, values);
+  }
+}

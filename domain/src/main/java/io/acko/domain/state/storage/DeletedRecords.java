@@ -1,0 +1,68 @@
+package io.acko.domain.state.storage;
+
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.OnDemandOperation;
+import io.acko.domain.status.OperationState;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Finds the namespaces in which a planned restart can bring deleted records back. Community Edition
+ * deletes only the index entry, and rebuilds the index from its files at every start.
+ *
+ * <p>The servers' statistics are the only source, so nothing is stored. They start at zero with
+ * each server, which has then already loaded the deleted records that its files held.
+ */
+public final class DeletedRecords {
+  /** How to keep deleted records deleted. */
+  public static final String REMEDY =
+      "set spec.lifecycle.onPlannedRestart: Refill, which needs a replication factor of at least 2";
+
+  private DeletedRecords() {}
+
+  /** Returns the namespaces at risk in which an Aerospike node reports deletes. */
+  public static List<String> reported(ObservedCluster observed, Optional<OperationState> run) {
+    List<String> withDeletes =
+        observed.aerospike().nodes().keySet().stream()
+            .flatMap(pod -> observed.node(pod).flatMap(node -> node.namespaces()).known().stream())
+            .flatMap(namespaces -> namespaces.entrySet().stream())
+            .filter(namespace -> namespace.getValue().hasDeletes())
+            .map(namespace -> namespace.getKey())
+            .toList();
+    return withDeletes.isEmpty() ? List.of() : atRisk(observed, run, withDeletes::contains);
+  }
+
+  /** Returns the other namespaces at risk, if the statistics of a pod are unknown. */
+  public static List<String> unknown(ObservedCluster observed, Optional<OperationState> run) {
+    List<String> reported = reported(observed, run);
+    return atRisk(
+        observed,
+        run,
+        name ->
+            !reported.contains(name)
+                && observed.pods().stream().anyMatch(pod -> !isKnown(observed, pod.name(), name)));
+  }
+
+  private static boolean isKnown(ObservedCluster observed, String pod, String namespace) {
+    return observed.node(pod).flatMap(node -> node.masterObjects(namespace)).known().isPresent();
+  }
+
+  private static List<String> atRisk(
+      ObservedCluster observed, Optional<OperationState> run, Predicate<String> selected) {
+    ClusterSpec spec = observed.resource().spec();
+    boolean refills =
+        spec.lifecycle().refillsOnRestart()
+            || (run.filter(OperationState::isInProgress).isPresent()
+                && spec.operation().filter(OnDemandOperation::refill).isPresent());
+    return refills
+        ? List.of()
+        : NamespaceStorage.of(spec, observed.resource().names())
+            .filter(NamespaceStorage::canRestoreDeletedRecords)
+            .map(NamespaceStorage::name)
+            .filter(selected)
+            .distinct()
+            .toList();
+  }
+}

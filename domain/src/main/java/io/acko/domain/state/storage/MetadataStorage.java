@@ -1,0 +1,82 @@
+package io.acko.domain.state.storage;
+
+import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.conffile.ConfSetting;
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.spec.Storage;
+import io.acko.domain.spec.Volume;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Where the pods of one rack store the system metadata: index definitions and UDFs.
+ *
+ * @param directory the path in the server container
+ * @param mountedFrom the PVC volume that the operator mounts there, unless the user's volumes
+ *     already keep the directory or none is suitable
+ */
+public record MetadataStorage(
+    String directory, Optional<Volume> mountedFrom, StorageLocation location) {
+
+  /** The directory on that PVC. */
+  public static final String PVC_DIRECTORY = "aerospike-smd";
+
+  public static MetadataStorage of(ClusterSpec spec, Rack rack, ObjectNames names) {
+    return of(ServerConfig.of(spec, rack).withoutSeeds(names, spec), spec.storageOf(rack));
+  }
+
+  /** Prefers a PVC with records, so that both are kept and restored together. */
+  public static MetadataStorage of(ConfFile conf, Storage storage) {
+    String directory =
+        conf.block("service")
+                .flatMap(service -> service.values("work-directory"))
+                .flatMap(values -> values.stream().findFirst())
+                .orElse("/opt/aerospike")
+                .replaceAll("/+$", "")
+            + "/smd";
+    StorageLocation given = StorageLocation.of(directory, storage);
+    boolean isMounted = storage.volumes().stream().anyMatch(one -> one.mount().equals(directory));
+    List<Volume> withRecords =
+        dataFiles(conf).flatMap(file -> storage.volumeContaining(file).stream()).toList();
+    Optional<Volume> pvc =
+        storage.writablePvcVolumes().stream()
+            .filter(_ -> !given.outlivesPod() && !isMounted)
+            .min(
+                Comparator.comparing((Volume volume) -> !withRecords.contains(volume))
+                    .thenComparing(Volume::name));
+    return new MetadataStorage(
+        directory, pvc, pvc.map(one -> StorageLocation.on(one, PVC_DIRECTORY)).orElse(given));
+  }
+
+  /** Returns the paths of all data files and their shadows. */
+  public static Stream<String> dataFiles(ConfFile conf) {
+    return conf.blocks("namespace").stream()
+        .flatMap(namespace -> namespace.block("storage-engine").stream())
+        .flatMap(engine -> engine.items().stream())
+        .flatMap(
+            item ->
+                item instanceof ConfSetting setting && setting.name().equals("file")
+                    ? setting.values().stream()
+                    : Stream.empty());
+  }
+
+  /** Returns whether a pod writes its metadata there. One with an older template may not. */
+  public boolean isUsedBy(ObservedPod pod) {
+    return pod.revision().serverMounts().stream()
+        .filter(mount -> Volume.containsPath(mount.path().replaceAll("/+$", ""), directory))
+        .max(Comparator.comparingInt(mount -> mount.path().length()))
+        .map(
+            mount ->
+                new StorageLocation(
+                    location.medium(),
+                    mount.volume(),
+                    mount.subPath() + "/" + (directory + "/").substring(mount.path().length())))
+        .equals(Optional.of(location));
+  }
+}

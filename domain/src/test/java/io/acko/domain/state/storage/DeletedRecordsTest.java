@@ -1,0 +1,88 @@
+package io.acko.domain.state.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.TestCluster;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.policy.ScaleDowns;
+import io.acko.domain.spec.ClusterSpec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DeletedRecordsTest {
+  private static final String DELETES = "namespace/test/client_delete_success";
+
+  @ParameterizedTest
+  @CsvSource({
+    "namespace/test/client_delete_success, 1, true",
+    "namespace/test/batch_sub_delete_success, 1, true",
+    "namespace/test/client_lang_delete_success, 1, true",
+    "namespace/test/udf_sub_lang_delete_success, 1, true",
+    "namespace/test/deleted_last_bin, 1, true",
+    "namespace/test/evicted_objects, 1, true",
+    "namespace/test/truncate_lut, 536000000000, true",
+    "sets/test, ns=test:set=a:truncate_lut=0;ns=test:set=b:truncate_lut=536000000000;, true",
+    "sets/test, ns=test:set=a:truncate_lut=0;, false",
+    "namespace/test/client_delete_success, 0, false",
+    "namespace/test/expired_objects, 1, false"
+  })
+  void oneNodeWithDeletesPutsTheNamespaceAtRisk(String statistic, String value, boolean atRisk) {
+    TestCluster cluster = TestCluster.stable(Clusters.persistent(3));
+    cluster.pod("demo-0-1").responses().set(statistic, value);
+
+    assertThat(DeletedRecords.reported(cluster.observed(), Optional.empty()))
+        .isEqualTo(atRisk ? List.of("test") : List.of());
+    assertThat(DeletedRecords.unknown(cluster.observed(), Optional.empty())).isEmpty();
+  }
+
+  @Test
+  void deletesAreNoRiskInMemoryOrWithRefill() {
+    ClusterSpec refill =
+        ClusterSpec.read(
+            Clusters.persistent(3)
+                .document()
+                .with("lifecycle", Doc.of("{onPlannedRestart: Refill}")));
+    for (ClusterSpec spec : List.of(TestCluster.spec(3), refill)) {
+      TestCluster cluster = TestCluster.stable(spec);
+      cluster.pod("demo-0-1").responses().set(DELETES, "1");
+
+      assertThat(DeletedRecords.reported(cluster.observed(), Optional.empty())).isEmpty();
+    }
+  }
+
+  @Test
+  void nodeThatDoesNotRespondMayHaveDeletes() {
+    TestCluster cluster = TestCluster.stable(Clusters.persistent(3));
+    cluster.pod("demo-0-1").unreachable();
+
+    assertThat(DeletedRecords.unknown(cluster.observed(), Optional.empty()))
+        .containsExactly("test");
+  }
+
+  @Test
+  void rollingRestartWarnsOnceAndNamesTheRemedy() {
+    TestCluster cluster = TestCluster.stable(Clusters.persistent(3));
+    cluster.pod("demo-0-1").responses().set(DELETES, "1");
+    cluster.reconcile();
+    assertThat(warnings(cluster)).as("idle").isEmpty();
+
+    ScaleDowns.next(cluster.withSpec(TestCluster.changed(cluster.spec())), Duration.ofMinutes(2));
+    assertThat(warnings(cluster)).singleElement().asString().contains("namespace test", "Refill");
+
+    cluster.reconcile();
+    assertThat(warnings(cluster)).isEmpty();
+  }
+
+  private static List<String> warnings(TestCluster cluster) {
+    return cluster.lastResult().events().stream()
+        .filter(event -> event.reason().equals("DeletedRecordsMayReturn"))
+        .map(ClusterEvent::message)
+        .toList();
+  }
+}
