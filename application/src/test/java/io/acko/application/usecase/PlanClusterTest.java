@@ -247,7 +247,11 @@ class PlanClusterTest {
     ChangePreview lost = preview(running(onAFile("emptyDir"), 3, 3), image(onAFile("emptyDir")));
 
     assertThat(kept.pods()).extracting(PodImpact::action).containsOnly(Action.RESTART);
-    assertThat(kept.risks()).singleElement().asString().contains("unavailable while");
+    assertThat(kept.risks())
+        .filteredOn(risk -> risk.type() != ChangeRisk.Type.DELETED_RECORDS)
+        .singleElement()
+        .asString()
+        .contains("unavailable while");
     assertThat(lost.risks()).singleElement().asString().contains("permanently");
   }
 
@@ -259,16 +263,19 @@ class PlanClusterTest {
 
     assertThat(kept.pods()).extracting(PodImpact::action).containsOnly(Action.HIBERNATE).hasSize(3);
     assertThat(kept.risks())
-        .singleElement()
+        .extracting(ChangeRisk::type)
+        .containsExactly(ChangeRisk.Type.DOWNTIME, ChangeRisk.Type.DELETED_RECORDS);
+    assertThat(kept.risks())
+        .first()
         .satisfies(
             danger -> {
-              assertThat(danger.type()).isEqualTo(ChangeRisk.Type.DOWNTIME);
               assertThat(danger.where()).contains("demo-0-0", "demo-0-1", "demo-0-2");
               assertThat(danger.what()).contains("the cluster is unavailable");
             });
     assertThat(lost.risks())
-        .extracting(ChangeRisk::type)
-        .containsExactly(ChangeRisk.Type.DOWNTIME, ChangeRisk.Type.DATA_LOSS);
+        .filteredOn(risk -> risk.type() == ChangeRisk.Type.DATA_LOSS)
+        .extracting(ChangeRisk::where)
+        .containsExactly("/opt/aerospike/smd", "namespace test");
   }
 
   private static ClusterSpec hibernated(String source) {

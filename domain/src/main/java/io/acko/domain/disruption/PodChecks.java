@@ -1,11 +1,11 @@
 package io.acko.domain.disruption;
 
-import io.acko.domain.state.topology.RemovedRacks;
-import io.acko.domain.state.storage.MetadataStorage;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.storage.MetadataStorage;
 import io.acko.domain.state.topology.PendingPods;
+import io.acko.domain.state.topology.RemovedRacks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -124,7 +124,8 @@ final class PodChecks {
         .topology()
         .forPod(name)
         .map(set -> set.rack().orElseGet(() -> RemovedRacks.rack(set.id(), context.observed())))
-        .map(rack -> MetadataStorage.of(context.spec(), rack, context.observed().resource().names()))
+        .map(
+            rack -> MetadataStorage.of(context.spec(), rack, context.observed().resource().names()))
         .filter(metadata -> metadata.location().isOnPvc())
         .flatMap(metadata -> context.pod(name).filter(pod -> !metadata.isUsedBy(pod)))
         .isPresent();
