@@ -7,6 +7,8 @@ metadata:
 spec:
   size: 3
   image: aerospike:ce-8.1.2.5
+  lifecycle:
+    onPlannedRestart: Refill # deleted records stay deleted when the operator restarts a pod
   storage:
     cleanupThreads: 2
     blockVolumePolicy: {initMethod: dd, wipeMethod: headerCleanup}

@@ -14,6 +14,7 @@ import io.acko.domain.observation.KubernetesNodeAddresses;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.ObservedRuntimeConfig;
 import io.acko.domain.observation.ObservedVolumeInit;
 import io.acko.domain.observation.PodProblem;
@@ -71,6 +72,7 @@ public final class TestCluster {
     private Optional<String> changedIn = Optional.empty();
     private Optional<String> withAddresses = Optional.empty();
     private Optional<ObservedVolumeInit> volumes = Optional.empty();
+    private Optional<ObservedRefill> refill = Optional.empty();
     private boolean gated;
     private boolean satisfied;
     private boolean gateOpen;
@@ -98,6 +100,7 @@ public final class TestCluster {
       copy.changedIn = changedIn;
       copy.withAddresses = withAddresses;
       copy.volumes = volumes;
+      copy.refill = refill;
       copy.gated = gated;
       copy.satisfied = satisfied;
       copy.machine = machine;
@@ -169,6 +172,12 @@ public final class TestCluster {
     public Pod waiting(String mark, String order, boolean carriedOut) {
       volumes =
           Optional.of(new ObservedVolumeInit(mark, order, carriedOut, Optional.of(Clusters.NOON)));
+      return this;
+    }
+
+    /** Sets the state of the init container for a refill. */
+    public Pod refill(String command, Optional<String> report) {
+      refill = Optional.of(new ObservedRefill(command, report));
       return this;
     }
 
@@ -246,6 +255,7 @@ public final class TestCluster {
                   satisfied,
                   gateOpen))
           .volumes(volumes)
+          .refill(refill)
           .build();
     }
 

@@ -5,6 +5,7 @@ import io.acko.domain.observation.ObservedPod.Containers;
 import io.acko.domain.observation.ObservedPod.Network;
 import io.acko.domain.observation.ObservedPod.Readiness;
 import io.acko.domain.observation.ObservedPod.Revision;
+import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.ObservedVolumeInit;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ResourceVersion;
@@ -24,6 +25,7 @@ public final class TestPod {
   private Containers containers;
   private Readiness readiness;
   private Optional<ObservedVolumeInit> volumes;
+  private Optional<ObservedRefill> refill;
 
   private TestPod(ObservedPod pod) {
     name = pod.name();
@@ -36,6 +38,7 @@ public final class TestPod {
     containers = pod.containers();
     readiness = pod.readiness();
     volumes = pod.volumes();
+    refill = pod.refill();
   }
 
   /** Starts with a copy of a pod. */
@@ -58,6 +61,7 @@ public final class TestPod {
                 none, Optional.of("10.0.0.1"), Optional.of("192.168.0.1"), 3000, false, none),
             new Containers(ServerContainerState.READY, Optional.empty(), none, none),
             new Readiness(true, Optional.empty(), false, false, false),
+            Optional.empty(),
             Optional.empty()));
   }
 
@@ -149,8 +153,23 @@ public final class TestPod {
     return this;
   }
 
+  public TestPod refill(Optional<ObservedRefill> value) {
+    refill = value;
+    return this;
+  }
+
   public ObservedPod build() {
     return new ObservedPod(
-        name, uid, version, rack, terminating, revision, network, containers, readiness, volumes);
+        name,
+        uid,
+        version,
+        rack,
+        terminating,
+        revision,
+        network,
+        containers,
+        readiness,
+        volumes,
+        refill);
   }
 }

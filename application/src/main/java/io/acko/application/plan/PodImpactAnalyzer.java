@@ -2,6 +2,7 @@ package io.acko.application.plan;
 
 import io.acko.domain.aerospike.diff.ChangeImpact;
 import io.acko.domain.aerospike.diff.ConfigChangeSet;
+import io.acko.domain.disruption.PlannedRefills;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
@@ -105,6 +106,10 @@ public final class PodImpactAnalyzer {
         restart
             ? PodImpact.Action.RESTART
             : config.map(this::action).orElse(PodImpact.Action.UNCHANGED);
+    if (action == PodImpact.Action.RESTART
+        && PlannedRefills.isRequested(desired, names, operation, pod)) {
+      why.add("it returns empty and is refilled from the other replicas");
+    }
     return new PodImpact(pod.name(), rack.id(), action, why);
   }
 

@@ -89,6 +89,7 @@ public final class ProjectedClusterState {
             new ObservedPod.Network(none, none, none, 0, false, none),
             new ObservedPod.Containers(ServerContainerState.READY, Optional.empty(), none, none),
             new ObservedPod.Readiness(/* ready= */ true, Optional.empty(), false, false, false),
+            Optional.empty(),
             Optional.empty()));
     return cluster.withPreflightPods(pods);
   }

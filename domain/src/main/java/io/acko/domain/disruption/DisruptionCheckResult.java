@@ -55,6 +55,13 @@ public sealed interface DisruptionCheckResult {
             .current()
             .filter(one -> one.isSameAs(requested))
             .filter(one -> !one.startTime().isAfter(context.now()))
+            .filter(
+                one ->
+                    one.refill().isEmpty()
+                        || context
+                            .now()
+                            .isBefore(
+                                one.startTime().plus(delay).plus(RefillTracker.MAX_RECORD_AGE)))
             .filter(one -> !DisruptionProgress.hasStarted(one, context.observed()));
     if (recorded.isEmpty()) {
       return new AwaitingConfirmation(
@@ -71,10 +78,15 @@ public sealed interface DisruptionCheckResult {
     TreeMap<String, Uid> pods = new TreeMap<>();
     request.pods().forEach(name -> context.pod(name).ifPresent(pod -> pods.put(name, pod.uid())));
     DisruptionType type =
-        request.type() instanceof DisruptionType.ScaleDown(String set, int replicas, var _)
-            ? new DisruptionType.ScaleDown(
-                set, replicas, NamespaceHealthChecks.recordCounts(context))
-            : request.type();
+        switch (request.type()) {
+          case DisruptionType.ScaleDown(String set, int replicas, var _) ->
+              new DisruptionType.ScaleDown(
+                  set, replicas, NamespaceHealthChecks.recordCounts(context));
+          case DisruptionType.Restart(var reason, var _) ->
+              new DisruptionType.Restart(
+                  reason, PlannedRefills.plan(context, SafetyCheckProfile.of(request, context)));
+          case DisruptionType.Repair _, DisruptionType.Hibernation _ -> request.type();
+        };
     return new CurrentDisruption(
         type, pods, !context.targetIsDown(), key, context.now().truncatedTo(ChronoUnit.MILLIS));
   }

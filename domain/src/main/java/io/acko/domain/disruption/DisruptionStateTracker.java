@@ -25,6 +25,7 @@ public final class DisruptionStateTracker {
         SafetyContext.withoutTarget(observed, stored, time.truncatedTo(ChronoUnit.MILLIS));
     return stored
         .withDisruption(state -> IneffectiveRestarts.track(state, context))
+        .withDisruption(state -> RefillTracker.track(state, context))
         .withDisruption(state -> trackMembership(state, context))
         .withDisruption(state -> trackScaleDown(state, context))
         .withDisruption(state -> expireRollback(state, context))
@@ -40,7 +41,8 @@ public final class DisruptionStateTracker {
     Optional<String> stableKey = DisruptionGuard.stableKey(context);
     if (stableKey.isPresent()) {
       return completeRestart(
-          state.withStable(snapshot(state, context, stableKey.get())), context.observed());
+          RefillTracker.complete(state.withStable(snapshot(state, context, stableKey.get()))),
+          context.observed());
     }
     // Hibernated nodes are not lost: they return with their data.
     return context.operatorState().hibernation().isPresent()

@@ -167,6 +167,11 @@ record SafetyContext(
             .current()
             .filter(
                 one -> one.type() instanceof DisruptionType.Restart && one.pods().containsKey(name))
+            .isEmpty()
+        && operatorState
+            .disruption()
+            .refill()
+            .filter(one -> one.isInProgress() && one.pod().equals(name))
             .isEmpty();
   }
 

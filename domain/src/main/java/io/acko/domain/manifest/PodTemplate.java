@@ -18,6 +18,7 @@ import io.acko.domain.spec.NetworkSettings;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.PodSettings;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.VolumeInitMarker;
 import io.acko.domain.state.topology.PodProfile;
 import io.acko.domain.state.topology.PodSpecHash;
@@ -76,6 +77,7 @@ public record PodTemplate(
   private JsonObject podSpec() {
     PodSettings pod = spec.pod();
     ServerConfig config = ServerConfig.of(spec, rack);
+    List<String> refilled = NamespaceStorage.refilled(spec, rack, names);
     VolumeLayout layout =
         new VolumeLayout(
             names,
@@ -83,7 +85,8 @@ public record PodTemplate(
             rack.id(),
             !config.injectedAddresses(spec).isEmpty(),
             pod.readinessGate(),
-            mark);
+            mark,
+            !refilled.isEmpty());
     ServerDirectories directories =
         new ServerDirectories(
             config.withoutSeeds(names, spec), spec.storageOf(rack), security.canWriteToImage(pod));
@@ -96,7 +99,7 @@ public record PodTemplate(
       podSpec.put("hostNetwork", true).put("dnsPolicy", "ClusterFirstWithHostNet");
     }
     return podSpec
-        .put("initContainers", initContainers(layout, directories))
+        .put("initContainers", initContainers(layout, directories, refilled))
         .put("containers", containers(layout, config, directories))
         .put("volumes", layout.podVolumes())
         .put("terminationGracePeriodSeconds", pod.terminationGracePeriod().toSeconds())
@@ -122,7 +125,8 @@ public record PodTemplate(
         || !pod.initContainers().isEmpty();
   }
 
-  private JsonArray initContainers(VolumeLayout layout, ServerDirectories directories) {
+  private JsonArray initContainers(
+      VolumeLayout layout, ServerDirectories directories, List<String> refilled) {
     List<JsonValue> containers = new ArrayList<>();
     containers.add(configContainer(layout));
     if (mark.isPresent()) {
@@ -144,6 +148,16 @@ public record PodTemplate(
               .build());
     }
     spec.pod().initContainers().forEach(user -> containers.add(layout.attachToInit(user)));
+    if (layout.refills()) {
+      // After the user's init containers, which may provide the devices or access to the files.
+      containers.add(
+          withServerImage(
+                  ObjectNames.REFILL_CONTAINER, RefillScript.command(directories.conf(), refilled))
+              .put("env", SERVER_ENV)
+              .put("volumeMounts", layout.refillMounts())
+              .putUnlessEmpty("volumeDevices", layout.serverDevices())
+              .build());
+    }
     // Runs last, because the other init containers may erase a volume or change its owner.
     directories
         .command()

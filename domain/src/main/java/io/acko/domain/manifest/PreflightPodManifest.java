@@ -15,6 +15,7 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.plan.Manifest;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Volume;
@@ -111,7 +112,8 @@ public final class PreflightPodManifest {
   private Manifest build() {
     ObjectNames names = owner.names();
     JsonObject template =
-        new PodTemplate(names, owner.spec(), rack, Optional.empty(), security).build();
+        new PodTemplate(names, withoutRefill(owner.spec()), rack, Optional.empty(), security)
+            .build();
     JsonObject real = template.map("spec");
     PreflightConf adapter =
         new PreflightConf(
@@ -154,6 +156,13 @@ public final class PreflightPodManifest {
         names.preflightLabels(),
         annotations,
         JsonObject.of("spec", placed));
+  }
+
+  /** The preflight pod has no records to empty. */
+  private static ClusterSpec withoutRefill(ClusterSpec spec) {
+    return spec.requestsRefill()
+        ? ClusterSpec.read(spec.document().without("lifecycle").without("operations"))
+        : spec;
   }
 
   private JsonObject container(JsonObject real) {

@@ -135,6 +135,11 @@ public final class ServerProbes {
     return probe(periodSeconds, TIMEOUT_SECONDS, failures).build().overlaidBy(tuning);
   }
 
+  /** Returns a script that connects to {@code $2} at port {@code $1} and defines {@code info}. */
+  static String remoteInfo() {
+    return info(JsonObject.EMPTY).replace("127.0.0.1", "$2");
+  }
+
   /** The script stops waiting before the kubelet does, so that the event names the request. */
   private static String info(JsonObject timing) {
     int timeout = timing.integer("timeoutSeconds").orElse(TIMEOUT_SECONDS);

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  * @param needsAddresses whether the operator passes advertised addresses to the pod
  * @param gated whether the readiness probe reads the state of the readiness gate
  * @param mark names the volumes that may be initialized or wiped, if there are any
+ * @param refills whether the pod has the init container for a refill
  */
 record VolumeLayout(
     ObjectNames names,
@@ -36,7 +37,8 @@ record VolumeLayout(
     int rack,
     boolean needsAddresses,
     boolean gated,
-    Optional<VolumeInitMarker> mark) {
+    Optional<VolumeInitMarker> mark,
+    boolean refills) {
 
   static final String CONFIG_MAP_VOLUME = "aerospike-config-map";
   private static final String CONFIG_VOLUME = "aerospike-config";
@@ -78,6 +80,11 @@ record VolumeLayout(
           annotationRef(ObjectNames.VOLUME_INIT_COMMAND).with("apiVersion", JsonValue.of("v1"));
       volumes.add(downwardApiVolume(COMMAND_VOLUME, "order", field));
     }
+    if (refills) {
+      JsonObject field =
+          annotationRef(ObjectNames.REFILL_COMMAND).with("apiVersion", JsonValue.of("v1"));
+      volumes.add(downwardApiVolume(ObjectNames.REFILL_CONTAINER, "command", field));
+    }
     return JsonArray.of(volumes);
   }
 
@@ -94,6 +101,15 @@ record VolumeLayout(
     if (gated) {
       mounts.add(readOnlyMount(GATE_VOLUME, "/readiness-gate"));
     }
+    return JsonArray.of(mounts);
+  }
+
+  /** The init container for a refill sees the data files at the same paths as the server. */
+  JsonArray refillMounts() {
+    List<JsonValue> mounts = dataMounts();
+    mounts.add(CONFIG_MOUNT);
+    mounts.add(CONFIG_MAP_MOUNT);
+    mounts.add(readOnlyMount(ObjectNames.REFILL_CONTAINER, "/refill-command"));
     return JsonArray.of(mounts);
   }
 

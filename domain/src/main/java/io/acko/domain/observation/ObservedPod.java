@@ -13,6 +13,7 @@ import java.util.Set;
  *
  * @param rack the value of the label {@code acko.io/rack}
  * @param volumes the progress of volume initialization; absent if the pod starts without it
+ * @param refill absent if the pod has no init container for a refill
  */
 public record ObservedPod(
     String name,
@@ -24,7 +25,8 @@ public record ObservedPod(
     Network network,
     Containers containers,
     Readiness readiness,
-    Optional<ObservedVolumeInit> volumes) {
+    Optional<ObservedVolumeInit> volumes,
+    Optional<ObservedRefill> refill) {
 
   /**
    * What the pod was created from. The strings are compared with those of the desired revision; a
@@ -188,7 +190,17 @@ public record ObservedPod(
             containers.containerRunId(),
             containers.dynamicConfigRunId());
     return new ObservedPod(
-        name, uid, version, rack, terminating, revision, network, updated, readiness, volumes);
+        name,
+        uid,
+        version,
+        rack,
+        terminating,
+        revision,
+        network,
+        updated,
+        readiness,
+        volumes,
+        refill);
   }
 
   /** Returns whether the server is ready but the readiness gate is not yet satisfied. */

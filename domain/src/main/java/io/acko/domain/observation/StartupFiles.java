@@ -21,5 +21,11 @@ public final class StartupFiles {
   /** One line per pod whose volumes have been initialized: its name. */
   public static final String INITIALIZED_PODS = "initialized-pods";
 
+  /** Present while a restart with refill is due, so that a new pod waits for its command. */
+  public static final String REFILL_DUE = "refill-due";
+
+  /** How long that pod waits. It outlasts a restart or a failover of the operator. */
+  public static final Duration REFILL_TIMEOUT = Duration.ofMinutes(5);
+
   private StartupFiles() {}
 }

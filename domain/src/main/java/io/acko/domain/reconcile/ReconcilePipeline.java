@@ -50,6 +50,7 @@ import io.acko.domain.policy.safety.PdbPolicy;
 import io.acko.domain.policy.safety.SpecValidationPolicy;
 import io.acko.domain.policy.startup.AccessAddressPolicy;
 import io.acko.domain.policy.startup.ReadinessGatePolicy;
+import io.acko.domain.policy.startup.RefillPolicy;
 import io.acko.domain.policy.startup.ServerRejectionPolicy;
 import io.acko.domain.policy.startup.VolumeInitPolicy;
 import java.util.List;
@@ -99,6 +100,7 @@ final class ReconcilePipeline {
               "PodStartup",
               Set.of(ACTIVE, BREAKER_OPEN, PAUSED),
               new VolumeInitPolicy(),
+              new RefillPolicy(),
               new ReadinessGatePolicy(),
               new PodDependenciesPolicy(),
               new AccessAddressPolicy()),

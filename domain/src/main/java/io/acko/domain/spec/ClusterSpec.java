@@ -110,6 +110,11 @@ public record ClusterSpec(
     return sizes;
   }
 
+  /** Whether the lifecycle settings or the operation ask for restarts with refill. */
+  public boolean requestsRefill() {
+    return lifecycle.refillsOnRestart() || operation.filter(OnDemandOperation::refill).isPresent();
+  }
+
   /** The rack with this id, if it is listed. */
   public Optional<Rack> rack(int id) {
     return racks().stream().filter(rack -> rack.id() == id).findFirst();

@@ -110,6 +110,12 @@ public record ObjectNames(ClusterKey cluster, String defaultClusterName) {
    */
   public static final String WAIT_VOLUMES_CONTAINER = "aerospike-wait-volumes";
 
+  /** The init container that empties the storage for a refill, and the volume with its command. */
+  public static final String REFILL_CONTAINER = "aerospike-refill";
+
+  /** Pod annotation: whether that init container may empty the storage. */
+  public static final String REFILL_COMMAND = "acko.io/refill-command";
+
   /** The init container that creates the server's directories on its volumes. */
   public static final String DIRECTORIES_CONTAINER = "aerospike-directories";
 

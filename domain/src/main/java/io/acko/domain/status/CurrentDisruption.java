@@ -3,6 +3,7 @@ package io.acko.domain.status;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.spec.Uid;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -39,5 +40,10 @@ public record CurrentDisruption(
   /** Returns whether both have the same type and pods, and therefore need the same writes. */
   public boolean hasSameTargetAs(CurrentDisruption other) {
     return type.isSameAs(other.type) && pods.equals(other.pods);
+  }
+
+  /** Returns the plan of a restart with refill; empty for other disruptions. */
+  public Optional<RefillPlan> refill() {
+    return type instanceof DisruptionType.Restart restart ? restart.refill() : Optional.empty();
   }
 }

@@ -21,6 +21,7 @@ import java.util.TreeMap;
  *     can no longer carry them out (ADR 0047)
  * @param ineffectiveRestarts the names of pods that were still outdated after a restart, by the UID
  *     of each replacement
+ * @param refill the refill that is in progress or ended last
  */
 public record DisruptionState(
     Optional<StableClusterSnapshot> lastStable,
@@ -29,7 +30,8 @@ public record DisruptionState(
     Optional<ScaleDownProgress> scaleDown,
     Optional<ScaleDownRollback> scaleDownRollback,
     List<CurrentDisruption> cancelled,
-    SortedMap<String, String> ineffectiveRestarts) {
+    SortedMap<String, String> ineffectiveRestarts,
+    Optional<Refill> refill) {
 
   /** No history and no disruption. */
   public static final DisruptionState EMPTY =
@@ -40,7 +42,8 @@ public record DisruptionState(
           Optional.empty(),
           Optional.empty(),
           List.of(),
-          Collections.emptySortedMap());
+          Collections.emptySortedMap(),
+          Optional.empty());
 
   public DisruptionState {
     lostNodes = ImmutableSortedMap.copyOf(lostNodes);
@@ -57,7 +60,8 @@ public record DisruptionState(
         scaleDown,
         scaleDownRollback,
         cancelled,
-        ineffectiveRestarts);
+        ineffectiveRestarts,
+        refill);
   }
 
   /** Adds lost nodes. A node that is already listed keeps its entry. */
@@ -65,7 +69,14 @@ public record DisruptionState(
     TreeMap<String, LostNode> all = new TreeMap<>(added);
     all.putAll(lostNodes);
     return new DisruptionState(
-        lastStable, all, current, scaleDown, scaleDownRollback, cancelled, ineffectiveRestarts);
+        lastStable,
+        all,
+        current,
+        scaleDown,
+        scaleDownRollback,
+        cancelled,
+        ineffectiveRestarts,
+        refill);
   }
 
   public DisruptionState withCurrent(CurrentDisruption next) {
@@ -76,7 +87,8 @@ public record DisruptionState(
         scaleDown,
         scaleDownRollback,
         cancelled,
-        ineffectiveRestarts);
+        ineffectiveRestarts,
+        refill);
   }
 
   public DisruptionState withoutCurrent() {
@@ -87,7 +99,8 @@ public record DisruptionState(
         scaleDown,
         scaleDownRollback,
         cancelled,
-        ineffectiveRestarts);
+        ineffectiveRestarts,
+        refill);
   }
 
   /** Records that a scale-down has started. It replaces the current disruption. */
@@ -99,7 +112,8 @@ public record DisruptionState(
         Optional.of(started),
         scaleDownRollback,
         cancelled,
-        ineffectiveRestarts);
+        ineffectiveRestarts,
+        refill);
   }
 
   public DisruptionState withoutScaleDown() {
@@ -110,21 +124,41 @@ public record DisruptionState(
         Optional.empty(),
         scaleDownRollback,
         cancelled,
-        ineffectiveRestarts);
+        ineffectiveRestarts,
+        refill);
   }
 
   public DisruptionState withScaleDownRollback(Optional<ScaleDownRollback> next) {
     return new DisruptionState(
-        lastStable, lostNodes, current, scaleDown, next, cancelled, ineffectiveRestarts);
+        lastStable, lostNodes, current, scaleDown, next, cancelled, ineffectiveRestarts, refill);
   }
 
   public DisruptionState withCancelled(List<CurrentDisruption> all) {
     return new DisruptionState(
-        lastStable, lostNodes, current, scaleDown, scaleDownRollback, all, ineffectiveRestarts);
+        lastStable,
+        lostNodes,
+        current,
+        scaleDown,
+        scaleDownRollback,
+        all,
+        ineffectiveRestarts,
+        refill);
   }
 
   public DisruptionState withIneffectiveRestarts(SortedMap<String, String> all) {
     return new DisruptionState(
-        lastStable, lostNodes, current, scaleDown, scaleDownRollback, cancelled, all);
+        lastStable, lostNodes, current, scaleDown, scaleDownRollback, cancelled, all, refill);
+  }
+
+  public DisruptionState withRefill(Refill next) {
+    return new DisruptionState(
+        lastStable,
+        lostNodes,
+        current,
+        scaleDown,
+        scaleDownRollback,
+        cancelled,
+        ineffectiveRestarts,
+        Optional.of(next));
   }
 }

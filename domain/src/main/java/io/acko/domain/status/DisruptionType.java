@@ -1,6 +1,7 @@
 package io.acko.domain.status;
 
 import io.acko.domain.json.ImmutableSortedMap;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /** The kind of a disruption, both when a policy requests it and when the status records it. */
@@ -15,8 +16,16 @@ public sealed interface DisruptionType {
         : equals(other);
   }
 
-  /** Restarts ready pods. */
-  record Restart(RestartReason reason) implements DisruptionType {}
+  /**
+   * Restarts ready pods.
+   *
+   * @param refill present if the pod is to return empty; absent until the disruption is recorded
+   */
+  record Restart(RestartReason reason, Optional<RefillPlan> refill) implements DisruptionType {
+    public Restart(RestartReason reason) {
+      this(reason, Optional.empty());
+    }
+  }
 
   /** Replaces a pod that is not ready. */
   record Repair(RestartReason reason) implements DisruptionType {}

@@ -29,7 +29,7 @@ class ReconcilePipelineTest {
             DeletionProtection   | ACTIVE HIBERNATED BREAKER_OPEN PAUSED | INVALID_SPEC WAIT | DeletionProtectionPolicy
             Finalizer            | ACTIVE HIBERNATED DELETING            | INVALID_SPEC WAIT | DeletionPolicy
             StatusRecovery       | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | HibernationRecoveryPolicy
-            PodStartup           | ACTIVE BREAKER_OPEN PAUSED            | protective        | VolumeInitPolicy ReadinessGatePolicy PodDependenciesPolicy AccessAddressPolicy
+            PodStartup           | ACTIVE BREAKER_OPEN PAUSED            | protective        | VolumeInitPolicy RefillPolicy ReadinessGatePolicy PodDependenciesPolicy AccessAddressPolicy
             PodDisruptionBudget  | ACTIVE HIBERNATED BREAKER_OPEN PAUSED | protective        | PdbPolicy
             Fencing              | ACTIVE BREAKER_OPEN PAUSED            | protective        | LateWriteFencingPolicy
             SpecGuards           | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | TemplateSnapshotPolicy DataLossGuardPolicy

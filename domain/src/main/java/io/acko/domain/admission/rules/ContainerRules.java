@@ -18,6 +18,7 @@ final class ContainerRules {
           ObjectNames.INIT_CONTAINER,
           ObjectNames.DIRECTORIES_CONTAINER,
           ObjectNames.VOLUMES_CONTAINER,
+          ObjectNames.REFILL_CONTAINER,
           ObjectNames.WAIT_VOLUMES_CONTAINER,
           "aerospike-prometheus-exporter");
 

@@ -35,6 +35,7 @@ public final class RuleCatalog {
               MonitoringRules.ALL,
               OperationRules.ALL,
               HibernationRules.ALL,
+              RefillRules.ALL,
               CircuitBreakerRules.ALL,
               TemplateReferenceRules.ALL,
               TemplateRules.ALL,

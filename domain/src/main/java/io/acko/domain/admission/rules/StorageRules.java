@@ -22,6 +22,7 @@ final class StorageRules {
           "aerospike-config-map",
           ObjectNames.WRITABLE_VOLUME,
           "aerospike-order",
+          ObjectNames.REFILL_CONTAINER,
           "aerospike-readiness-gate");
 
   static final List<ValidationRule> ALL =

@@ -1,5 +1,6 @@
 package io.acko.domain.policy.resources;
 
+import io.acko.domain.disruption.PlannedRefills;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
@@ -31,6 +32,10 @@ final class ConfigMapSteps {
     int quorum = MinClusterSize.of(context.observed());
     JsonObject backup =
         StatusBackup.annotations(context.observed(), context.operatorState().operation());
+    JsonObject refillDue =
+        PlannedRefills.isDue(context.observed(), context.operatorState())
+            ? JsonObject.of(StartupFiles.REFILL_DUE, "true")
+            : JsonObject.EMPTY;
     List<WriteStep> steps = new ArrayList<>();
     List<Rack> racks = new ArrayList<>(context.spec().racks());
     racks.addAll(RemovedRacks.of(context.observed()));
@@ -45,7 +50,7 @@ final class ConfigMapSteps {
               quorum,
               mark,
               backup,
-              startupFiles(context.observed(), rack.id(), mark));
+              startupFiles(context.observed(), rack.id(), mark).overlaidBy(refillDue));
       steps.addAll(context.apply(context.cache().get(configMap)));
     }
     return steps;

@@ -9,6 +9,7 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.OperationState;
+import io.acko.domain.status.PodRestart;
 import io.acko.domain.status.RestartReason;
 import java.util.Comparator;
 import java.util.List;
@@ -52,8 +53,23 @@ public final class OnDemandRestartPolicy implements ReconcilePolicy {
         .flatMap(set -> set.pods().reversed().stream())
         .flatMap(name -> context.observed().pod(name).stream())
         .filter(pod -> !pod.terminating() && run.isPending(pod.name(), pod.uid()))
-        .sorted(Comparator.comparing(ObservedPod::ready))
+        .sorted(
+            Comparator.comparing(ObservedPod::ready)
+                .thenComparingInt(pod -> refillOrder(context, pod)))
         .toList();
+  }
+
+  /**
+   * A refill starts with the pod that restarted last. Records that a crash brought back may be only
+   * on that node, and the restart of another pod would copy them.
+   */
+  private static int refillOrder(ReconcileContext context, ObservedPod pod) {
+    int index =
+        context.resource().status().restarts().stream()
+            .map(PodRestart::pod)
+            .toList()
+            .indexOf(pod.name());
+    return context.spec().requestsRefill() && index >= 0 ? index : Integer.MAX_VALUE;
   }
 
   private static PolicyResult restart(

@@ -4,6 +4,7 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.NamespacePresence;
 import io.acko.domain.disruption.NodeFailureTolerance;
 import io.acko.domain.disruption.OrderedPodCreation;
+import io.acko.domain.disruption.PlannedRefills;
 import io.acko.domain.disruption.SplitBrainNodes;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -152,14 +153,19 @@ record RollingRestartPlan(
 
   /**
    * The batch exceeds 1 only if requested, within the replication factor, and after one pod has
-   * succeeded.
+   * succeeded. Pods are refilled one at a time.
    */
   private int batch(RackStatefulSet set) {
     int asked =
         observed.resource().spec().restartBatch().map(share -> share.of(set.replicas())).orElse(1);
-    return hasCanary(set)
+    return hasCanary(set) && due.stream().noneMatch(this::refills)
         ? Math.max(1, Math.min(asked, NodeFailureTolerance.maxNodesDown(observed)))
         : 1;
+  }
+
+  private boolean refills(ObservedPod pod) {
+    return PlannedRefills.isRequested(
+        observed.resource().spec(), observed.resource().names(), operatorState.operation(), pod);
   }
 
   /** Checks this rack only, because a change may affect a single rack. */

@@ -202,6 +202,7 @@ final class ConditionCalculator {
         .trueCondition(ConditionType.RESTARTING)
         .map(Condition::message)
         .or(this::startedRestart)
+        .map(message -> RefillEvents.withProgress(message, input.operatorState()))
         .filter(_ -> !isRestartFinished())
         .ifPresent(
             message ->
@@ -222,7 +223,7 @@ final class ConditionCalculator {
         .findFirst()
         .flatMap(
             current ->
-                current.type() instanceof DisruptionType.Restart(var reason)
+                current.type() instanceof DisruptionType.Restart(var reason, var _)
                     ? Optional.of("Rolling restart started: " + reason.text())
                     : Optional.empty());
   }

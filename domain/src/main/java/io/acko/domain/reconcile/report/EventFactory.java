@@ -143,7 +143,10 @@ public final class EventFactory {
                   pod + " applied the configuration change without a restart",
                   "live/" + seen.uid().text() + "/" + seen.version().text()));
       case WriteStep.SetReadinessGate gate -> Optional.of(readinessGate(gate));
-      case WriteStep.Annotate annotate -> resumedWithoutPod(annotate);
+      case WriteStep.Annotate annotate ->
+          annotate.annotation().equals(ObjectNames.REFILL_COMMAND)
+              ? RefillEvents.of(annotate, observed)
+              : resumedWithoutPod(annotate);
       case WriteStep.PatchMetadata _, WriteStep.SendInfoCommands _ -> Optional.empty();
     };
   }

@@ -29,7 +29,7 @@ final class RolloutEvents {
 
   /** Returns the events for the transition between two statuses. */
   static List<ClusterEvent> of(ClusterStatus before, ClusterStatus after) {
-    List<ClusterEvent> events = new ArrayList<>();
+    List<ClusterEvent> events = new ArrayList<>(RefillEvents.of(before, after).stream().toList());
     EventFactory.becameTrue(before, after, ConditionType.RESTARTING)
         .ifPresent(
             restarting ->

@@ -46,6 +46,16 @@ public record NamespaceStorage(
     return spec.racks().stream().flatMap(rack -> of(spec, rack, names).stream()).distinct();
   }
 
+  /** Returns the namespaces of a rack that a refill empties; none unless the spec requests one. */
+  public static List<String> refilled(ClusterSpec spec, Rack rack, ObjectNames names) {
+    return spec.requestsRefill()
+        ? of(spec, rack, names).stream()
+            .filter(NamespaceStorage::canRestoreDeletedRecords)
+            .map(NamespaceStorage::name)
+            .toList()
+        : List.of();
+  }
+
   private static NamespaceStorage of(ParsedConfigSection namespace, ClusterSpec spec, Rack rack) {
     Storage storage = spec.storageOf(rack);
     Optional<ParsedConfigSection> engine = namespace.stanza("storage-engine");

@@ -5,10 +5,12 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.RestartReason;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -43,7 +45,7 @@ public record PodRevisionComparison(
             revision = revision.withImage(pod.revision().image());
           }
           revision.restartReason(pod).ifPresent(why -> superseded.put(pod.name(), why));
-          if (revision.hasNewerTemplateThan(pod)) {
+          if (revision.hasNewerTemplateThan(pod) && refills(set) == pod.refill().isPresent()) {
             pending.add(pod.name());
           }
         }
@@ -75,6 +77,20 @@ public record PodRevisionComparison(
         .filter(pod.revision().configHash()::equals)
         .map(desired::withConfigHash)
         .orElse(desired);
+  }
+
+  /** A request for a refill changes the pod template too, but is no upgrade of the operator. */
+  private static boolean refills(RackStatefulSet set) {
+    return set
+        .object()
+        .body()
+        .map("spec")
+        .map("template")
+        .map("spec")
+        .list("initContainers")
+        .maps()
+        .stream()
+        .anyMatch(one -> one.text("name").equals(Optional.of(ObjectNames.REFILL_CONTAINER)));
   }
 
   private static boolean hasImageOfSpec(

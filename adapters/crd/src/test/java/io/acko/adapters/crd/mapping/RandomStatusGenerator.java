@@ -34,6 +34,8 @@ import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PodRestart;
 import io.acko.domain.status.PodStatus;
+import io.acko.domain.status.Refill;
+import io.acko.domain.status.RefillPlan;
 import io.acko.domain.status.RestartReason;
 import io.acko.domain.status.ScaleDownProgress;
 import io.acko.domain.status.ScaleDownRollback;
@@ -114,7 +116,18 @@ final class RandomStatusGenerator {
                     new ScaleDownRollback(
                         text(), count(), text(), random.nextLong(1_000_000_000_000L))),
             some(this::pendingDisruption).toList(),
-            new TreeMap<>(Map.of(text(), text()))),
+            new TreeMap<>(Map.of(text(), text())),
+            maybe(
+                () ->
+                    new Refill(
+                        text(),
+                        new Uid(text()),
+                        maybe(() -> new Uid("uid-" + text())),
+                        uids(),
+                        refillPlan(),
+                        time(),
+                        one(Refill.Stage.values()),
+                        text()))),
         maybe(this::rollout),
         maybe(this::operation),
         maybe(
@@ -157,9 +170,13 @@ final class RandomStatusGenerator {
         time());
   }
 
+  private RefillPlan refillPlan() {
+    return new RefillPlan(List.of(text()), random.nextBoolean());
+  }
+
   private DisruptionType disruptionType() {
     return one(
-        new DisruptionType.Restart(one(RestartReason.values())),
+        new DisruptionType.Restart(one(RestartReason.values()), maybe(this::refillPlan)),
         new DisruptionType.Repair(one(RestartReason.values())),
         scaleDown(),
         new DisruptionType.Hibernation());

@@ -3,6 +3,7 @@ package io.acko.adapters.kubernetes.read;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.Ipv4;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.ObservedVolumeInit;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ResourceVersion;
@@ -53,7 +54,8 @@ public final class PodMapper {
         network(pod),
         containers(pod),
         readiness(pod),
-        volumes(pod));
+        volumes(pod),
+        refill(pod));
   }
 
   private static ObservedPod.Revision revision(Pod pod) {
@@ -138,6 +140,19 @@ public final class PodMapper {
                     text(annotations, ObjectNames.VOLUME_INIT_COMMAND),
                     successfulTermination(pod, ObjectNames.VOLUMES_CONTAINER).isPresent(),
                     time(pod.getMetadata().getCreationTimestamp())));
+  }
+
+  private static Optional<ObservedRefill> refill(Pod pod) {
+    return Stream.ofNullable(pod.getSpec())
+        .flatMap(spec -> spec.getInitContainers().stream())
+        .filter(container -> ObjectNames.REFILL_CONTAINER.equals(container.getName()))
+        .findFirst()
+        .map(
+            container ->
+                new ObservedRefill(
+                    text(pod.getMetadata().getAnnotations(), ObjectNames.REFILL_COMMAND),
+                    successfulTermination(pod, container.getName())
+                        .map(ended -> Objects.requireNonNullElse(ended.getMessage(), ""))));
   }
 
   private static String copiedConfigHash(Pod pod) {

@@ -79,6 +79,7 @@ class PodMapperTest {
                     Optional.empty(),
                     Optional.empty()),
                 new ObservedPod.Readiness(true, Optional.empty(), false, true, false),
+                Optional.empty(),
                 Optional.empty()));
   }
 

@@ -83,7 +83,7 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
   }
 
   /** PVCs and hostPath volumes outlive the pod; other volumes do not. */
-  private VolumeMounts mounts() {
+  VolumeMounts mounts() {
     TreeMap<String, String> names = new TreeMap<>();
     for (JsonObject volume : pod.spec().list("volumes").maps()) {
       volume

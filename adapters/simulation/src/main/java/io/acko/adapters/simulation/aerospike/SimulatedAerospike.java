@@ -10,17 +10,20 @@ import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.ServerStartParameters;
+import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.ContainerExit;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.RefillContainer;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
 import java.util.Arrays;
@@ -37,6 +40,8 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private static final Duration FASTEST_STOP = Duration.ofMillis(100);
   private static final Duration FOR_EVER = Duration.ofSeconds(Long.MAX_VALUE);
   private static final Duration SLOWEST_STOP = Duration.ofMillis(300);
+
+  private static final Duration INIT_CONTAINER_TIMEOUT = Duration.ofSeconds(4);
 
   private final SimulationEngine world;
   private final ObjectStore store;
@@ -144,6 +149,15 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         .flatMap(waits -> open.map(found -> found.handler().answerLate(command, now(), waits)));
   }
 
+  /** Returns the response of the server at {@code HOST:PORT} to an init container. */
+  public Optional<String> infoAt(String address, String command) {
+    String[] parts = address.split(":", 2);
+    return reach(
+            new AerospikeEndpoint("", parts[0], Integer.parseInt(parts[1])), INIT_CONTAINER_TIMEOUT)
+        .known()
+        .map(server -> server.apply(command));
+  }
+
   public Mesh mesh() {
     mesh.advance(now());
     return mesh;
@@ -159,6 +173,14 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     }
     StoredObject pod = change.after();
     emptied(change).forEach(mesh::wipe);
+    if (change.before().pod().refillReport().isEmpty()
+        && pod.pod().refillReport().equals(Optional.of(ObservedRefill.EMPTIED))) {
+      VolumeMounts mounts = new ServerPodSpec(store, pod).mounts();
+      RefillContainer.of(pod)
+          .orElseThrow()
+          .authorizedPaths()
+          .forEach(path -> mesh.empty(mounts.volume(path), path));
+    }
     boolean runs = pod.pod().running() && change.kind() != StoreChange.Kind.DELETED;
     if (!runs) {
       stop(pod);

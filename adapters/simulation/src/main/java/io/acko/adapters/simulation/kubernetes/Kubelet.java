@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -33,6 +34,7 @@ final class Kubelet implements StoreChange.Listener {
   private PodBehavior behavior = PodBehavior.HEALTHY;
   private Function<StoredObject, Optional<ContainerExit>> startupCheck = _ -> Optional.empty();
   private Predicate<StoredObject> joinCheck = _ -> true;
+  private BiFunction<String, String, Optional<String>> info = (_, _) -> Optional.empty();
   private int addresses;
   private boolean ipv6Only;
 
@@ -49,6 +51,10 @@ final class Kubelet implements StoreChange.Listener {
 
   void setStartupCheck(Function<StoredObject, Optional<ContainerExit>> server) {
     startupCheck = server;
+  }
+
+  void setInfoAccess(BiFunction<String, String, Optional<String>> servers) {
+    info = servers;
   }
 
   void useIpv6Only() {
@@ -97,11 +103,29 @@ final class Kubelet implements StoreChange.Listener {
               if (initContainers.haveAddresses(pod, timedOut)
                   && initContainers.prepareVolumes(
                       pod, timedOut, () -> update(pod, PodState::withVolumesPrepared))) {
-                start(pod, FIRST_CRASH_WAIT);
+                refill(pod, new RefillRun(info, world.now()));
               } else {
                 world.after(INIT_POLL_INTERVAL, () -> initialize(pod, since));
               }
             });
+  }
+
+  /** Runs the init container for a refill, if the pod has one, and then the server. */
+  private void refill(StoredObject seen, RefillRun run) {
+    Optional<StoredObject> pod = living(seen).filter(one -> !lacksServerImage(one));
+    Optional<RefillContainer> container = pod.flatMap(RefillContainer::of);
+    if (container.isEmpty()) {
+      start(seen, FIRST_CRASH_WAIT);
+      return;
+    }
+    boolean due = PodFiles.of(store, pod.get()).text(StartupFiles.REFILL_DUE).isPresent();
+    run.poll(container.get(), due, world.now())
+        .ifPresentOrElse(
+            report -> {
+              update(pod.get(), state -> state.withRefillReport(report));
+              start(seen, FIRST_CRASH_WAIT);
+            },
+            () -> world.after(INIT_POLL_INTERVAL, () -> refill(seen, run)));
   }
 
   private void start(StoredObject seen, Duration crashWait) {

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param nodeUnreachable whether the Kubernetes node is unreachable
  * @param volumesInitialized whether the volume init container has succeeded
  * @param configFiles the ConfigMap data that the init container copied
+ * @param refillReport the termination message of the init container for a refill
  */
 public record PodState(
     String node,
@@ -32,7 +33,8 @@ public record PodState(
     Optional<ContainerExit> lastTermination,
     boolean nodeUnreachable,
     boolean volumesInitialized,
-    JsonObject configFiles)
+    JsonObject configFiles,
+    Optional<String> refillReport)
     implements ObjectStatus {
   /** The waiting reason of a container whose image cannot be pulled. */
   public static final String PULL_FAILED = "ImagePullBackOff";
@@ -66,7 +68,8 @@ public record PodState(
         Optional.empty(),
         false,
         false,
-        JsonObject.EMPTY);
+        JsonObject.EMPTY,
+        Optional.empty());
   }
 
   PodState boundTo(String chosen) {
@@ -82,7 +85,8 @@ public record PodState(
         lastTermination,
         nodeUnreachable,
         volumesInitialized,
-        configFiles);
+        configFiles,
+        refillReport);
   }
 
   PodState started(String ip, Instant now) {
@@ -98,7 +102,8 @@ public record PodState(
         lastTermination,
         false,
         volumesInitialized,
-        configFiles);
+        configFiles,
+        refillReport);
   }
 
   PodState failing(String why, ContainerExit end, Instant now) {
@@ -115,7 +120,8 @@ public record PodState(
         Optional.of(end),
         false,
         volumesInitialized,
-        configFiles);
+        configFiles,
+        refillReport);
   }
 
   PodState pullFailed(Instant now) {
@@ -131,7 +137,8 @@ public record PodState(
         lastTermination,
         false,
         volumesInitialized,
-        configFiles);
+        configFiles,
+        refillReport);
   }
 
   PodState probed(boolean succeeds, boolean gated, Instant now) {
@@ -150,7 +157,8 @@ public record PodState(
         lastTermination,
         nodeUnreachable,
         volumesInitialized,
-        configFiles);
+        configFiles,
+        refillReport);
   }
 
   PodState unreadySince(Optional<Instant> since) {
@@ -166,7 +174,8 @@ public record PodState(
         lastTermination,
         nodeUnreachable,
         volumesInitialized,
-        configFiles);
+        configFiles,
+        refillReport);
   }
 
   PodState initialised(JsonObject files) {
@@ -182,12 +191,30 @@ public record PodState(
         lastTermination,
         nodeUnreachable,
         volumesInitialized,
-        files);
+        files,
+        refillReport);
   }
 
   /** Returns the configuration hash that the init container reported, or an empty string. */
   public String configFilesHash() {
     return ConfigHash.in(configFiles);
+  }
+
+  PodState withRefillReport(String report) {
+    return new PodState(
+        node,
+        address,
+        running,
+        containersReady,
+        gateOpen,
+        ready,
+        notReadySince,
+        waitingReason,
+        lastTermination,
+        nodeUnreachable,
+        volumesInitialized,
+        configFiles,
+        Optional.of(report));
   }
 
   PodState withVolumesPrepared() {
@@ -203,7 +230,8 @@ public record PodState(
         lastTermination,
         nodeUnreachable,
         true,
-        configFiles);
+        configFiles,
+        refillReport);
   }
 
   /** Returns this state with the readiness gate condition set. */
@@ -220,7 +248,8 @@ public record PodState(
         lastTermination,
         nodeUnreachable,
         volumesInitialized,
-        configFiles);
+        configFiles,
+        refillReport);
   }
 
   /** Returns the state after the Kubernetes node became unreachable. */
@@ -237,6 +266,7 @@ public record PodState(
         lastTermination,
         true,
         volumesInitialized,
-        configFiles);
+        configFiles,
+        refillReport);
   }
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -84,6 +85,11 @@ public final class SimulatedKubernetes {
   /** Sets what the readiness probe requires of a newly started server. */
   public void setJoinCheck(Predicate<StoredObject> server) {
     kubelet.setJoinCheck(server);
+  }
+
+  /** Sets how an init container sends an info command to the server at {@code HOST:PORT}. */
+  public void setInfoAccess(BiFunction<String, String, Optional<String>> servers) {
+    kubelet.setInfoAccess(servers);
   }
 
   /** Gives new pods only an IPv6 address, with which the server cannot start. */

@@ -2,11 +2,13 @@ package io.acko.adapters.simulation.operator;
 
 import io.acko.adapters.simulation.kubernetes.PodFiles;
 import io.acko.adapters.simulation.kubernetes.PodState;
+import io.acko.adapters.simulation.kubernetes.RefillContainer;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.ObservedVolumeInit;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
@@ -76,7 +78,9 @@ final class StoredPodMapper {
                         mark,
                         pod.annotation(ObjectNames.VOLUME_INIT_COMMAND).orElse(""),
                         state.volumesInitialized(),
-                        Optional.of(pod.createdAt()))));
+                        Optional.of(pod.createdAt()))),
+        RefillContainer.of(pod)
+            .map(container -> new ObservedRefill(container.command(), state.refillReport())));
   }
 
   private static Optional<PodProblem> problem(StoredObject pod) {

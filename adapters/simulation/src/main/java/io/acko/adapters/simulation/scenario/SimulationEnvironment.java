@@ -39,6 +39,7 @@ public final class SimulationEnvironment {
     kubernetes = new SimulatedKubernetes(engine);
     aerospike = new SimulatedAerospike(engine, kubernetes.store(), servers);
     kubernetes.setStartupCheck(aerospike::startupFailure);
+    kubernetes.setInfoAccess(aerospike::infoAt);
     kubernetes.setJoinCheck(aerospike::passesReadinessProbe);
     operator = new SimulatedOperator(engine, kubernetes, aerospike);
     user = new SimulatedUser(engine, kubernetes.store(), cluster, new SpecBuilder());

@@ -33,7 +33,9 @@ record CurrentDisruptionStatus(
         @SchemaFrom(type = Integer.class)
         Optional<Integer> replicas,
     @JsonPropertyDescription("Number of records before the scale-down, by Aerospike namespace.")
-        Map<String, Long> recordCounts) {
+        Map<String, Long> recordCounts,
+    @JsonPropertyDescription("Present if the restarted pod is to return empty.")
+        Optional<RefillPlanStatus> refill) {
 
   private static final String RESTART = "Restart";
   private static final String REPAIR = "Repair";
@@ -42,7 +44,7 @@ record CurrentDisruptionStatus(
 
   static CurrentDisruptionStatus of(CurrentDisruption pending) {
     return switch (pending.type()) {
-      case DisruptionType.Restart(var reason) -> withType(RESTART, reason.text(), pending);
+      case DisruptionType.Restart(var reason, var _) -> withType(RESTART, reason.text(), pending);
       case DisruptionType.Repair(var reason) -> withType(REPAIR, reason.text(), pending);
       case DisruptionType.Hibernation _ -> withType(HIBERNATION, "", pending);
       case DisruptionType.ScaleDown _ -> withType(SCALE_DOWN, "", pending);
@@ -74,14 +76,20 @@ record CurrentDisruptionStatus(
         pending.startTime(),
         scaleDown.map(DisruptionType.ScaleDown::statefulSet).orElse(""),
         scaleDown.map(DisruptionType.ScaleDown::replicas),
-        scaleDown.map(DisruptionType.ScaleDown::recordCounts).orElseGet(TreeMap::new));
+        scaleDown.map(DisruptionType.ScaleDown::recordCounts).orElseGet(TreeMap::new),
+        pending.refill().map(RefillPlanStatus::of));
   }
 
   /** Returns nothing for an unknown type or reason. The disruption must then be approved again. */
   Optional<CurrentDisruption> toDomain() {
     Optional<DisruptionType> parsed =
         switch (type) {
-          case RESTART -> RestartReason.of(reason).map(DisruptionType.Restart::new);
+          case RESTART ->
+              RestartReason.of(reason)
+                  .map(
+                      known ->
+                          new DisruptionType.Restart(
+                              known, refill.map(RefillPlanStatus::toDomain)));
           case REPAIR -> RestartReason.of(reason).map(DisruptionType.Repair::new);
           case SCALE_DOWN -> Optional.of(scaleDownType());
           case HIBERNATION -> Optional.of(new DisruptionType.Hibernation());

@@ -37,7 +37,9 @@ record DisruptionStatus(
         List<CurrentDisruptionStatus> cancelled,
     @JsonPropertyDescription(
             "Names of the pods that were still outdated after a restart, by pod UID.")
-        Map<String, String> ineffectiveRestarts) {
+        Map<String, String> ineffectiveRestarts,
+    @JsonPropertyDescription("The refill that is in progress or ended last.")
+        Optional<RefillStatus> refill) {
 
   /** Returns nothing if there is nothing to store. */
   static Optional<DisruptionStatus> of(PersistedOperatorState stored) {
@@ -55,7 +57,8 @@ record DisruptionStatus(
             stored.dynamicConfig().map(DynamicConfigRolloutStatus::of),
             stored.hibernation().map(HibernationStatus::of),
             state.cancelled().stream().map(CurrentDisruptionStatus::of).toList(),
-            state.ineffectiveRestarts()));
+            state.ineffectiveRestarts(),
+            state.refill().map(RefillStatus::of)));
   }
 
   PersistedOperatorState toDomain() {
@@ -67,7 +70,8 @@ record DisruptionStatus(
             scaleDown.flatMap(CurrentDisruptionStatus::toScaleDown),
             scaleDownRollback.map(ScaleDownRollbackStatus::toDomain),
             cancelled.stream().flatMap(entry -> entry.toDomain().stream()).toList(),
-            new TreeMap<>(ineffectiveRestarts));
+            new TreeMap<>(ineffectiveRestarts),
+            refill.flatMap(RefillStatus::toDomain));
     return PersistedOperatorState.EMPTY
         .withDisruption(_ -> state)
         .withDynamicConfig(dynamicConfig.flatMap(DynamicConfigRolloutStatus::toDomain))

@@ -83,6 +83,10 @@ final class DiskStore {
     }
   }
 
+  void empty(String volume, String path) {
+    stored.keySet().removeIf(place -> place.spots().contains(new Spot(volume, path)));
+  }
+
   void wipe(String volume) {
     metadata.keySet().removeIf(spot -> spot.isOn(volume));
     stored.keySet().removeIf(place -> place.isOn(volume));

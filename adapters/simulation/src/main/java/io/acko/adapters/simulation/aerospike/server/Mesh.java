@@ -65,6 +65,11 @@ public final class Mesh {
     warehouse.wipe(volume);
   }
 
+  /** Empties one data file or device on a volume. */
+  public void empty(String volume, String path) {
+    warehouse.empty(volume, path);
+  }
+
   /** Runs all events due by {@code now}. */
   public void advance(long now) {
     time.runUntil(now);

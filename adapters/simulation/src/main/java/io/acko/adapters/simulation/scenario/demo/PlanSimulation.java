@@ -49,6 +49,7 @@ public final class PlanSimulation {
     kubernetes = new SimulatedKubernetes(world);
     aerospike = new SimulatedAerospike(world, kubernetes.store());
     kubernetes.setStartupCheck(aerospike::startupFailure);
+    kubernetes.setInfoAccess(aerospike::infoAt);
     recorder = new EventLogRecorder(world, kubernetes.store(), cluster);
     kubernetes.store().listen(recorder);
     operator = new SimulatedOperator(world, kubernetes, aerospike);

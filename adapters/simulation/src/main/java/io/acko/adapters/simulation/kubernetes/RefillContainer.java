@@ -1,0 +1,43 @@
+package io.acko.adapters.simulation.kubernetes;
+
+import io.acko.domain.spec.ObjectNames;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The init container that empties a pod's storage for a refill, as the pod defines it.
+ *
+ * @param command the operator's command; empty if there is none
+ * @param places its arguments, each {@code NAMESPACE=PATH}
+ */
+public record RefillContainer(String command, List<String> places) {
+  public RefillContainer {
+    places = List.copyOf(places);
+  }
+
+  /** Returns the container of a pod, if it has one. */
+  public static Optional<RefillContainer> of(StoredObject pod) {
+    return pod.spec().list("initContainers").maps().stream()
+        .filter(one -> one.text("name").equals(Optional.of(ObjectNames.REFILL_CONTAINER)))
+        .findFirst()
+        .map(
+            one ->
+                new RefillContainer(
+                    pod.annotation(ObjectNames.REFILL_COMMAND).orElse(""),
+                    one.list("command").texts().stream().skip(4).toList()));
+  }
+
+  /** Returns the files and devices that an authorization names. */
+  public List<String> authorizedPaths() {
+    List<String> namespaces = List.of(words().get(3).split(",", -1));
+    return places.stream()
+        .map(place -> place.split("=", 2))
+        .filter(place -> namespaces.contains(place[0]))
+        .map(place -> place[1])
+        .toList();
+  }
+
+  List<String> words() {
+    return List.of(command.split(" ", -1));
+  }
+}

@@ -1,0 +1,119 @@
+package io.acko.domain.disruption;
+
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.state.storage.NamespaceStorage;
+import io.acko.domain.state.topology.PodRevisionComparison;
+import io.acko.domain.status.OperationState;
+import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.Refill;
+import io.acko.domain.status.RefillPlan;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Decides which restarts refill their pod, and which namespaces may be emptied (ADR 0073). */
+public final class PlannedRefills {
+  private PlannedRefills() {}
+
+  /** Returns whether a planned restart of the pod, for any reason, empties its storage. */
+  public static boolean isRequested(
+      ClusterSpec spec, ObjectNames names, Optional<OperationState> operation, ObservedPod pod) {
+    return isRequestedFor(spec, operation, pod) && !namespaces(spec, names, pod).isEmpty();
+  }
+
+  private static boolean isRequestedFor(
+      ClusterSpec spec, Optional<OperationState> operation, ObservedPod pod) {
+    return spec.lifecycle().refillsOnRestart()
+        || (spec.requestsRefill() && isPending(operation, pod));
+  }
+
+  private static boolean isPending(Optional<OperationState> operation, ObservedPod pod) {
+    return operation
+        .filter(run -> run.isInProgress() && run.isPending(pod.name(), pod.uid()))
+        .isPresent();
+  }
+
+  /**
+   * Returns whether a pod awaits its refill or a restart with refill. The answer is the same for a
+   * whole rolling restart, so that the ConfigMaps have it before the first pod is deleted.
+   */
+  public static boolean isDue(ObservedCluster observed, PersistedOperatorState state) {
+    ClusterResource resource = observed.resource();
+    if (!resource.spec().requestsRefill()) {
+      return false;
+    }
+    PodRevisionComparison revisions = PodRevisionComparison.of(observed);
+    return state.disruption().refill().filter(Refill::isUndecided).isPresent()
+        || observed.pods().stream()
+            .filter(
+                pod ->
+                    !revisions.isCurrent(pod.name())
+                        || isPending(state.operation(), pod)
+                        || pod.isOnAnyNodeOf(resource.spec().blockedNodes()))
+            .anyMatch(
+                pod -> isRequested(resource.spec(), resource.names(), state.operation(), pod));
+  }
+
+  /**
+   * Returns the plan for a restart that has passed the safety checks. Those checks also pass if the
+   * user accepts downtime or data loss, so the replicas are counted again.
+   */
+  static Optional<RefillPlan> plan(SafetyContext context, SafetyCheckProfile profile) {
+    ClusterResource resource = context.observed().resource();
+    List<String> stored =
+        context.targets().stream()
+            .flatMap(name -> context.pod(name).stream())
+            .filter(pod -> isRequestedFor(context.spec(), context.operatorState().operation(), pod))
+            .flatMap(
+                pod ->
+                    namespaces(resource.spec(), resource.names(), pod).stream()
+                        .filter(
+                            name ->
+                                !NamespacePresence.podsWithNamespace(
+                                        context, List.of(pod.name()), name)
+                                    .isEmpty()))
+            .toList();
+    if (stored.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean stable = profile == SafetyCheckProfile.RESTART && context.targets().size() == 1;
+    return Optional.of(
+        new RefillPlan(
+            stored.stream()
+                .filter(
+                    name ->
+                        stable
+                            && isReplicated(
+                                context.nodes(), name, ObservedNamespace::replicationFactor))
+                .toList(),
+            CapacityChecks.checkCapacity(context).isEmpty()));
+  }
+
+  /** Returns whether a node has the namespace, and all that do report a factor of at least 2. */
+  public static boolean isReplicated(
+      List<AerospikeNodeInfo> nodes,
+      String namespace,
+      Function<ObservedNamespace, Reading<Integer>> factor) {
+    List<ObservedNamespace> found =
+        nodes.stream()
+            .flatMap(node -> node.namespaces().known().stream())
+            .flatMap(all -> Stream.ofNullable(all.get(namespace)))
+            .toList();
+    return !found.isEmpty()
+        && found.stream().allMatch(one -> factor.apply(one).map(copies -> copies >= 2).is(true));
+  }
+
+  private static List<String> namespaces(ClusterSpec spec, ObjectNames names, ObservedPod pod) {
+    return spec.rack(pod.rack()).stream()
+        .flatMap(rack -> NamespaceStorage.refilled(spec, rack, names).stream())
+        .toList();
+  }
+}

@@ -1,0 +1,28 @@
+package io.acko.domain.observation;
+
+import java.util.Optional;
+
+/**
+ * The state of the init container that empties a pod's storage for a refill.
+ *
+ * @param command the operator's command for it; empty until one is set
+ * @param report its termination message; absent until it has succeeded
+ */
+public record ObservedRefill(String command, Optional<String> report) {
+  /** The command that lets the server start with its stored records. It is final. */
+  public static final String KEEP = "keep";
+
+  /** The first word of the command that authorizes the container to empty the storage. */
+  public static final String REFILL = "refill";
+
+  /** The report after the storage was emptied. Any other report says why it was kept. */
+  public static final String EMPTIED = "emptied";
+
+  public boolean isAuthorized() {
+    return command.startsWith(REFILL + " ");
+  }
+
+  public boolean isEmptied() {
+    return report.equals(Optional.of(EMPTIED));
+  }
+}

@@ -1,0 +1,151 @@
+package io.acko.domain.policy.startup;
+
+import io.acko.domain.disruption.PlannedRefills;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ObservedRefill;
+import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.Refill;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Tells the init container of a new pod whether to empty its storage (ADR 0073).
+ *
+ * <p>Only the pod that the stored status names as the replacement is authorized. The authorization
+ * names the cluster that the other nodes have formed without it, and the init container verifies
+ * that cluster again before it empties anything. A stale or delayed authorization is therefore
+ * harmless.
+ */
+public final class RefillPolicy implements ReconcilePolicy {
+
+  @Override
+  public PolicyResult evaluate(ReconcileContext context) {
+    List<WriteStep> steps = new ArrayList<>();
+    for (ObservedPod pod : context.observed().pods()) {
+      pod.refill()
+          .filter(container -> !pod.terminating() && container.report().isEmpty())
+          .filter(container -> !container.command().equals(ObservedRefill.KEEP))
+          .flatMap(
+              container ->
+                  command(context, pod, container)
+                      .filter(next -> !next.equals(container.command())))
+          .map(
+              command ->
+                  new WriteStep.Annotate(
+                      new ObjectRef(ObjectKind.POD, pod.name()),
+                      ObjectNames.REFILL_COMMAND,
+                      command,
+                      new WritePrecondition(pod.uid(), pod.version())))
+          .ifPresent(steps::add);
+    }
+    return PolicyResult.of(steps);
+  }
+
+  private static Optional<String> command(
+      ReconcileContext context, ObservedPod pod, ObservedRefill container) {
+    Optional<Refill> own = refillOf(context.operatorState(), pod);
+    if (own.filter(Refill::isUndecided).isPresent()) {
+      return refillOf(context.resource().status().operatorState(), pod)
+          .flatMap(stored -> authorization(context.observed(), stored));
+    }
+    // An authorization outlasts a lost status, because the init container verifies it.
+    boolean keeps =
+        container.isAuthorized()
+            ? own.isPresent() || !context.spec().requestsRefill()
+            : waitsForCommand(context, pod);
+    return Optional.of(ObservedRefill.KEEP).filter(_ -> keeps);
+  }
+
+  private static Optional<Refill> refillOf(PersistedOperatorState state, ObservedPod pod) {
+    return state.disruption().refill().filter(refill -> refill.isFor(pod.uid()));
+  }
+
+  private static boolean waitsForCommand(ReconcileContext context, ObservedPod pod) {
+    return context
+        .observed()
+        .object(context.names().configMap(pod.rack()))
+        .flatMap(map -> map.body().text("data", StartupFiles.REFILL_DUE))
+        .isPresent();
+  }
+
+  /**
+   * Returns {@code refill KEY IGNORE_MIGRATIONS NAMESPACE,... HOST:PORT...} if the peers, and any
+   * pod that a scale-up has added, are all the members of one cluster.
+   */
+  private static Optional<String> authorization(ObservedCluster observed, Refill refill) {
+    Optional<String> key =
+        refill.peers().keySet().stream()
+            .findFirst()
+            .flatMap(peer -> observed.node(peer).flatMap(node -> node.membership().key()).known());
+    List<AerospikeEndpoint> members =
+        observed.startedServers().stream()
+            .filter(server -> !server.pod().equals(refill.pod()))
+            .filter(
+                server ->
+                    key.filter(
+                            observed.node(server.pod()).flatMap(node -> node.membership().key())
+                                ::is)
+                        .isPresent())
+            .toList();
+    List<AerospikeNodeInfo> nodes =
+        members.stream().flatMap(server -> observed.node(server.pod()).known().stream()).toList();
+    List<String> namespaces =
+        refill.plan().namespaces().stream()
+            .filter(
+                name ->
+                    PlannedRefills.isReplicated(
+                        nodes, name, ObservedNamespace::configuredReplicationFactor))
+            .toList();
+    if (!members.stream().map(AerospikeEndpoint::pod).toList().containsAll(refill.peers().keySet())
+        || !nodes.stream().allMatch(node -> isMemberOf(node, members.size()))) {
+      return Optional.empty();
+    }
+    if (!namespaces.equals(refill.plan().namespaces())) {
+      return Optional.of(ObservedRefill.KEEP);
+    }
+    // Migrations to a node that is full may never end.
+    boolean ignoresMigrations =
+        !refill.plan().awaitsMigrations() || nodes.stream().anyMatch(RefillPolicy::stopsWrites);
+    return Optional.of(
+        String.join(
+            " ",
+            ObservedRefill.REFILL,
+            key.orElseThrow(),
+            String.valueOf(ignoresMigrations),
+            String.join(",", namespaces),
+            members.stream()
+                .map(server -> server.host() + ":" + server.port())
+                .collect(Collectors.joining(" "))));
+  }
+
+  /** Without its uptime, a restart of the node would have gone unnoticed. */
+  private static boolean isMemberOf(AerospikeNodeInfo node, int size) {
+    return node.membership().size().is(size)
+        && node.host().uptime().known().isPresent()
+        && node.namespaces().known().stream()
+            .flatMap(all -> all.values().stream())
+            .allMatch(one -> one.configuredReplicationFactor().known().isPresent())
+        && node.namespaces().known().isPresent();
+  }
+
+  private static boolean stopsWrites(AerospikeNodeInfo node) {
+    return node.namespaces()
+        .map(all -> all.values().stream().anyMatch(one -> one.stopWrites().is(true)))
+        .is(true);
+  }
+}

@@ -1,0 +1,234 @@
+package io.acko.domain.policy.startup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.disruption.DisruptionCheckResult;
+import io.acko.domain.disruption.DisruptionRequest;
+import io.acko.domain.disruption.ReconcileDelays;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonParser;
+import io.acko.domain.observation.ObservedRefill;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.topology.PodRevisionComparison;
+import io.acko.domain.status.Refill;
+import io.acko.domain.status.RestartReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The operator's part of a refill, from the recorded restart to the command for the new pod. */
+class RefillPolicyTest {
+  private static final String POD = "demo-0-2";
+  private static final String PEER = "demo-0-1";
+  private static final ClusterSpec KEEP =
+      ClusterSpec.read(
+          TestCluster.spec(3)
+              .document()
+              .overlaidBy(
+                  json(
+                      """
+                      {"storage": {"volumes": [{"name": "data", "aerospike": {"path": "/data"},
+                         "source": {"persistentVolume": {"size": "1Gi"}}}]},
+                       "aerospikeConfig": {"namespaces": [{"name": "test", "replication-factor": 2,
+                         "storage-engine": {"type": "device", "file": "/data/a", "filesize": "128M"}}]}}
+                      """)));
+  private static final ClusterSpec REFILL =
+      with(KEEP, "{\"lifecycle\": {\"onPlannedRestart\": \"Refill\"}}");
+
+  private final TestCluster cluster = TestCluster.stable(REFILL);
+
+  @Test
+  void authorizesOnlyTheReplacementThatTheStatusNames() {
+    restart();
+    assertThat(commands()).isEmpty();
+
+    cluster.reconcile();
+
+    assertThat(commands())
+        .singleElement()
+        .asString()
+        .matches("refill B0B false test \\S+:3000 \\S+:3000");
+    assertThat(cluster.operatorState().disruption().lostNodes()).containsOnlyKeys(POD);
+  }
+
+  @Test
+  void waitsWhileThePreviousServerIsStillAMember() {
+    restart();
+    cluster.pod(PEER).responses().set("statistics/cluster_size", "3");
+    cluster.reconcile();
+
+    assertThat(commands()).isEmpty();
+    assertThat(refill().stage()).isEqualTo(Refill.Stage.PENDING);
+  }
+
+  @Test
+  void unreachableNodeDelaysTheAuthorization() {
+    restart();
+    cluster.pod(PEER).unreachable();
+    cluster.reconcile();
+
+    assertThat(commands()).isEmpty();
+    assertThat(refill().stage()).isEqualTo(Refill.Stage.PENDING);
+  }
+
+  @Test
+  void abandonsWhenOnlyTheUptimeShowsARestart() {
+    restart();
+    cluster.reconcile();
+    cluster.pod(POD).refill(commands().getFirst(), Optional.empty());
+    cluster.later(Duration.ofMinutes(1)).pod(PEER).responses().set("statistics/uptime", "20");
+    cluster.reconcile();
+
+    assertThat(commands()).containsExactly("keep");
+    assertThat(cluster.lastResult().events())
+        .filteredOn(event -> event.reason().equals("RefillAbandoned"))
+        .singleElement()
+        .asString()
+        .contains(PEER + " has stopped or restarted", "Deleted records may return");
+  }
+
+  @Test
+  void secondReplacementIsNotAuthorized() {
+    restart();
+    cluster.reconcile();
+    replace();
+    cluster.reconcile();
+
+    assertThat(commands()).containsExactly("keep");
+    assertThat(refill().cause()).isEqualTo("the new pod was deleted");
+  }
+
+  @Test
+  void podThatAUserDeletedKeepsItsRecords() {
+    cluster.withSpec(TestCluster.changed(REFILL));
+    replace();
+    cluster.reconcile();
+
+    assertThat(commands()).containsExactly("keep");
+  }
+
+  @Test
+  void abandonsARestartThatNoOperatorObservedInTime() {
+    restart();
+    cluster.later(Duration.ofMinutes(6)).reconcile();
+
+    assertThat(refill().cause()).contains("in time");
+  }
+
+  @Test
+  void changeToKeepWithdrawsTheAuthorization() {
+    restart();
+    cluster.reconcile();
+    cluster.pod(POD).refill(commands().getFirst(), Optional.empty());
+    cluster.withSpec(TestCluster.changed(KEEP)).reconcile();
+
+    assertThat(commands()).containsExactly("keep");
+  }
+
+  @Test
+  void neverEmptiesTheOnlyReplicaEvenIfDataLossIsAllowed() {
+    cluster.annotate(DataLossOverride.ANNOTATION, "test");
+    cluster
+        .podNames()
+        .forEach(
+            pod ->
+                cluster
+                    .pod(pod)
+                    .responses()
+                    .set("namespace/test/effective_replication_factor", "1"));
+
+    assertThat(
+            DisruptionCheckResult.of(
+                cluster.observed(),
+                cluster.operatorState(),
+                DisruptionRequest.restart(List.of(POD), RestartReason.MANUAL_RESTART),
+                cluster.now(),
+                ReconcileDelays.DEFAULT))
+        .isInstanceOfSatisfying(
+            DisruptionCheckResult.AwaitingConfirmation.class,
+            recorded ->
+                assertThat(
+                        recorded
+                            .state()
+                            .disruption()
+                            .current()
+                            .orElseThrow()
+                            .refill()
+                            .orElseThrow()
+                            .namespaces())
+                    .isEmpty());
+  }
+
+  @Test
+  void doesNotWaitForMigrationsToNodesWithoutRoom() {
+    cluster
+        .podNames()
+        .forEach(
+            pod -> cluster.pod(pod).responses().set("namespace/test/data_used_bytes", "600000"));
+    restart();
+    cluster.reconcile();
+
+    assertThat(commands()).singleElement().asString().startsWith("refill B0B true ");
+  }
+
+  @Test
+  void reportOfThePodOverridesALateWithdrawal() {
+    restart();
+    cluster.reconcile();
+    cluster.pod(PEER).down("Error");
+    cluster.reconcile();
+    cluster.pod(POD).refill("keep", Optional.of(ObservedRefill.EMPTIED));
+    cluster.reconcile();
+
+    assertThat(refill().stage()).isEqualTo(Refill.Stage.REFILLING);
+  }
+
+  @Test
+  void changeOfTheFieldOutdatesNoPod() {
+    PodRevisionComparison revisions =
+        PodRevisionComparison.of(TestCluster.stable(KEEP).withSpec(REFILL).observed());
+
+    assertThat(revisions.outdated()).isEmpty();
+  }
+
+  /** Lets the operator restart a pod, whose replacement then waits in its init container. */
+  private void restart() {
+    cluster.withSpec(TestCluster.changed(REFILL));
+    for (int i = 0;
+        cluster.reconcile().plan().steps().stream().noneMatch(WriteStep::removesPod);
+        i++) {
+      assertThat(i).as("%s", cluster.status().phaseReason()).isLessThan(20);
+      cluster.later(Duration.ofSeconds(3));
+    }
+    replace();
+  }
+
+  private void replace() {
+    cluster.addPod(POD, 0, "B0B").server(ServerContainerState.ABSENT).refill("", Optional.empty());
+    cluster.joined("B0B").pod(POD).unreachable();
+  }
+
+  private Refill refill() {
+    return cluster.operatorState().disruption().refill().orElseThrow();
+  }
+
+  private List<String> commands() {
+    return new RefillPolicy().evaluate(cluster.context()) instanceof PolicyResult.Apply apply
+        ? apply.steps().stream().map(step -> ((WriteStep.Annotate) step).value()).toList()
+        : List.of();
+  }
+
+  private static ClusterSpec with(ClusterSpec spec, String patch) {
+    return ClusterSpec.read(spec.document().overlaidBy(json(patch)));
+  }
+
+  private static JsonObject json(String text) {
+    return JsonParser.parse(text.replaceAll("\\s", "")).orElseThrow().asMap();
+  }
+}
