@@ -3,6 +3,8 @@ package io.acko.domain;
 import io.acko.domain.admission.ValidatedSpec;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.disruption.DisruptionStateTracker;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
@@ -319,8 +321,15 @@ public final class TestCluster {
     world.pods.forEach((name, pod) -> names.put(name, new Uid(pod.uid)));
     StableClusterSnapshot lastStable =
         new StableClusterSnapshot(KEY, names, Clusters.NOON.minus(Duration.ofHours(1)));
-    return world.operatorState(
-        PersistedOperatorState.EMPTY.withDisruption(state -> state.withStable(lastStable)));
+    return world
+        .operatorState(
+            PersistedOperatorState.EMPTY.withDisruption(state -> state.withStable(lastStable)))
+        .withStorageRecorded();
+  }
+
+  /** Adds the current containers and PVCs to the stable snapshot, as a reconcile does. */
+  private TestCluster withStorageRecorded() {
+    return operatorState(DisruptionStateTracker.update(observed(), now()));
   }
 
   public static TestCluster stable(int size) {
@@ -446,7 +455,7 @@ public final class TestCluster {
     for (RackStatefulSet set : RackTopology.of(observed()).statefulSets()) {
       set.pods().forEach(pod -> PvcFixtures.of(set.object(), pod).forEach(this::withObject));
     }
-    return this;
+    return operatorState().disruption().lastStable().isPresent() ? withStorageRecorded() : this;
   }
 
   public TestCluster withoutObject(ObjectRef ref) {
@@ -513,6 +522,12 @@ public final class TestCluster {
   public TestCluster annotate(String name, String value) {
     annotations.put(name, value);
     return this;
+  }
+
+  /** Accepts data loss in these namespaces for the current change. */
+  public TestCluster allowDataLoss(String... namespaces) {
+    String id = DataLossOverride.of(observed().resource()).changeId();
+    return annotate(DataLossOverride.ANNOTATION, DataLossOverride.value(List.of(namespaces), id));
   }
 
   public TestCluster operatorState(PersistedOperatorState storedState) {

@@ -12,7 +12,9 @@ import io.acko.domain.state.storage.NonPersistentNamespaces;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds the ways in which a change could cause data loss or downtime.
@@ -101,13 +103,34 @@ public final class ChangeRiskAnalyzer {
   }
 
   private void restarts(NamespaceDurability data, List<String> restarted) {
-    if (!restarted.isEmpty()) {
+    if (restarted.isEmpty()) {
+      return;
+    }
+    Optional<String> cause =
+        Stream.of(
+                NonPersistentNamespaces.causes(before, names),
+                NonPersistentNamespaces.onPlannedRestart(before, desired, names))
+            .flatMap(causes -> Optional.ofNullable(causes.get(data.namespace())).stream())
+            .findFirst();
+    if (cause.isPresent()) {
       addDataRisk(
           data,
-          data.persistent()
-              ? "has replication factor 1: a pod's records are unavailable while it restarts"
-              : "has replication factor 1 and no persistent storage: each restart permanently"
-                  + " loses that pod's records");
+          "has replication factor 1 and "
+              + cause.get()
+              + ": each restart permanently loses that pod's records");
+      return;
+    }
+    found.add(
+        new ChangeRisk(
+            ChangeRisk.Type.DOWNTIME,
+            "namespace " + data.namespace(),
+            "has replication factor 1: a pod's records are unavailable while it restarts, and"
+                + " are kept on its PVC"));
+    if (before.size() > 1) {
+      addDataRisk(
+          data,
+          "has replication factor 1: a client's update of an unavailable record goes to another"
+              + " node, and the stored version can replace it when the pod returns");
     }
   }
 

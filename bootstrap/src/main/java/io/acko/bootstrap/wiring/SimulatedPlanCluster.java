@@ -12,6 +12,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -65,10 +66,10 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
   }
 
   @Override
-  public SimulatedChange apply(ClusterSpec desired) {
+  public SimulatedChange apply(ClusterSpec desired, List<String> allowedLosses) {
     EventLog timeline =
         before.isPresent()
-            ? simulation.change(desired.document())
+            ? simulation.change(desired.document(), allowedLosses)
             : simulation.create(desired.document());
     return new SimulatedChange(
         timeline.entries().stream()

@@ -20,4 +20,31 @@ class RollingRestartE2E {
         .allMatch(one -> one.contains("proto-fd-max=16000;"));
     cluster.assertNoRecordLost();
   }
+
+  @Test
+  void singleNodeOnPvcRestartsWithoutConsentAndKeepsRecords(ClusterUnderTest cluster) {
+    cluster.start(
+        """
+        size: 1
+        storage:
+          volumes:
+            - name: data
+              source: {persistentVolume: {size: 1Gi}}
+              aerospike: {path: /opt/aerospike/data}
+        aerospikeConfig:
+          namespaces:
+            - name: test
+              replication-factor: 1
+              storage-engine: {type: device, file: /opt/aerospike/data/test.dat, filesize: 268435456}
+        """);
+
+    cluster.patch("aerospikeConfig: {service: {proto-fd-max: 16000}}");
+    cluster.awaitCompleted();
+
+    assertThat(cluster.history().deleted()).containsExactly("db-0-0");
+    assertThat(cluster.events("RollingRestartStarted"))
+        .anyMatch(event -> event.getMessage().contains("downtime, not data loss"));
+    assertThat(cluster.condition("DataAtRisk")).isEmpty();
+    cluster.assertNoRecordLost();
+  }
 }

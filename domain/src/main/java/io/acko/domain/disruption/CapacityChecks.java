@@ -31,7 +31,13 @@ final class CapacityChecks {
         NamespacePresence.podsWithNamespace(context, context.members(), namespace);
     List<String> staying =
         holders.stream().filter(pod -> !context.targets().contains(pod)).toList();
-    Optional<Long> used = used(context, holders, namespace);
+    // Fewer nodes than the replication factor keep fewer replicas.
+    int replicas =
+        NamespaceHealthChecks.values(context, namespace, ObservedNamespace::replicationFactor)
+            .reduce(1, Math::max);
+    Optional<Long> used =
+        used(context, holders, namespace)
+            .map(all -> all * Math.min(replicas, staying.size()) / replicas);
     return staying.stream()
         .filter(pod -> !hasRoom(storage(context, pod, namespace), used, staying.size()))
         .map(

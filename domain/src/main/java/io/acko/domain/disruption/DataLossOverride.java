@@ -1,7 +1,13 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.json.JsonDigest;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.spec.ClusterKey;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -9,38 +15,89 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The namespaces for which the user accepts data loss or temporary unavailability.
+ * The namespaces in which the user accepts data loss for one change (ADR 0077).
  *
- * <p>There is no wildcard: an override given for a cache must not cover a namespace that is added
- * later.
+ * <p>The annotation has the form {@code NAMESPACE,NAMESPACE@CHANGE_ID}. The ID is computed from the
+ * resource, so the annotation expires without any write or stored state. There is no wildcard.
+ *
+ * @param value the annotation; empty if it is not set
+ * @param changeId the ID of the current change
  */
-public record DataLossOverride(Set<String> namespaces) {
-  /** The annotation that lists the namespaces, separated by commas. */
+public record DataLossOverride(ClusterKey cluster, String value, String changeId) {
+  /** The annotation that lists the namespaces and the ID of the change. */
   public static final String ANNOTATION = "acko.io/allow-data-loss";
 
-  public DataLossOverride {
-    namespaces = Set.copyOf(namespaces);
-  }
+  private static final String SEPARATOR = "@";
 
-  static DataLossOverride of(ClusterResource resource) {
-    return in(resource.annotations());
-  }
-
-  /** Reads the override from the annotations of an AerospikeCluster. */
-  public static DataLossOverride in(Map<String, String> annotations) {
+  /** Reads the override of a stored AerospikeCluster. */
+  public static DataLossOverride of(ClusterResource resource) {
+    JsonObject spec = resource.spec().document();
+    boolean applied = resource.status().appliedSpec().equals(Optional.of(spec));
     return new DataLossOverride(
-        Arrays.stream(Optional.ofNullable(annotations.get(ANNOTATION)).orElse("").split(","))
-            .map(String::strip)
-            .filter(name -> !name.isEmpty())
-            .collect(Collectors.toCollection(TreeSet::new)));
+        resource.key(),
+        resource.annotations().getOrDefault(ANNOTATION, ""),
+        changeId(resource.generation(), spec, applied));
   }
 
+  /**
+   * Identifies a change. The generation distinguishes a repetition of the same change; the spec, a
+   * template resync or a recreated resource; and {@code applied}, a repair after the change.
+   */
+  public static String changeId(long generation, JsonObject effectiveSpec, boolean applied) {
+    return JsonDigest.of(generation + " " + applied + " " + JsonPrinter.print(effectiveSpec));
+  }
+
+  /** Returns the namespaces in a value of the annotation, regardless of its change ID. */
+  public static List<String> namespacesIn(String value) {
+    return Arrays.stream(value.split(SEPARATOR, -1)[0].split(",", -1))
+        .map(String::strip)
+        .filter(name -> !name.isEmpty())
+        .toList();
+  }
+
+  /** Returns the annotation of a whole object; empty if it is not set. */
+  public static String valueIn(JsonObject object) {
+    return object.text("metadata", "annotations", ANNOTATION).orElse("");
+  }
+
+  /** Returns the value of the annotation that covers these namespaces in one change. */
+  public static String value(Collection<String> namespaces, String changeId) {
+    return String.join(",", namespaces) + SEPARATOR + changeId;
+  }
+
+  /** Returns whether the current change may lose data of the namespace. */
   public boolean covers(String namespace) {
-    return namespaces.contains(namespace);
+    return covered().contains(namespace);
   }
 
-  /** Returns the message fragment that explains how to set the override for a namespace. */
-  public static String hint(String namespace) {
-    return "to accept the data loss, add " + namespace + " to the annotation " + ANNOTATION;
+  private List<String> covered() {
+    return value.strip().endsWith(SEPARATOR + changeId) ? namespacesIn(value) : List.of();
+  }
+
+  /** Returns the command that adds these namespaces to the override. */
+  public String command(Collection<String> namespaces) {
+    Set<String> all = new TreeSet<>(covered());
+    all.addAll(namespaces);
+    return "kubectl annotate --overwrite -n %s asc %s %s=%s"
+        .formatted(cluster.namespace(), cluster.name(), ANNOTATION, value(all, changeId));
+  }
+
+  /** Returns the message fragment that explains how to accept the loss of these namespaces. */
+  public String hint(Collection<String> namespaces) {
+    String ignored =
+        value.isEmpty() || !covered().isEmpty()
+            ? ""
+            : " (the annotation's current value lacks the ID of this change)";
+    return "to accept the data loss" + ignored + ", run: " + command(namespaces);
+  }
+
+  /** Returns one failure for the namespaces that are not covered, given the risk of each. */
+  List<String> failures(Map<String, String> risks) {
+    List<String> names = risks.keySet().stream().filter(name -> !covers(name)).toList();
+    return names.isEmpty()
+        ? List.of()
+        : List.of(
+            names.stream().map(risks::get).collect(Collectors.joining("; ", "", "; "))
+                + hint(names));
   }
 }

@@ -1,5 +1,7 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
@@ -53,6 +55,12 @@ public final class DisruptionGuard {
   public static Set<String> ignoredPods(
       ObservedCluster observed, PersistedOperatorState state, Instant now) {
     return SafetyContext.withoutTarget(observed, state, now).ignored();
+  }
+
+  /** Returns the message fragment that explains how to accept data loss in every namespace. */
+  public static String totalDataLossHint(ClusterResource resource) {
+    return DataLossOverride.of(resource)
+        .hint(new ServerConfig(resource.spec().aerospikeConfig()).namespaceNames());
   }
 
   /** Returns whether the user accepts data loss in every namespace. */

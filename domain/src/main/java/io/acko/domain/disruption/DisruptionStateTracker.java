@@ -23,18 +23,20 @@ public final class DisruptionStateTracker {
     PersistedOperatorState stored = observed.resource().status().operatorState();
     SafetyContext context =
         SafetyContext.withoutTarget(observed, stored, time.truncatedTo(ChronoUnit.MILLIS));
-    return stored
-        .withDisruption(state -> IneffectiveRestarts.track(state, context))
-        .withDisruption(state -> RefillTracker.track(state, context))
-        .withDisruption(state -> trackMembership(state, context))
-        .withDisruption(state -> trackScaleDown(state, context))
-        .withDisruption(state -> expireRollback(state, context))
-        .withDisruption(
-            state ->
-                state.withCancelled(
-                    state.cancelled().stream()
-                        .filter(one -> mayYetHappen(one, observed))
-                        .toList()));
+    PersistedOperatorState updated =
+        stored
+            .withDisruption(state -> IneffectiveRestarts.track(state, context))
+            .withDisruption(state -> RefillTracker.track(state, context))
+            .withDisruption(state -> trackMembership(state, context))
+            .withDisruption(state -> trackScaleDown(state, context))
+            .withDisruption(state -> expireRollback(state, context))
+            .withDisruption(
+                state ->
+                    state.withCancelled(
+                        state.cancelled().stream()
+                            .filter(one -> mayYetHappen(one, observed))
+                            .toList()));
+    return updated.withPossibleDataLoss(DataLossDetector.track(context, updated.disruption()));
   }
 
   private static DisruptionState trackMembership(DisruptionState state, SafetyContext context) {
@@ -62,7 +64,8 @@ public final class DisruptionStateTracker {
         .filter(seen::isSameAs)
         // A time in the future means that the clock was set back. Start again from now.
         .filter(stable -> !stable.since().isAfter(context.now()))
-        .orElse(seen);
+        .orElse(seen)
+        .withStorage(DataLossDetector.snapshot(context));
   }
 
   /** A restart that has started is complete once the cluster is stable. */

@@ -42,6 +42,7 @@ public final class ForeignNodes {
     return nodes.stream()
         .flatMap(node -> node.membership().twins().known().stream())
         .filter(twins -> !twins.equals(ObservedMembership.NO_DUPLICATES))
+        .filter(_ -> !wasPodJustReplaced(observed, state.disruption(), now))
         .findFirst()
         .map(twins -> "there are " + DUPLICATE_ID_MESSAGE + " (" + twins + ")")
         .or(() -> joined(possibleMembers(observed, state.disruption(), now), nodes));
@@ -73,6 +74,19 @@ public final class ForeignNodes {
         .filter(lost -> isRecent.test(lost.getValue().since()))
         .forEach(lost -> pods.add(lost.getKey()));
     return pods.size();
+  }
+
+  /** A new pod has its predecessor's node ID at another address, which looks like a duplicate. */
+  private static boolean wasPodJustReplaced(
+      ObservedCluster observed, DisruptionState state, Instant now) {
+    return state.lostNodes().entrySet().stream()
+        .filter(lost -> now.isBefore(lost.getValue().since().plus(REMOVAL_GRACE)))
+        .anyMatch(
+            lost ->
+                observed
+                    .pod(lost.getKey())
+                    .filter(pod -> !pod.uid().equals(lost.getValue().pod()))
+                    .isPresent());
   }
 
   private static boolean cannotStart(ObservedPod pod) {

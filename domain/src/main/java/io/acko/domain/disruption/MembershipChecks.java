@@ -29,11 +29,13 @@ final class MembershipChecks {
 
   static List<String> checkReachable(SafetyContext context) {
     List<String> failures = new ArrayList<>();
-    if (context.members().isEmpty() && !(context.targetIsDown() && context.allowsTotalDataLoss())) {
-      failures.add(
-          "no other Aerospike node can confirm that the data is replicated; to accept "
-              + "the data loss, add every namespace to the annotation "
-              + DataLossOverride.ANNOTATION);
+    if (context.members().isEmpty()) {
+      String alone = "no other Aerospike node can confirm that the data is replicated";
+      if (!context.targetIsDown()) {
+        failures.add(alone);
+      } else if (!context.unacceptedLosses().isEmpty()) {
+        failures.add(alone + "; " + context.dataLossOverride().hint(context.unacceptedLosses()));
+      }
     }
     for (String member : context.members()) {
       context

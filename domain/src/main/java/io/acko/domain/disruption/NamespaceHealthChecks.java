@@ -112,23 +112,22 @@ final class NamespaceHealthChecks {
     return failures;
   }
 
-  /** A restart counts as losing a replica, because in-memory data ends with the process. */
+  /** The only replica may be stopped if it returns with its data: that is downtime, not loss. */
   static List<String> checkReplicaAvailable(SafetyContext context) {
     return tooFew(context, names(context), ObservedNamespace::replicationFactor);
   }
 
   /** When all pods stop together, no replica survives unless it is on a PVC. */
   static List<String> checkPersisted(SafetyContext context) {
-    return NonPersistentNamespaces.causes(context.spec(), context.observed().resource().names())
-        .entrySet()
-        .stream()
-        .filter(lost -> !context.dataLossOverride().covers(lost.getKey()))
-        .map(
-            lost ->
-                "namespace %s %s, so its data is lost when all pods stop; %s"
-                    .formatted(
-                        lost.getKey(), lost.getValue(), DataLossOverride.hint(lost.getKey())))
-        .toList();
+    SortedMap<String, String> risks = new TreeMap<>();
+    NonPersistentNamespaces.causes(context.spec(), context.observed().resource().names())
+        .forEach(
+            (name, cause) ->
+                risks.put(
+                    name,
+                    "namespace %s %s, so its data is lost when all pods stop"
+                        .formatted(name, cause)));
+    return context.dataLossOverride().failures(risks);
   }
 
   static List<String> checkNodeLosses(SafetyContext context) {
@@ -143,19 +142,15 @@ final class NamespaceHealthChecks {
       SafetyContext context,
       Set<String> names,
       Function<ObservedNamespace, Reading<Integer>> factor) {
-    List<String> failures = new ArrayList<>();
+    SortedMap<String, String> risks = new TreeMap<>();
     for (String name : names) {
       Optional<String> danger =
           NamespacePresence.isInSpec(context, name)
               ? lastReplica(context, name, factor)
               : removedNamespace(context, name);
-      danger
-          .filter(_ -> !context.dataLossOverride().covers(name))
-          .ifPresent(
-              text ->
-                  failures.add("namespace " + name + text + "; " + DataLossOverride.hint(name)));
+      danger.ifPresent(text -> risks.put(name, "namespace " + name + text));
     }
-    return failures;
+    return risks.isEmpty() ? List.of() : context.dataLossOverride().failures(risks);
   }
 
   private static Optional<String> lastReplica(
@@ -164,15 +159,23 @@ final class NamespaceHealthChecks {
         new TreeSet<>(NamespacePresence.podsWithNamespace(context, context.targets(), name));
     down.addAll(context.operatorState().disruption().lostNodes().keySet());
     Optional<Integer> copies = values(context, name, factor).min(Integer::compare);
-    return copies.filter(count -> down.size() < count).isPresent()
-        ? Optional.empty()
-        : Optional.of(
+    if (copies.filter(count -> down.size() < count).isPresent()) {
+      return Optional.empty();
+    }
+    // With more replicas the wait ends when the other nodes return, so it is not skipped.
+    Optional<String> cause =
+        copies.equals(Optional.of(1))
+            ? RestartDataLoss.cause(context, name).map(text -> ", which are lost because " + text)
+            : Optional.of("");
+    return cause.map(
+        because ->
             copies
                     .map(count -> " has replication factor " + count)
                     .orElse(" has an unknown replication factor")
                 + ", and "
                 + String.join(", ", down)
-                + " may hold the only replicas of some records");
+                + " may hold the only replicas of some records"
+                + because);
   }
 
   /**
@@ -195,11 +198,14 @@ final class NamespaceHealthChecks {
   static List<String> checkEnoughNodes(SafetyContext context) {
     int remaining =
         context.topology().pods().size() - context.targets().size() - context.ignored().size();
+    // In a scale-down to one node, the factor is lowered after the removal.
+    Map<String, Integer> desired = ReplicationFactors.of(context.spec()).byNamespace();
     List<String> failures = new ArrayList<>();
     for (String name : names(context)) {
       if (NamespacePresence.isInSpec(context, name)
           && values(context, name, ObservedNamespace::configuredReplicationFactor)
-              .anyMatch(copies -> copies > remaining)) {
+              .anyMatch(
+                  copies -> Math.min(copies, desired.getOrDefault(name, copies)) > remaining)) {
         failures.add(
             "namespace "
                 + name
@@ -248,7 +254,7 @@ final class NamespaceHealthChecks {
     return names;
   }
 
-  private static <T> Stream<T> values(
+  static <T> Stream<T> values(
       SafetyContext context, String name, Function<ObservedNamespace, Reading<T>> fact) {
     return context.nodes().stream()
         .flatMap(node -> node.namespaces().known().stream())

@@ -24,14 +24,6 @@ public final class NodeFailureTolerance {
         : factors.stream().flatMap(Optional::stream).min(Integer::compare).orElse(1) - 1;
   }
 
-  /** Returns the smallest reported replication factor; empty if no node reported one. */
-  public static Optional<Integer> minReplicationFactor(ObservedCluster observed) {
-    return observed.servers().stream()
-        .flatMap(server -> factors(observed.node(server.pod()).known()))
-        .flatMap(Optional::stream)
-        .min(Integer::compare);
-  }
-
   private static Stream<Optional<Integer>> factors(Optional<AerospikeNodeInfo> node) {
     return node.flatMap(one -> one.namespaces().known())
         .map(

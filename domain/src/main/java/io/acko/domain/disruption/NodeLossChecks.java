@@ -21,7 +21,7 @@ final class NodeLossChecks {
   static List<String> checkHistoryKnown(SafetyContext context) {
     boolean known =
         context.operatorState().disruption().lastStable().isPresent()
-            || (context.members().isEmpty() && context.allowsTotalDataLoss());
+            || (context.members().isEmpty() && context.unacceptedLosses().isEmpty());
     return known
         ? List.of()
         : List.of(

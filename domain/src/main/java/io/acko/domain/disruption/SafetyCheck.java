@@ -84,7 +84,10 @@ public enum SafetyCheck {
   NO_STOP_WRITES("StopWrites", NamespaceHealthChecks::checkNoStopWrites, CheckGroup.PLANNED),
   /** Clock skew is below the stop-writes limit. */
   NO_CLOCK_SKEW("ClockSkew", MembershipChecks::clocks, CheckGroup.PLANNED),
-  /** A replica of every record remains, or the user accepts data loss in that namespace. */
+  /**
+   * A replica of every record remains or returns from a PVC, or the user accepts data loss in that
+   * namespace.
+   */
   REPLICA_AVAILABLE(
       "LastReplica", NamespaceHealthChecks::checkReplicaAvailable, CheckGroup.PLANNED),
   /** Every namespace is stored on PVCs, or the user accepts data loss in it. */

@@ -26,6 +26,7 @@ import java.util.TreeSet;
  *
  * @param targets the pods to disrupt; empty when only stability is checked
  * @param targetIsDown whether the target is unhealthy and so excluded from the members
+ * @param targetsReturn whether the targets are created again, unlike in a scale-down
  * @param ignored pods that never started and are excluded from the checks
  * @param members the pods that must form one cluster
  * @param nodes the info responses of the members that responded
@@ -38,6 +39,7 @@ record SafetyContext(
     Map<String, ObservedPod> pods,
     List<String> targets,
     boolean targetIsDown,
+    boolean targetsReturn,
     Set<String> ignored,
     List<String> members,
     List<AerospikeNodeInfo> nodes,
@@ -45,7 +47,7 @@ record SafetyContext(
 
   static SafetyContext withoutTarget(
       ObservedCluster observed, PersistedOperatorState storedState, Instant now) {
-    return of(observed, storedState, List.of(), false, now);
+    return of(observed, storedState, List.of(), false, true, now);
   }
 
   static SafetyContext of(
@@ -66,7 +68,8 @@ record SafetyContext(
         };
     // Hibernation has no single target: every node must pass the checks.
     List<String> subjects = type instanceof DisruptionType.Hibernation ? List.of() : request.pods();
-    return of(observed, storedState, subjects, apart, now);
+    boolean returns = !(type instanceof DisruptionType.ScaleDown);
+    return of(observed, storedState, subjects, apart, returns, now);
   }
 
   static boolean blocksNewCluster(
@@ -86,6 +89,7 @@ record SafetyContext(
       PersistedOperatorState storedState,
       List<String> subjects,
       boolean apart,
+      boolean returns,
       Instant now) {
     Map<String, ObservedPod> pods = new TreeMap<>();
     observed.pods().forEach(pod -> pods.put(pod.name(), pod));
@@ -101,6 +105,7 @@ record SafetyContext(
             pods,
             subjects,
             apart,
+            returns,
             Set.of(),
             expected,
             List.of(),
@@ -118,6 +123,7 @@ record SafetyContext(
         pods,
         subjects,
         apart,
+        returns,
         ignored,
         members,
         members.stream().flatMap(pod -> observed.node(pod).known().stream()).toList(),
@@ -245,6 +251,15 @@ record SafetyContext(
   boolean allowsTotalDataLoss() {
     List<String> names = new ServerConfig(spec().aerospikeConfig()).namespaceNames();
     return !names.isEmpty() && names.stream().allMatch(dataLossOverride()::covers);
+  }
+
+  /** Returns the namespaces whose data the targets would lose without the user's consent. */
+  List<String> unacceptedLosses() {
+    return new ServerConfig(spec().aerospikeConfig())
+        .namespaceNames().stream()
+            .filter(name -> !dataLossOverride().covers(name))
+            .filter(name -> RestartDataLoss.cause(this, name).isPresent())
+            .toList();
   }
 
   DataLossOverride dataLossOverride() {

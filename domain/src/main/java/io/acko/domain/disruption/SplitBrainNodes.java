@@ -50,7 +50,7 @@ public final class SplitBrainNodes {
                                 + " formed a separate cluster and may hold records of namespace "
                                 + name
                                 + " that no other node has; restore its connection to the other pods or, "
-                                + DataLossOverride.hint(name)))
+                                + context.dataLossOverride().hint(List.of(name))))
         .toList();
   }
 

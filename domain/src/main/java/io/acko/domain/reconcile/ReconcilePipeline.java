@@ -40,6 +40,7 @@ import io.acko.domain.policy.rollout.OnDemandRestartPolicy;
 import io.acko.domain.policy.rollout.RollingRestartPolicy;
 import io.acko.domain.policy.rollout.ScaleDownPolicy;
 import io.acko.domain.policy.rollout.ScaleDownVerificationPolicy;
+import io.acko.domain.policy.rollout.SingleNodeScaleDownPolicy;
 import io.acko.domain.policy.rollout.StalePvcPolicy;
 import io.acko.domain.policy.rollout.SurplusPodPolicy;
 import io.acko.domain.policy.runtime.DynamicConfigPolicy;
@@ -129,6 +130,13 @@ final class ReconcilePipeline {
           // A pod that cannot join would block a new replication factor and every disruption.
           new PipelineStage(
                   "SurplusPod", Set.of(ACTIVE), Set.of(INVALID_SPEC, WAIT), new SurplusPodPolicy())
+              .dependingOn(FINALIZER, PDB, FENCE),
+          // The remaining node must keep both replicas' records until the other one has left.
+          new PipelineStage(
+                  "SingleNodeScaleDown",
+                  Set.of(ACTIVE),
+                  Set.of(INVALID_SPEC, WAIT),
+                  new SingleNodeScaleDownPolicy())
               .dependingOn(FINALIZER, PDB, FENCE),
           // Running nodes must have a new replication factor before any node starts with it.
           new PipelineStage(

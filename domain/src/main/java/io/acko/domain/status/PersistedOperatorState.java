@@ -10,33 +10,44 @@ import java.util.function.UnaryOperator;
  * @param dynamicConfig the dynamic configuration change in progress
  * @param operation the progress of the on-demand operation in the spec
  * @param hibernation present from the start of hibernation until the cluster has resumed
+ * @param possibleDataLoss the most recent loss of all replicas of some records
  */
 public record PersistedOperatorState(
     DisruptionState disruption,
     Optional<DynamicConfigRollout> dynamicConfig,
     Optional<OperationState> operation,
-    Optional<HibernationState> hibernation) {
+    Optional<HibernationState> hibernation,
+    Optional<PossibleDataLoss> possibleDataLoss) {
 
   /** The state of a new cluster, or of one whose status was lost. */
   public static final PersistedOperatorState EMPTY =
       new PersistedOperatorState(
-          DisruptionState.EMPTY, Optional.empty(), Optional.empty(), Optional.empty());
+          DisruptionState.EMPTY,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
 
   /** Returns a copy with the given change applied to the disruption state. */
   public PersistedOperatorState withDisruption(UnaryOperator<DisruptionState> change) {
     return new PersistedOperatorState(
-        change.apply(disruption), dynamicConfig, operation, hibernation);
+        change.apply(disruption), dynamicConfig, operation, hibernation, possibleDataLoss);
   }
 
   public PersistedOperatorState withDynamicConfig(Optional<DynamicConfigRollout> next) {
-    return new PersistedOperatorState(disruption, next, operation, hibernation);
+    return new PersistedOperatorState(disruption, next, operation, hibernation, possibleDataLoss);
   }
 
   public PersistedOperatorState withOperation(Optional<OperationState> next) {
-    return new PersistedOperatorState(disruption, dynamicConfig, next, hibernation);
+    return new PersistedOperatorState(
+        disruption, dynamicConfig, next, hibernation, possibleDataLoss);
   }
 
   public PersistedOperatorState withHibernation(Optional<HibernationState> next) {
-    return new PersistedOperatorState(disruption, dynamicConfig, operation, next);
+    return new PersistedOperatorState(disruption, dynamicConfig, operation, next, possibleDataLoss);
+  }
+
+  public PersistedOperatorState withPossibleDataLoss(Optional<PossibleDataLoss> next) {
+    return new PersistedOperatorState(disruption, dynamicConfig, operation, hibernation, next);
   }
 }

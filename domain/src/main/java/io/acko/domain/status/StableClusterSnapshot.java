@@ -11,8 +11,19 @@ import java.util.SortedMap;
  * @param clusterKey the key that all nodes reported; it changes with every membership change
  * @param pods the UIDs of the member pods, by name
  * @param since when this state was first observed
+ * @param storage where the records were
  */
-public record StableClusterSnapshot(String clusterKey, SortedMap<String, Uid> pods, Instant since) {
+public record StableClusterSnapshot(
+    String clusterKey, SortedMap<String, Uid> pods, Instant since, StorageSnapshot storage) {
+  /** Creates a snapshot of the membership only. */
+  public StableClusterSnapshot(String clusterKey, SortedMap<String, Uid> pods, Instant since) {
+    this(clusterKey, pods, since, StorageSnapshot.EMPTY);
+  }
+
+  public StableClusterSnapshot withStorage(StorageSnapshot other) {
+    return new StableClusterSnapshot(clusterKey, pods, since, other);
+  }
+
   public StableClusterSnapshot {
     pods = ImmutableSortedMap.copyOf(pods);
   }

@@ -66,7 +66,7 @@ class DisruptionGuardPropertiesTest {
   private static Case restart(int size) {
     TestCluster world = TestCluster.stable(size);
     if (size == 1) {
-      world.annotate(DataLossOverride.ANNOTATION, "test");
+      world.allowDataLoss("test");
     }
     return new Case(
         "restart of one of " + size,
@@ -91,7 +91,7 @@ class DisruptionGuardPropertiesTest {
     String subject = LAST + (size - 1);
     TestCluster world = TestCluster.stable(size);
     if (size == 2) { // The remaining node could not hold two replicas.
-      oneCopy(world).annotate(DataLossOverride.ANNOTATION, "test");
+      oneCopy(world).allowDataLoss("test");
     }
     return new Case(
         "removal of one of " + size,

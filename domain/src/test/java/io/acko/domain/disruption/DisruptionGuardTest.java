@@ -162,20 +162,16 @@ class DisruptionGuardTest {
         .contains(DataLossOverride.ANNOTATION)
         .doesNotContain("namespace test");
 
-    cluster.annotate(DataLossOverride.ANNOTATION, "test, orders");
+    cluster.allowDataLoss("test, orders");
     assertThat(against(cluster, LAST_RESTARTS)).containsExactly(SafetyCheck.REPLICA_AVAILABLE);
-    cluster.annotate(DataLossOverride.ANNOTATION, "cache");
+    cluster.allowDataLoss("cache");
     assertThat(examine(cluster, LAST_RESTARTS)).isInstanceOf(SafetyResult.Safe.class);
   }
 
   @Test
   void overrideDoesNotCoverLaterNamespace() {
     DataLossOverride override =
-        DataLossOverride.of(
-            TestCluster.stable(3)
-                .annotate(DataLossOverride.ANNOTATION, "cache, ")
-                .observed()
-                .resource());
+        DataLossOverride.of(TestCluster.stable(3).allowDataLoss("cache, ").observed().resource());
     assertThat(override.covers("cache")).isTrue();
     assertThat(override.covers("cache2")).isFalse();
     assertThat(override.covers("")).isFalse();
@@ -387,7 +383,7 @@ class DisruptionGuardTest {
   void protectsServerThatMayHaveFirstWrites(ServerContainerState state) {
     TestCluster cluster = neverWhole(state);
     assertThat(against(cluster, repair("demo-0-2"))).contains(SafetyCheck.LOSS_HISTORY_KNOWN);
-    cluster.annotate(DataLossOverride.ANNOTATION, "test");
+    cluster.allowDataLoss("test");
     assertThat(examine(cluster, repair("demo-0-2"))).isInstanceOf(SafetyResult.Safe.class);
   }
 

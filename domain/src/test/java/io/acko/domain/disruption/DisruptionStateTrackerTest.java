@@ -36,11 +36,10 @@ class DisruptionStateTrackerTest {
 
   @Test
   void clusterWithoutNodesIsNeverStable() {
-    TestCluster cluster =
-        TestCluster.fresh(TestCluster.spec(1)).annotate(DataLossOverride.ANNOTATION, "test");
+    TestCluster cluster = TestCluster.fresh(TestCluster.spec(1)).allowDataLoss("test");
     cluster.without("demo-0-0");
     assertThat(follow(cluster)).isEqualTo(PersistedOperatorState.EMPTY);
-    cluster.annotate(DataLossOverride.ANNOTATION, "test").replicas("demo-0", 0);
+    cluster.allowDataLoss("test").replicas("demo-0", 0);
     assertThat(follow(cluster)).isEqualTo(PersistedOperatorState.EMPTY);
   }
 

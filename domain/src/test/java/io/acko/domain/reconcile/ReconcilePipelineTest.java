@@ -35,6 +35,7 @@ class ReconcilePipelineTest {
             SpecGuards           | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | TemplateSnapshotPolicy DataLossGuardPolicy
             Preflight            | ACTIVE                                | INVALID_SPEC WAIT | PreflightPodPolicy PreflightResultPolicy
             SurplusPod           | ACTIVE                                | INVALID_SPEC WAIT | SurplusPodPolicy
+            SingleNodeScaleDown  | ACTIVE                                | INVALID_SPEC WAIT | SingleNodeScaleDownPolicy
             ReplicationFactor    | ACTIVE                                | INVALID_SPEC WAIT | ReplicationFactorPolicy
             Resources            | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | ConfigMapPolicy ServicePolicy NetworkIsolationPolicy PvcPolicy
             StatefulSets         | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | StatefulSetPolicy

@@ -54,8 +54,8 @@ final class DataSafetyUpdateRules {
               CONFIG + "namespaces",
               "namespace '{}' is removed, so its data becomes unavailable and in-memory "
                   + "data is lost",
-              "restore it, or, if it has records, confirm the removal by listing it in the "
-                  + "annotation acko.io/allow-data-loss",
+              "restore it, or, if it has records, confirm the removal with the command that "
+                  + "the status shows (annotation acko.io/allow-data-loss)",
               UpdateRules.of(DataSafetyUpdateRules::namespaces)));
 
   private DataSafetyUpdateRules() {}

@@ -4,12 +4,17 @@ import static io.acko.domain.admission.rules.FieldCheck.ifTrue;
 
 import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.PodSettings.ManagementPolicy;
 import io.acko.domain.state.storage.MetadataStorage;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks that a cluster can hibernate and resume without losing data. */
@@ -22,8 +27,7 @@ final class HibernationRules {
               "hibernation-loses-data",
               HIBERNATED,
               "hibernation would lose all records of these namespaces: {}",
-              "do not hibernate, or accept the loss by listing them in the annotation "
-                  + DataLossOverride.ANNOTATION,
+              "do not hibernate or, {}, then repeat this update",
               UpdateRules.of(HibernationRules::lostNamespaces)),
           ValidationRule.error(
               "hibernation-loses-metadata",
@@ -48,16 +52,42 @@ final class HibernationRules {
         || !after.cluster().lifecycle().isHibernated()) {
       return Stream.empty();
     }
-    DataLossOverride override =
-        DataLossOverride.in(after.object().map("metadata").map("annotations").texts());
-    List<String> lost =
-        NonPersistentNamespaces.causes(before.cluster(), before.names()).entrySet().stream()
-            .filter(one -> !override.covers(one.getKey()))
+    DataLossOverride override = override(before, after);
+    Map<String, String> lost =
+        new TreeMap<>(NonPersistentNamespaces.causes(before.cluster(), before.names()));
+    lost.keySet().removeIf(override::covers);
+    String causes =
+        lost.entrySet().stream()
             .map(one -> one.getKey() + " " + one.getValue())
-            .toList();
+            .collect(Collectors.joining(", "));
+    String remedy =
+        generation(before).isPresent()
+            ? override.hint(lost.keySet())
+            : "to accept the data loss, list them in the annotation " + DataLossOverride.ANNOTATION;
     return lost.isEmpty()
         ? Stream.empty()
-        : Stream.of(RuleMatch.missing(HIBERNATED, String.join(", ", lost)));
+        : Stream.of(RuleMatch.missing(HIBERNATED, causes, remedy));
+  }
+
+  /**
+   * Returns the override as the operator will read it after the update. A file has no generation,
+   * so only the namespaces can be checked.
+   */
+  private static DataLossOverride override(ValidationInput before, ValidationInput after) {
+    String value = DataLossOverride.valueIn(after.object());
+    String id =
+        DataLossOverride.changeId(
+            generation(before).orElse(0) + 1L, after.cluster().document(), /* applied= */ false);
+    return new DataLossOverride(
+        after.names().cluster(),
+        generation(before).isPresent()
+            ? value
+            : DataLossOverride.value(DataLossOverride.namespacesIn(value), id),
+        id);
+  }
+
+  private static Optional<Integer> generation(ValidationInput input) {
+    return input.object().at("metadata", "generation").flatMap(JsonValue::asInteger);
   }
 
   /** A cluster without persistent records resumes empty, which the user must accept anyway. */

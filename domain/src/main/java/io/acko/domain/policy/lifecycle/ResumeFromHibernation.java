@@ -3,7 +3,6 @@ package io.acko.domain.policy.lifecycle;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.SetConfigCommand;
 import io.acko.domain.aerospike.info.AdminCommand;
-import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.SafetyResult;
 import io.acko.domain.observation.AerospikeEndpoint;
@@ -112,8 +111,8 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
             pod ->
                 "; "
                     + PendingPods.remedy(pod)
-                    + ", or resume without its records by adding every namespace to the annotation "
-                    + DataLossOverride.ANNOTATION)
+                    + ", or resume without its records; "
+                    + DisruptionGuard.totalDataLossHint(context.resource()))
         .orElse("");
   }
 

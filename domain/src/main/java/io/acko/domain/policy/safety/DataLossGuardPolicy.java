@@ -2,6 +2,7 @@ package io.acko.domain.policy.safety;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.disruption.SingleNodeScaleDown;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.plan.WaitReason;
@@ -33,7 +34,8 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
           + "cluster is running, and let that rolling restart finish before hibernating";
   private static final String SINGLE_REPLICA =
       "would have replication factor 1 during a scale-down, so each removed pod "
-          + "would take its records with it. Keep the replication factor at 2 or more";
+          + "would take its records with it. Keep the replication factor at 2 or more"
+          + " until the cluster is Ready with two pods";
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
@@ -48,17 +50,17 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
 
   private static Optional<PolicyResult> unlessOverridden(
       ReconcileContext context, Stream<String> namespaces, String why) {
-    return namespaces
-        .filter(name -> !DataLossOverride.in(context.resource().annotations()).covers(name))
-        .findFirst()
-        .map(name -> block(name, why));
+    List<String> names =
+        namespaces.filter(name -> !DataLossOverride.of(context.resource()).covers(name)).toList();
+    return names.stream().findFirst().map(name -> block(context, name, why, names));
   }
 
-  private static PolicyResult block(String namespace, String why) {
+  private static PolicyResult block(
+      ReconcileContext context, String namespace, String why, List<String> all) {
     String what = "The spec is not applied: namespace " + namespace + " " + why + " or, ";
+    String hint = DataLossOverride.of(context.resource()).hint(all);
     return new PolicyResult.Wait(
-        new WaitReason(
-            "SpecWouldLoseData", what + DataLossOverride.hint(namespace), Optional.empty()));
+        new WaitReason("SpecWouldLoseData", what + hint, Optional.empty()));
   }
 
   /** Returns the non-empty namespaces that are in a ConfigMap but not in the spec. */
@@ -72,7 +74,8 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
   /** The safety checks would catch this too, but only after the second replicas are gone. */
   private static Stream<String> reducedToOneReplica(ReconcileContext context) {
     return RackTopology.of(context.observed()).statefulSets().stream()
-            .allMatch(set -> set.replicas() <= set.target())
+                .allMatch(set -> set.replicas() <= set.target())
+            || SingleNodeScaleDown.isRequested(context.observed(), context.operatorState())
         ? Stream.empty()
         : files(context)
             .flatMap(ReplicationFactors.of(context.spec())::reducedToOneFrom)

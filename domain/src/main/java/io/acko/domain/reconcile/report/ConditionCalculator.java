@@ -6,8 +6,7 @@ import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.DisruptionProgress;
-import io.acko.domain.disruption.ForeignNodes;
-import io.acko.domain.disruption.NodeFailureTolerance;
+import io.acko.domain.disruption.RestartDowntime;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.ValidationFinding;
@@ -41,7 +40,6 @@ import java.util.stream.Stream;
  */
 final class ConditionCalculator {
   private static final int MESSAGE_BYTES = 8192;
-  static final String FOREIGN_NODE = "ForeignNode";
 
   private static final String HIBERNATED = "Hibernated";
   private static final String ACL_UNSUPPORTED =
@@ -224,8 +222,14 @@ final class ConditionCalculator {
         .flatMap(
             current ->
                 current.type() instanceof DisruptionType.Restart(var reason, var _)
-                    ? Optional.of("Rolling restart started: " + reason.text())
+                    ? Optional.of("Rolling restart started: " + reason.text() + downtime())
                     : Optional.empty());
+  }
+
+  private String downtime() {
+    return RestartDowntime.describe(input.observed().resource(), input.operatorState().disruption())
+        .map(text -> ". " + text)
+        .orElse("");
   }
 
   /** Does not wait for ignored pods, which may never start. */
@@ -254,35 +258,10 @@ final class ConditionCalculator {
     }
   }
 
-  /**
-   * Records migrate to a foreign node, and a direct pod deletion bypasses the PDB and the safety
-   * checks.
-   */
   private void dataAtRisk() {
-    Set<String> lost = input.operatorState().disruption().lostNodes().keySet();
-    Optional<String> foreignNode =
-        ForeignNodes.detect(input.observed(), input.operatorState(), input.now());
-    foreignNode.ifPresent(
-        message -> put(ConditionType.DATA_AT_RISK, Status.TRUE, FOREIGN_NODE, message));
-    if (lost.isEmpty()) {
-      return;
-    }
-    boolean tooMany =
-        NodeFailureTolerance.minReplicationFactor(input.observed())
-            .filter(replicas -> replicas <= lost.size())
-            .isPresent();
-    if (foreignNode.isPresent() && !tooMany) {
-      return;
-    }
-    put(
-        ConditionType.DATA_AT_RISK,
-        Status.TRUE,
-        tooMany ? "RecordsMayBeLost" : "NodesLost",
-        "Aerospike nodes that left since the cluster was last stable: "
-            + String.join(", ", lost)
-            + (tooMany
-                ? ". Their number has reached the replication factor, so records may be lost."
-                : ". Do not delete a pod until the cluster is stable, because it may hold the last replica of a record."));
+    DataRisk.of(input)
+        .ifPresent(
+            risk -> put(ConditionType.DATA_AT_RISK, risk.status(), risk.reason(), risk.message()));
   }
 
   private void disruptions() {

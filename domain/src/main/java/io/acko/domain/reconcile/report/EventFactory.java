@@ -283,7 +283,7 @@ public final class EventFactory {
   private static Optional<Condition> foreignNode(ClusterStatus status) {
     return status
         .trueCondition(ConditionType.DATA_AT_RISK)
-        .filter(condition -> condition.reason().equals(ConditionCalculator.FOREIGN_NODE));
+        .filter(condition -> condition.reason().equals(DataRisk.FOREIGN_NODE));
   }
 
   /** Reports a failing pod once: by the circuit breaker, as a failed restart, or on its own. */

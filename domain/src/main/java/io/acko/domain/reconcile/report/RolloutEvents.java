@@ -9,6 +9,7 @@ import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.DynamicConfigRollout;
+import io.acko.domain.status.PossibleDataLoss;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +62,18 @@ final class RolloutEvents {
                             .map(Condition::message)
                             .orElse(""),
                         before)));
+    after
+        .operatorState()
+        .possibleDataLoss()
+        .filter(loss -> isNew(loss, before))
+        .ifPresent(
+            loss ->
+                events.add(
+                    EventFactory.transition(
+                        Severity.WARNING,
+                        DataRisk.RECORDS_MAY_BE_LOST,
+                        DataRisk.describe(loss),
+                        before)));
     if (isRollingBack(after) && !isRollingBack(before)) {
       events.add(
           EventFactory.transition(
@@ -102,6 +115,15 @@ final class RolloutEvents {
                 phase == ClusterPhase.ROLLING_RESTART
                     ? "RollingRestartDeferred"
                     : "ScaleDownDeferred");
+  }
+
+  private static boolean isNew(PossibleDataLoss loss, ClusterStatus before) {
+    return before
+        .operatorState()
+        .possibleDataLoss()
+        .map(PossibleDataLoss::time)
+        .filter(loss.time()::equals)
+        .isEmpty();
   }
 
   private static boolean isRollingBack(ClusterStatus status) {

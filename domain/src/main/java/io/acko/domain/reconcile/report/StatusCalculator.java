@@ -123,7 +123,7 @@ public final class StatusCalculator {
         status
             .condition(ConditionType.DATA_AT_RISK)
             .map(Condition::reason)
-            .filter(ConditionCalculator.FOREIGN_NODE::equals),
+            .filter(DataRisk.FOREIGN_NODE::equals),
         status.breaker(),
         status.observedGeneration(),
         status.lastReconcileError(),

@@ -69,7 +69,7 @@ class HibernationPolicyTest {
     assertThat(held.reason()).isEqualTo("DataNotPersisted");
     assertThat(held.message()).contains("namespace test", "acko.io/allow-data-loss");
 
-    cluster.annotate("acko.io/allow-data-loss", "test");
+    cluster.allowDataLoss("test");
     assertThat(ScaleDowns.next(cluster, WHILE)).hasSize(2);
   }
 
@@ -172,7 +172,7 @@ class HibernationPolicyTest {
   /** Otherwise a late pod would keep the raised min-cluster-size after the resume has ended. */
   @Test
   void overrideStillWaitsForStartingPods() {
-    TestCluster cluster = woken(sleeping(3).annotate("acko.io/allow-data-loss", "test"));
+    TestCluster cluster = woken(sleeping(3)).allowDataLoss("test");
     cluster.pod("demo-0-1").server(ServerContainerState.ABSENT);
 
     cluster.reconcile();
@@ -188,7 +188,7 @@ class HibernationPolicyTest {
     cluster.pod("demo-0-1").down("CrashLoopBackOff");
     assertThat(ScaleDowns.next(cluster, WHILE)).as("no override").isEmpty();
 
-    cluster.annotate("acko.io/allow-data-loss", "test");
+    cluster.allowDataLoss("test");
     List<WriteStep> steps = ScaleDowns.next(cluster, WHILE);
 
     assertThat(((WriteStep.SendInfoCommands) steps.getFirst()).nodes())

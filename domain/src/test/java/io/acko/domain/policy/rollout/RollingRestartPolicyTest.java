@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
-import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ServerContainerState;
@@ -325,7 +324,7 @@ class RollingRestartPolicyTest {
 
     assertThat(takenWithin(cluster, Duration.ofMinutes(5))).isEmpty();
     assertThat(cluster.status().phaseReason()).contains("demo-0-2 formed a separate cluster");
-    cluster.annotate(DataLossOverride.ANNOTATION, "test");
+    cluster.allowDataLoss("test");
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
   }
 
@@ -388,7 +387,7 @@ class RollingRestartPolicyTest {
     cluster.pod("demo-0-0").server(ServerContainerState.RUNNING);
     cluster.withSpec(TestCluster.changed(cluster.spec()));
     assertThat(takenWithin(cluster, Duration.ofMinutes(10))).isEmpty();
-    cluster.annotate("acko.io/allow-data-loss", "test");
+    cluster.allowDataLoss("test");
     assertThat(firstStep(cluster)).isInstanceOf(WriteStep.Delete.class);
   }
 

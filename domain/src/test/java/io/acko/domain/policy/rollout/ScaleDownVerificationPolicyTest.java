@@ -97,7 +97,7 @@ class ScaleDownVerificationPolicyTest {
   void skipsNamespaceWithOverride() {
     TestCluster cluster = scalingDown(4, 3);
     completeRemoval(cluster, rescale(cluster), "A1");
-    cluster.annotate("acko.io/allow-data-loss", "test");
+    cluster.allowDataLoss("test");
     cluster.pod("demo-0-0").responses().set("namespace/test/master_objects", "0");
     assertThat(next(cluster, Duration.ofMinutes(1)))
         .allMatch(WriteStep.SendInfoCommands.class::isInstance);

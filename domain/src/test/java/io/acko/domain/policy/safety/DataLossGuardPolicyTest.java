@@ -28,7 +28,7 @@ class DataLossGuardPolicyTest {
     cluster.podNames().forEach(pod -> cluster.pod(pod).unreachable());
     assertThat(isHeld(cluster)).as("unknown is not empty").isTrue();
 
-    assertThat(isHeld(cluster.annotate(DataLossOverride.ANNOTATION, "test"))).isFalse();
+    assertThat(isHeld(cluster.allowDataLoss("test"))).isFalse();
   }
 
   @ParameterizedTest

@@ -3,7 +3,6 @@ package io.acko.domain.policy.startup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.TestCluster;
-import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.disruption.DisruptionCheckResult;
 import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.disruption.ReconcileDelays;
@@ -133,7 +132,7 @@ class RefillPolicyTest {
 
   @Test
   void neverEmptiesTheOnlyReplicaEvenIfDataLossIsAllowed() {
-    cluster.annotate(DataLossOverride.ANNOTATION, "test");
+    cluster.allowDataLoss("test");
     cluster
         .podNames()
         .forEach(

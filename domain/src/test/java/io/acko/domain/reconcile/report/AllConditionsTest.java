@@ -147,9 +147,14 @@ class AllConditionsTest {
         whenTrue(ConditionType.DATA_AT_RISK, "NodesLost", "demo-0-2", AllConditionsTest::lost),
         whenTrue(
             ConditionType.DATA_AT_RISK,
-            "RecordsMayBeLost",
-            "demo-0-1, demo-0-2. Their number has reached the replication factor",
+            "RecordsUnavailable",
+            "demo-0-1, demo-0-2. Some records may be unavailable",
             cluster -> lost(lost(cluster), "demo-0-1")),
+        whenTrue(
+            ConditionType.DATA_AT_RISK,
+            "RecordsMayBeLost",
+            "demo-0-1, demo-0-2 had stopped",
+            cluster -> cluster.without("demo-0-1").without("demo-0-2")),
         whenTrue(
             ConditionType.DISRUPTION_BLOCKED,
             "PartitionsMigrating",

@@ -2,6 +2,7 @@ package io.acko.adapters.cli.command;
 
 import io.acko.adapters.cli.command.PlanSimulator.SimulatedCluster;
 import io.acko.adapters.cli.output.PlanPrinter;
+import io.acko.adapters.cli.output.SimulatedChange;
 import io.acko.adapters.cli.output.SimulatedChangePrinter;
 import io.acko.adapters.cli.output.ValidationPrinter;
 import io.acko.adapters.ui.file.InputCluster;
@@ -17,6 +18,7 @@ import io.acko.domain.spec.ClusterSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -110,7 +112,7 @@ public final class PlanCommand implements Callable<Integer> {
                                 cluster.key(),
                                 cluster.validator().templateValues(),
                                 stored.map(PlanCommand::spec))),
-            desired);
+            simulated -> simulated.apply(desired, cluster.allowedLosses(stored)));
   }
 
   private int simulated(String how) {
@@ -145,7 +147,12 @@ public final class PlanCommand implements Callable<Integer> {
     SimulatedCluster simulation =
         simulator.start(
             key, version.after().validator().templateValues(), before.map(PlanCommand::spec));
-    return printPlan(simulation.plan(desired), how, key, () -> Optional.of(simulation), desired);
+    return printPlan(
+        simulation.plan(desired),
+        how,
+        key,
+        () -> Optional.of(simulation),
+        simulated -> simulated.apply(desired, version.after().allowedLosses(before)));
   }
 
   private static ClusterSpec spec(JsonObject object) {
@@ -157,7 +164,7 @@ public final class PlanCommand implements Callable<Integer> {
       String how,
       ClusterKey key,
       Supplier<Optional<SimulatedCluster>> simulation,
-      ClusterSpec desired) {
+      Function<SimulatedCluster, SimulatedChange> rollout) {
     return switch (result) {
       case PreviewResult.Unavailable(String why) -> unreadable(key, why);
       case PreviewResult.Available(ChangePreview preview) -> {
@@ -168,7 +175,7 @@ public final class PlanCommand implements Callable<Integer> {
           simulation
               .get()
               .ifPresentOrElse(
-                  cluster -> simulateRollout(cluster, desired),
+                  cluster -> simulateRollout(cluster, rollout),
                   () -> skipSimulation(MissingSimulatorCommand.MESSAGE));
         }
         yield preview.rejection().isEmpty();
@@ -181,12 +188,13 @@ public final class PlanCommand implements Callable<Integer> {
     return false;
   }
 
-  private void simulateRollout(SimulatedCluster cluster, ClusterSpec desired) {
+  private void simulateRollout(
+      SimulatedCluster cluster, Function<SimulatedCluster, SimulatedChange> rollout) {
     cluster
         .problem()
         .ifPresentOrElse(
             this::skipSimulation,
-            () -> new SimulatedChangePrinter(cluster.apply(desired)).print(writer()));
+            () -> new SimulatedChangePrinter(rollout.apply(cluster)).print(writer()));
   }
 
   private void skipSimulation(String reason) {

@@ -5,6 +5,7 @@ import io.acko.application.plan.PreviewResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,7 +28,11 @@ public interface PlanSimulator {
     /** Previews the next reconcile for a spec and changes nothing. */
     PreviewResult plan(ClusterSpec desired);
 
-    /** Applies a spec and runs the operator until it finishes or makes no more progress. */
-    SimulatedChange apply(ClusterSpec desired);
+    /**
+     * Applies a spec and runs the operator until it finishes or makes no more progress.
+     *
+     * @param allowedLosses the namespaces in which the user accepts data loss for this change
+     */
+    SimulatedChange apply(ClusterSpec desired, List<String> allowedLosses);
   }
 }

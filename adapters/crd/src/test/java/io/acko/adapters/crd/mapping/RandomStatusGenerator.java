@@ -34,12 +34,14 @@ import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PodRestart;
 import io.acko.domain.status.PodStatus;
+import io.acko.domain.status.PossibleDataLoss;
 import io.acko.domain.status.Refill;
 import io.acko.domain.status.RefillPlan;
 import io.acko.domain.status.RestartReason;
 import io.acko.domain.status.ScaleDownProgress;
 import io.acko.domain.status.ScaleDownRollback;
 import io.acko.domain.status.StableClusterSnapshot;
+import io.acko.domain.status.StorageSnapshot;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -104,7 +106,7 @@ final class RandomStatusGenerator {
     some(this::text).forEach(name -> lost.put(name, new LostNode(new Uid(text()), text(), time())));
     return new PersistedOperatorState(
         new DisruptionState(
-            maybe(() -> new StableClusterSnapshot(text(), uids(), time())),
+            maybe(() -> new StableClusterSnapshot(text(), uids(), time(), storage())),
             lost,
             maybe(this::pendingDisruption),
             maybe(
@@ -133,7 +135,15 @@ final class RandomStatusGenerator {
         maybe(
             () ->
                 new HibernationState(
-                    new TreeMap<>(Map.of("demo-" + count(), count())), uids(), time())));
+                    new TreeMap<>(Map.of("demo-" + count(), count())), uids(), time())),
+        maybe(() -> new PossibleDataLoss(List.of(text()), List.of(text()), time())));
+  }
+
+  private StorageSnapshot storage() {
+    return new StorageSnapshot(
+        new TreeMap<>(Map.of(text(), count())),
+        new TreeMap<>(Map.of(text(), text())),
+        new TreeMap<>(Map.of(text(), text())));
   }
 
   private CurrentDisruption pendingDisruption() {

@@ -12,6 +12,8 @@ import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.spec.Uid;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +40,9 @@ public final class LastReplicaOracle implements Oracle {
   /** A hibernating pod keeps its data on its PVC. */
   private final HibernationTracker hibernation = new HibernationTracker();
 
+  private List<Uid> allowedPods = List.of();
+  private Optional<StoredObject> allowedChange = Optional.empty();
+
   /**
    * Creates the oracle.
    *
@@ -59,6 +64,7 @@ public final class LastReplicaOracle implements Oracle {
   @Override
   public void changed(StoreChange change) {
     hibernation.changed(change);
+    trackConsent(change);
     if (hibernation.isAllowed()
         || change.by() != StoreWriter.OPERATOR
         || change.kind() == StoreChange.Kind.ADDED) {
@@ -95,7 +101,7 @@ public final class LastReplicaOracle implements Oracle {
   /** Returns the acknowledged records that no other running node has. */
   List<AuditResult.Lost> lastReplicasOn(ObjectKey pod) {
     Optional<Server> server = aerospike.server(pod).filter(Server::isRunning);
-    if (server.isEmpty() || isDataLossAllowed()) {
+    if (server.isEmpty() || isDataLossAllowed(pod)) {
       return List.of();
     }
     List<Server> others =
@@ -111,11 +117,30 @@ public final class LastReplicaOracle implements Oracle {
         .toList();
   }
 
-  /** Whether the user allows data loss, as needed to restart a single-node cluster. */
-  private boolean isDataLossAllowed() {
-    return store.list(Kinds.CLUSTER).stream()
-        .anyMatch(
-            cluster -> cluster.annotation(ALLOW_DATA_LOSS).filter(NAMESPACE::equals).isPresent());
+  /** The user's consent covers the spec and the pods of the moment at which it is given. */
+  private void trackConsent(StoreChange change) {
+    Optional<String> value = change.after().annotation(ALLOW_DATA_LOSS);
+    if (change.isOf(Kinds.CLUSTER) && !value.equals(change.before().annotation(ALLOW_DATA_LOSS))) {
+      boolean listed =
+          value.filter(text -> DataLossOverride.namespacesIn(text).contains(NAMESPACE)).isPresent();
+      allowedPods =
+          listed ? store.list(Kinds.POD).stream().map(StoredObject::uid).toList() : List.of();
+      allowedChange = Optional.of(change.after()).filter(_ -> listed);
+    }
+  }
+
+  private boolean isDataLossAllowed(ObjectKey pod) {
+    return store.get(pod).filter(one -> allowedPods.contains(one.uid())).isPresent()
+        || allowedChange
+            .flatMap(
+                then ->
+                    store
+                        .get(then.key())
+                        .filter(
+                            now ->
+                                now.uid().equals(then.uid())
+                                    && now.generation() == then.generation()))
+            .isPresent();
   }
 
   /** Returns the keys for which the server has the acknowledged value. */

@@ -8,6 +8,7 @@ import io.acko.adapters.simulation.oracle.AvailabilityOracle;
 import io.acko.adapters.simulation.oracle.BreakerExitOracle;
 import io.acko.adapters.simulation.oracle.ConfirmationOracle;
 import io.acko.adapters.simulation.oracle.ConvergenceOracle;
+import io.acko.adapters.simulation.oracle.DataAtRiskOracle;
 import io.acko.adapters.simulation.oracle.DelayedWriteDetector;
 import io.acko.adapters.simulation.oracle.DurabilityOracle;
 import io.acko.adapters.simulation.oracle.EventDedupOracle;
@@ -29,6 +30,7 @@ import io.acko.adapters.simulation.oracle.RuntimeConfigOracle;
 import io.acko.adapters.simulation.oracle.StatusAccuracyOracle;
 import io.acko.adapters.simulation.oracle.TransientFailureOracle;
 import io.acko.adapters.simulation.oracle.WriteBudgetOracle;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Creates the oracles of a run and registers them as listeners. */
@@ -50,7 +52,7 @@ final class OracleSet {
     ownership = new OwnershipOracle(store, violations);
     revert = new RevertOracle(violations);
     writeBudget = new WriteBudgetOracle(store, violations);
-    all = createOracles(env);
+    all = new ArrayList<>(createOracles(env));
     for (Oracle oracle : all) {
       store.listen(oracle);
       env.kubernetes().api().observe(oracle);
@@ -109,6 +111,10 @@ final class OracleSet {
     LastReplicaOracle replicas =
         new LastReplicaOracle(store, env.aerospike(), client, violations, concurrentFailures);
     store.listen(replicas);
+    DataAtRiskOracle dataAtRisk = new DataAtRiskOracle(store, env.aerospike(), client, violations);
+    store.listen(dataAtRisk);
+    env.operator().addListener(dataAtRisk);
+    all.add(dataAtRisk);
     store.listen(new EvictionOracle(replicas, violations));
   }
 

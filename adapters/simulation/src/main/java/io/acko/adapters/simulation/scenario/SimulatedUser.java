@@ -29,6 +29,7 @@ public final class SimulatedUser {
   private final ObjectStore store;
   private final ClusterKey key;
   private final SpecBuilder specBuilder;
+  private final DataLossApprovals approvals;
 
   public SimulatedUser(
       SimulationEngine world, ObjectStore store, ClusterKey key, SpecBuilder specBuilder) {
@@ -36,6 +37,8 @@ public final class SimulatedUser {
     this.store = store;
     this.key = key;
     this.specBuilder = specBuilder;
+    approvals = new DataLossApprovals(world, store, key);
+    store.listen(approvals);
   }
 
   public SpecBuilder spec() {
@@ -48,11 +51,8 @@ public final class SimulatedUser {
     ObjectKey at = ObjectKey.of(key);
     if (store.get(at).isEmpty()) {
       JsonObject metadata =
-          JsonObject.build()
-              .put("name", key.name())
-              .put("namespace", key.namespace())
-              .putUnlessEmpty("annotations", dataLossAnnotation())
-              .build();
+          JsonObject.build().put("name", key.name()).put("namespace", key.namespace()).build();
+
       JsonObject whole =
           JsonObject.build()
               .put("apiVersion", ObjectKind.AEROSPIKE_CLUSTER.apiVersion())
@@ -61,16 +61,16 @@ public final class SimulatedUser {
               .put("spec", specBuilder.build())
               .build();
       must(store.create(StoreWriter.USER, at, whole));
+      // A single node in memory cannot be restarted otherwise.
+      approvals.allowEveryChange(specBuilder.size() == 1 ? List.of("test") : List.of());
     } else {
       edit(whole -> whole.with("spec", specBuilder.build()));
     }
   }
 
-  /** A single-node cluster can be restarted only if data loss is allowed. */
-  private JsonObject dataLossAnnotation() {
-    return specBuilder.size() == 1
-        ? JsonObject.build().put("acko.io/allow-data-loss", "test").build()
-        : JsonObject.EMPTY;
+  /** Accepts data loss in these namespaces for the current change only. */
+  public void allowDataLoss(List<String> namespaces) {
+    approvals.allowCurrentChange(namespaces);
   }
 
   /** Sets the force-reconcile annotation. */

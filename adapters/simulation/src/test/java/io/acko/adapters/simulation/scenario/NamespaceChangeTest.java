@@ -9,7 +9,6 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.PodBehavior;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.oracle.DurabilityOracle;
-import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.Uid;
@@ -93,7 +92,7 @@ class NamespaceChangeTest {
     assertThat(more.client().audit())
         .as("records after manual pod deletions")
         .allMatch(AuditResult.Kept.class::isInstance);
-    env.user().annotate(DataLossOverride.ANNOTATION, "more");
+    env.user().allowDataLoss(List.of("more"));
     assertHealthy();
   }
 
@@ -116,6 +115,24 @@ class NamespaceChangeTest {
     assertThat(status().phaseReason()).contains("namespace more has an unknown replication factor");
     answers.set(true);
     assertHealthy();
+  }
+
+  @Test
+  void scaleDownFromTwoToOneKeepsAllRecords() {
+    begin("test");
+    env.user().spec().size(2);
+    env.user().applySpec();
+    assertHealthy();
+    load.fill();
+
+    env.user().spec().size(1);
+    env.user().applySpec();
+    env.engine().runUntil(() -> env.user().pods().size() == 1, SETTLE_TIME);
+    env.engine().run(SETTLE_TIME);
+
+    assertThat(env.user().pods()).hasSize(1);
+    assertThat(load.missing()).isZero();
+    assertThat(oracles.violations().all()).isEmpty();
   }
 
   @Test

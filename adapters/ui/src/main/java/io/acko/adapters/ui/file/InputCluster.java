@@ -2,6 +2,7 @@ package io.acko.adapters.ui.file;
 
 import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
+import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
@@ -61,5 +62,13 @@ public record InputCluster(ClusterKey key, ParsedResource resource, OfflineValid
   /** Returns the spec with defaults applied. */
   public ClusterSpec spec(Optional<JsonObject> before) {
     return ClusterSpec.read(withDefaults(before).map("spec"));
+  }
+
+  /** Returns the namespaces in the allow-data-loss annotation, unless an earlier change used it. */
+  public List<String> allowedLosses(Optional<JsonObject> before) {
+    String value = DataLossOverride.valueIn(withDefaults(before));
+    boolean used =
+        value.contains("@") && before.map(DataLossOverride::valueIn).equals(Optional.of(value));
+    return used ? List.of() : DataLossOverride.namespacesIn(value);
   }
 }

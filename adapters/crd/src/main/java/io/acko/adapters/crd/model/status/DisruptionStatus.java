@@ -39,7 +39,9 @@ record DisruptionStatus(
             "Names of the pods that were still outdated after a restart, by pod UID.")
         Map<String, String> ineffectiveRestarts,
     @JsonPropertyDescription("The refill that is in progress or ended last.")
-        Optional<RefillStatus> refill) {
+        Optional<RefillStatus> refill,
+    @JsonPropertyDescription("The most recent possible loss of records, kept for 24 hours.")
+        Optional<PossibleDataLossStatus> possibleDataLoss) {
 
   /** Returns nothing if there is nothing to store. */
   static Optional<DisruptionStatus> of(PersistedOperatorState stored) {
@@ -58,7 +60,8 @@ record DisruptionStatus(
             stored.hibernation().map(HibernationStatus::of),
             state.cancelled().stream().map(CurrentDisruptionStatus::of).toList(),
             state.ineffectiveRestarts(),
-            state.refill().map(RefillStatus::of)));
+            state.refill().map(RefillStatus::of),
+            stored.possibleDataLoss().map(PossibleDataLossStatus::of)));
   }
 
   PersistedOperatorState toDomain() {
@@ -75,6 +78,7 @@ record DisruptionStatus(
     return PersistedOperatorState.EMPTY
         .withDisruption(_ -> state)
         .withDynamicConfig(dynamicConfig.flatMap(DynamicConfigRolloutStatus::toDomain))
+        .withPossibleDataLoss(possibleDataLoss.map(PossibleDataLossStatus::toDomain))
         .withHibernation(hibernation.map(HibernationStatus::toDomain));
   }
 }

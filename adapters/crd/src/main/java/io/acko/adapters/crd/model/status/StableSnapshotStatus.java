@@ -2,8 +2,10 @@ package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.domain.status.StableClusterSnapshot;
+import io.acko.domain.status.StorageSnapshot;
 import java.time.Instant;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** The last observation of a stable cluster. */
 record StableSnapshotStatus(
@@ -13,14 +15,29 @@ record StableSnapshotStatus(
         String clusterKey,
     @JsonPropertyDescription("Time at which this stable state was first observed.")
         Instant startTime,
-    @JsonPropertyDescription("UIDs of the pods, by pod name.") Map<String, String> pods) {
+    @JsonPropertyDescription("UIDs of the pods, by pod name.") Map<String, String> pods,
+    @JsonPropertyDescription("Effective replication factors, by Aerospike namespace.")
+        Map<String, Integer> replicas,
+    @JsonPropertyDescription("IDs of the server containers, by pod name.")
+        Map<String, String> containers,
+    @JsonPropertyDescription("UIDs of the PVCs, by PVC name.") Map<String, String> pvcs) {
 
   static StableSnapshotStatus of(StableClusterSnapshot stable) {
     return new StableSnapshotStatus(
-        stable.clusterKey(), stable.since(), StatusMaps.fromUids(stable.pods()));
+        stable.clusterKey(),
+        stable.since(),
+        StatusMaps.fromUids(stable.pods()),
+        stable.storage().replicas(),
+        stable.storage().containers(),
+        stable.storage().pvcs());
   }
 
   StableClusterSnapshot toDomain() {
-    return new StableClusterSnapshot(clusterKey, StatusMaps.toUids(pods), startTime);
+    return new StableClusterSnapshot(
+        clusterKey,
+        StatusMaps.toUids(pods),
+        startTime,
+        new StorageSnapshot(
+            new TreeMap<>(replicas), new TreeMap<>(containers), new TreeMap<>(pvcs)));
   }
 }

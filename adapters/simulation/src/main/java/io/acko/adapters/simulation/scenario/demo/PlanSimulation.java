@@ -13,6 +13,7 @@ import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.operator.SimulatedLease;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
+import io.acko.adapters.simulation.scenario.DataLossApprovals;
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
 import io.acko.adapters.simulation.scenario.timeline.EventLogRecorder;
@@ -38,6 +39,7 @@ public final class PlanSimulation {
   private final SimulatedAerospike aerospike;
   private final SimulatedOperator operator;
   private final EventLogRecorder recorder;
+  private final DataLossApprovals approvals;
 
   public PlanSimulation(ClusterKey cluster, long seed) {
     this(cluster, seed, OperatorWiring.DIRECT);
@@ -52,6 +54,8 @@ public final class PlanSimulation {
     kubernetes.setInfoAccess(aerospike::infoAt);
     recorder = new EventLogRecorder(world, kubernetes.store(), cluster);
     kubernetes.store().listen(recorder);
+    approvals = new DataLossApprovals(world, kubernetes.store(), cluster);
+    kubernetes.store().listen(approvals);
     operator = new SimulatedOperator(world, kubernetes, aerospike);
     operator.addListener(recorder);
     operator.setWiring(wiring);
@@ -74,6 +78,11 @@ public final class PlanSimulation {
 
   /** Replaces the spec and returns the resulting events. */
   public EventLog change(JsonObject spec) {
+    return change(spec, List.of());
+  }
+
+  /** Replaces the spec, and accepts data loss in these namespaces if the operator asks. */
+  public EventLog change(JsonObject spec, List<String> allowedLosses) {
     return after(
         () -> {
           var _ =
@@ -84,6 +93,7 @@ public final class PlanSimulation {
                       ObjectKey.of(cluster),
                       WriteCondition.ANY,
                       whole -> whole.with("spec", spec));
+          approvals.allowCurrentChange(allowedLosses);
         });
   }
 

@@ -3,6 +3,7 @@ package io.acko.adapters.simulation.scenario.script;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.domain.json.JsonObject;
 import java.time.Duration;
+import java.util.List;
 
 /** A user action or a fault in a scenario file. */
 public sealed interface ScriptAction {
@@ -11,8 +12,19 @@ public sealed interface ScriptAction {
    * Replaces the spec.
    *
    * @param description the description for the timeline
+   * @param allowedLosses the namespaces in which the user accepts data loss for this change
    */
-  record Apply(JsonObject spec, String description) implements ScriptAction {}
+  record Apply(JsonObject spec, String description, List<String> allowedLosses)
+      implements ScriptAction {
+    public Apply {
+      allowedLosses = List.copyOf(allowedLosses);
+    }
+
+    /** A change that may lose no data. */
+    public Apply(JsonObject spec, String description) {
+      this(spec, description, List.of());
+    }
+  }
 
   /**
    * Cordons and drains a Kubernetes node.

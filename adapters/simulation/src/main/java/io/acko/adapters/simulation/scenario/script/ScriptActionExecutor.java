@@ -116,6 +116,7 @@ final class ScriptActionExecutor {
                 ObjectKey.of(cluster),
                 WriteCondition.ANY,
                 whole -> whole.with("spec", apply.spec()));
+    env.user().allowDataLoss(apply.allowedLosses());
   }
 
   private void crash(ObjectKey pod) {

@@ -13,6 +13,7 @@ import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ScriptRunnerTest {
@@ -101,6 +102,22 @@ class ScriptRunnerTest {
     assertThat(seen.problems()).isEmpty();
     assertThat(seen.chart().last().missing()).isZero();
     assertThat(seen.chart().last().desired()).isEqualTo(3);
+  }
+
+  @Test
+  @Tag("B194")
+  void singleNodeInMemoryRestartsOnlyWithAcceptedDataLoss() {
+    Script single = script(new SpecBuilder().size(1), 2);
+    JsonObject changed = new SpecBuilder().size(1).protoFdMax(16_000).build();
+
+    RunRecording held =
+        runScenario(single, event(at(5), new ScriptAction.Apply(changed, "changes")));
+    RunRecording allowed =
+        runScenario(
+            single, event(at(5), new ScriptAction.Apply(changed, "changes", List.of("test"))));
+
+    assertThat(held.chart().last().missing()).isZero();
+    assertThat(allowed.chart().last().missing()).isPositive();
   }
 
   @Test

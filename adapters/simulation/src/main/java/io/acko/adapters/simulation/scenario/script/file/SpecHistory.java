@@ -4,6 +4,7 @@ import io.acko.adapters.crd.mapping.JsonPatches;
 import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.simulation.scenario.script.ScriptAction;
 import io.acko.adapters.ui.file.ValidationResult;
+import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterKey;
@@ -23,6 +24,9 @@ final class SpecHistory {
   private final List<String> errors;
   private final ClusterKey key;
   private JsonObject current;
+
+  /** The value of the allow-data-loss annotation at the previous change. */
+  private String usedOverride = "";
 
   private SpecHistory(
       ClusterLoader clusters, boolean webhook, List<String> errors, ParsedResource first) {
@@ -78,8 +82,12 @@ final class SpecHistory {
     if (!part.isObject("use {spec: {...}} with the fields to change")) {
       return Optional.empty();
     }
-    part.allowFields(List.of("spec"));
+    part.allowFields(List.of("spec", "metadata"));
+    part.child("metadata").ifPresent(metadata -> metadata.allowFields(List.of("annotations")));
     JsonObject patch = part.value().asMap();
+    if (!DataLossOverride.valueIn(patch).isEmpty()) {
+      usedOverride = "";
+    }
     JsonObject patched = JsonPatches.merge(current, patch);
     return next(part.file().nested(part.path(), patched), summary(patch));
   }
@@ -123,9 +131,15 @@ final class SpecHistory {
   }
 
   private Optional<ScriptAction> next(ParsedResource given, String words) {
+    JsonObject before = spec();
     evaluate(given, Optional.of(current));
     current = clusters.withDefaults(given, Optional.of(current));
-    return Optional.of(new ScriptAction.Apply(spec(), words));
+    String override = DataLossOverride.valueIn(current);
+    boolean specChanged = !spec().equals(before);
+    List<String> allowed =
+        override.equals(usedOverride) ? List.of() : DataLossOverride.namespacesIn(override);
+    usedOverride = specChanged ? override : usedOverride;
+    return Optional.of(new ScriptAction.Apply(spec(), words, allowed));
   }
 
   private void evaluate(ParsedResource given, Optional<JsonObject> before) {

@@ -1,0 +1,179 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
+import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
+import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.StableClusterSnapshot;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Compares the reason {@code RecordsMayBeLost} with what the simulated servers really hold, from
+ * one stable state in the status to the next.
+ *
+ * <p>The status must report it if a record of the first state is on no server in the second. It may
+ * report it only if as many servers lost their storage as there were replicas.
+ */
+public final class DataAtRiskOracle implements Oracle {
+  private static final String NAMESPACE = "test";
+
+  private final ObjectStore store;
+  private final SimulatedAerospike aerospike;
+  private final SimulatedClient client;
+  private final OracleViolations violations;
+  private List<Member> atReconcileStart = List.of();
+  private List<Member> members = List.of();
+  private List<String> records = List.of();
+  private List<String> unreported = List.of();
+  private boolean reported;
+
+  /** A pod with its server process and its PVCs. */
+  private record Member(StoredObject pod, Optional<Server> server, List<StoredObject> pvcs) {}
+
+  public DataAtRiskOracle(
+      ObjectStore store,
+      SimulatedAerospike aerospike,
+      SimulatedClient client,
+      OracleViolations violations) {
+    this.store = store;
+    this.aerospike = aerospike;
+    this.client = client;
+    this.violations = violations;
+  }
+
+  @Override
+  public void onReconcileStart(ClusterKey key) {
+    atReconcileStart =
+        store.list(Kinds.POD).stream()
+            .map(
+                pod ->
+                    new Member(
+                        pod,
+                        aerospike.server(pod.key()),
+                        pod.pvcNames().stream()
+                            .flatMap(name -> store.get(pod.key().sibling(Kinds.PVC, name)).stream())
+                            .toList()))
+            .toList();
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    if (!change.isOf(Kinds.CLUSTER)) {
+      return;
+    }
+    PersistedOperatorState before = change.before().clusterStatus().operatorState();
+    PersistedOperatorState after = change.after().clusterStatus().operatorState();
+    Optional<StableClusterSnapshot> stable = after.disruption().lastStable();
+    if (stable.isEmpty() || change.after().terminating()) {
+      records = List.of();
+      unreported = List.of();
+      return;
+    }
+    if (claimsLoss(change.after()) && !after.possibleDataLoss().equals(before.possibleDataLoss())) {
+      requireLostStorage(before, after);
+    }
+    reported |= claimsLoss(change.after());
+    if (before.disruption().lastStable().filter(stable.get()::isSameAs).isEmpty()) {
+      startPeriod(stable.get());
+    }
+    // A server can stop between the operator's reading and its write, so the report may follow.
+    if (reported) {
+      unreported = List.of();
+    }
+    reported &= claimsLoss(change.after()) || !after.disruption().lostNodes().isEmpty();
+  }
+
+  private void startPeriod(StableClusterSnapshot stable) {
+    List<Server> servers =
+        store.list(Kinds.POD).stream()
+            .flatMap(pod -> aerospike.server(pod.key()).stream())
+            .filter(Server::isRunning)
+            .toList();
+    members =
+        atReconcileStart.stream()
+            .filter(one -> stable.pods().containsValue(one.pod().uid()))
+            .toList();
+    if (members.size() < stable.pods().size() || members.stream().anyMatch(this::hasStopped)) {
+      // The operator's reading is outdated. The servers are compared at its next one.
+      return;
+    }
+    List<String> held =
+        client.audit(key -> read(servers, key)).stream()
+            .filter(AuditResult.Kept.class::isInstance)
+            .map(kept -> ((AuditResult.Kept) kept).key())
+            .toList();
+    List<String> missing =
+        records.stream().filter(key -> read(servers, key) instanceof Read.NotFound).toList();
+    unreported = unreported.isEmpty() ? missing : unreported;
+    // Only records that are written once, before the faults: a crash may drop a recent write.
+    records = held.stream().filter(key -> key.startsWith("rest-")).toList();
+  }
+
+  private static Read read(List<Server> servers, String key) {
+    return servers.stream()
+        .flatMap(server -> server.nodeNamespace(NAMESPACE).stream())
+        .flatMap(namespace -> namespace.record(key).stream())
+        .findFirst()
+        .<Read>map(found -> new Read.Found(found.value(), found.generation()))
+        .orElseGet(Read.NotFound::new);
+  }
+
+  private static boolean claimsLoss(StoredObject cluster) {
+    return cluster
+        .clusterStatus()
+        .trueCondition(ConditionType.DATA_AT_RISK)
+        .filter(condition -> condition.reason().equals("RecordsMayBeLost"))
+        .isPresent();
+  }
+
+  private void requireLostStorage(PersistedOperatorState before, PersistedOperatorState after) {
+    StableClusterSnapshot stable = before.disruption().lastStable().orElseThrow();
+    long intact = members.stream().filter(one -> !hasLostStorage(one)).count();
+    long emptied = stable.pods().size() - intact;
+    int replicas = stable.storage().replicas().getOrDefault(NAMESPACE, Integer.MAX_VALUE);
+    if (after.possibleDataLoss().orElseThrow().namespaces().contains(NAMESPACE)
+        && emptied < replicas) {
+      violations.report(
+          this,
+          "RecordsMayBeLost although only %d of %d replicas lost their storage"
+              .formatted(emptied, replicas));
+    }
+  }
+
+  private boolean hasLostStorage(Member member) {
+    return member.pvcs().isEmpty()
+        ? hasStopped(member)
+        : member.pvcs().stream().anyMatch(pvc -> !exists(pvc));
+  }
+
+  private boolean hasStopped(Member member) {
+    return !exists(member.pod()) || member.server().filter(Server::isRunning).isEmpty();
+  }
+
+  private boolean exists(StoredObject object) {
+    return store
+        .get(object.key())
+        .filter(now -> now.uid().equals(object.uid()) && !now.terminating())
+        .isPresent();
+  }
+
+  @Override
+  public void ended() {
+    if (!unreported.isEmpty()) {
+      violations.report(
+          this,
+          unreported.size()
+              + " records were lost without RecordsMayBeLost, for example "
+              + unreported.getFirst());
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package io.acko.adapters.simulation.scenario;
+
+import io.acko.adapters.crd.mapping.JsonPatches;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterKey;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * A user who accepts data loss by running the command that the status shows. The ID of a change
+ * differs between a real and a simulated cluster, so it is never taken from a file.
+ */
+public final class DataLossApprovals implements StoreChange.Listener {
+  private static final Pattern COMMAND =
+      Pattern.compile(Pattern.quote(DataLossOverride.ANNOTATION) + "=([\\w,$-]+@[0-9a-f]{16})");
+  private static final Duration REACTION_TIME = Duration.ofSeconds(5);
+
+  private final SimulationEngine world;
+  private final ObjectStore store;
+  private final ObjectKey key;
+  private List<String> namespaces = List.of();
+  private Predicate<StoredObject> applies = _ -> false;
+
+  public DataLossApprovals(SimulationEngine world, ObjectStore store, ClusterKey cluster) {
+    this.world = world;
+    this.store = store;
+    this.key = ObjectKey.of(cluster);
+  }
+
+  /** Accepts the loss of these namespaces for the current generation of the spec. */
+  public void allowCurrentChange(List<String> allowed) {
+    Optional<Long> generation = store.get(key).map(StoredObject::generation);
+    allow(allowed, cluster -> generation.equals(Optional.of(cluster.generation())));
+  }
+
+  /** Accepts the loss of these namespaces each time that the operator asks. */
+  void allowEveryChange(List<String> allowed) {
+    allow(allowed, _ -> true);
+  }
+
+  private void allow(List<String> allowed, Predicate<StoredObject> when) {
+    namespaces = List.copyOf(allowed);
+    applies = when;
+    scheduleAnswer();
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    if (change.key().equals(key)) {
+      scheduleAnswer();
+    }
+  }
+
+  private void scheduleAnswer() {
+    if (requested().isPresent()) {
+      world.after(REACTION_TIME, () -> requested().ifPresent(this::annotate));
+    }
+  }
+
+  /** Returns the value that the status asks for, if the user agrees and has not set it yet. */
+  private Optional<String> requested() {
+    return store.get(key).filter(applies).stream()
+        .filter(cluster -> cluster.clusterStatus().observedGeneration() == cluster.generation())
+        .flatMap(
+            cluster ->
+                cluster.clusterStatus().conditionList().stream()
+                    .flatMap(condition -> COMMAND.matcher(condition.message()).results())
+                    .map(match -> match.group(1))
+                    .limit(1)
+                    .filter(
+                        value ->
+                            !cluster
+                                .annotation(DataLossOverride.ANNOTATION)
+                                .equals(Optional.of(value))))
+        .filter(value -> namespaces.containsAll(DataLossOverride.namespacesIn(value)))
+        .findFirst();
+  }
+
+  private void annotate(String value) {
+    world.addTrace("user", "allows data loss", value);
+    JsonObject annotations = JsonObject.build().put(DataLossOverride.ANNOTATION, value).build();
+    JsonObject patch =
+        JsonObject.build()
+            .put("metadata", JsonObject.build().put("annotations", annotations).build())
+            .build();
+    var _ =
+        store.edit(
+            StoreWriter.USER, key, WriteCondition.ANY, whole -> JsonPatches.merge(whole, patch));
+  }
+}

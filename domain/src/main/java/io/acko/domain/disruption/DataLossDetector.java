@@ -1,0 +1,153 @@
+package io.acko.domain.disruption;
+
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.PossibleDataLoss;
+import io.acko.domain.status.StableClusterSnapshot;
+import io.acko.domain.status.StorageSnapshot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Detects that all replicas of some records may be gone. Community Edition does not report that, so
+ * the storage of each node is compared with that of the last stable state.
+ */
+final class DataLossDetector {
+  private DataLossDetector() {}
+
+  /** Returns where the records of a stable cluster are. */
+  static StorageSnapshot snapshot(SafetyContext context) {
+    SortedMap<String, Integer> replicas = new TreeMap<>();
+    for (String name : NamespaceHealthChecks.names(context)) {
+      List<Integer> factors =
+          NamespaceHealthChecks.values(context, name, ObservedNamespace::replicationFactor)
+              .toList();
+      if (factors.size() == context.members().size()) {
+        replicas.put(name, Collections.min(factors));
+      }
+    }
+    SortedMap<String, String> containers = new TreeMap<>();
+    for (String name : context.members()) {
+      context
+          .pod(name)
+          .flatMap(pod -> pod.containers().containerRunId())
+          .ifPresent(id -> containers.put(name, id));
+    }
+    SortedMap<String, String> pvcs = new TreeMap<>();
+    ClusterPvcs.of(context.observed()).all().stream()
+        .filter(pvc -> context.members().contains(pvc.pod()))
+        .forEach(pvc -> pvcs.put(pvc.object().ref().name(), pvc.object().uid().text()));
+    return new StorageSnapshot(replicas, containers, pvcs);
+  }
+
+  /**
+   * Returns the loss to report. One that the user accepted ends when the cluster is stable.
+   *
+   * @param context has the stored state, whose stable snapshot precedes this observation
+   * @param updated the state after this observation
+   */
+  static Optional<PossibleDataLoss> track(SafetyContext context, DisruptionState updated) {
+    PersistedOperatorState stored = context.operatorState();
+    return stored
+        .disruption()
+        .lastStable()
+        .flatMap(stable -> detect(context, stable, updated))
+        .or(stored::possibleDataLoss)
+        .filter(loss -> context.now().isBefore(loss.time().plus(PossibleDataLoss.RETENTION)))
+        .filter(
+            loss ->
+                !updated.lostNodes().isEmpty()
+                    || !loss.namespaces().stream().allMatch(context.dataLossOverride()::covers));
+  }
+
+  private static Optional<PossibleDataLoss> detect(
+      SafetyContext context, StableClusterSnapshot stable, DisruptionState updated) {
+    List<String> stopped =
+        stable.pods().keySet().stream().filter(pod -> hasStopped(context, stable, pod)).toList();
+    List<String> namespaces = new ArrayList<>();
+    Set<String> pods = new TreeSet<>();
+    for (Map.Entry<String, Integer> namespace : stable.storage().replicas().entrySet()) {
+      if (stopped.size() < namespace.getValue()) {
+        continue;
+      }
+      // Hibernation starts only if every namespace survives it or its loss is accepted.
+      boolean kept =
+          context.operatorState().hibernation().isPresent()
+              || isPersistent(context.observed().resource(), namespace.getKey());
+      List<String> emptied =
+          stopped.stream()
+              .filter(pod -> !kept || hasLostPvc(context, stable, pod) || isRemoved(updated, pod))
+              .toList();
+      if (emptied.size() >= namespace.getValue()) {
+        namespaces.add(namespace.getKey());
+        pods.addAll(emptied);
+      }
+    }
+    Instant time =
+        context
+            .operatorState()
+            .possibleDataLoss()
+            .map(PossibleDataLoss::time)
+            .filter(stable.since()::isBefore)
+            .orElse(context.now());
+    return namespaces.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new PossibleDataLoss(namespaces, List.copyOf(pods), time));
+  }
+
+  /** A server may have stopped under the applied spec and started under the desired one. */
+  private static boolean isPersistent(ClusterResource resource, String namespace) {
+    ClusterSpec before = resource.appliedSpec().orElse(resource.spec());
+    return Stream.of(
+            NonPersistentNamespaces.causes(before, resource.names()),
+            NonPersistentNamespaces.causes(resource.spec(), resource.names()),
+            NonPersistentNamespaces.changed(before, resource.spec(), resource.names()))
+        .noneMatch(causes -> causes.containsKey(namespace));
+  }
+
+  /** A server that is only unready or unreachable still has its data. */
+  private static boolean hasStopped(
+      SafetyContext context, StableClusterSnapshot stable, String name) {
+    Optional<String> before = Optional.ofNullable(stable.storage().containers().get(name));
+    return context
+        .pod(name)
+        .filter(pod -> pod.uid().equals(stable.pods().get(name)))
+        .filter(pod -> !pod.terminating() && !pod.server().isKnownToBeDown())
+        .map(pod -> pod.containers().containerRunId())
+        .map(now -> now.isPresent() && before.isPresent() && !now.equals(before))
+        .orElse(true);
+  }
+
+  private static boolean hasLostPvc(
+      SafetyContext context, StableClusterSnapshot stable, String pod) {
+    return stable.storage().pvcs().entrySet().stream()
+        .filter(pvc -> pvc.getKey().endsWith("-" + pod))
+        .anyMatch(
+            pvc ->
+                context
+                    .observed()
+                    .object(new ObjectRef(ObjectKind.PERSISTENT_VOLUME_CLAIM, pvc.getKey()))
+                    .filter(now -> now.uid().text().equals(pvc.getValue()))
+                    .isEmpty());
+  }
+
+  private static boolean isRemoved(DisruptionState state, String pod) {
+    return state.scaleDown().filter(removal -> removal.pods().containsKey(pod)).isPresent();
+  }
+}

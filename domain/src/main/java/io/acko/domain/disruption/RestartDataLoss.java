@@ -1,0 +1,66 @@
+package io.acko.domain.disruption;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.LocalPvcs;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Decides whether the targets of a disruption return with the data of a namespace. */
+final class RestartDataLoss {
+  private RestartDataLoss() {}
+
+  /** Returns why the targets would not return with the data; empty if they would. */
+  static Optional<String> cause(SafetyContext context, String namespace) {
+    return context.targetsReturn()
+        ? context.targets().stream()
+            .flatMap(pod -> cause(context, pod, namespace).stream())
+            .findFirst()
+        : Optional.of("the pod is removed");
+  }
+
+  private static Optional<String> cause(SafetyContext context, String pod, String namespace) {
+    ClusterResource resource = context.observed().resource();
+    Optional<String> bySpec = causeInSpec(resource, namespace);
+    if (bySpec.isPresent()) {
+      return bySpec;
+    }
+    if (!LocalPvcs.release(context.observed(), List.of(pod)).isEmpty()) {
+      return Optional.of("deleteLocalStorageOnRestart deletes the PVC");
+    }
+    if (ClusterPvcs.of(context.observed()).all().stream()
+        .anyMatch(pvc -> pvc.pod().equals(pod) && pvc.object().terminating())) {
+      return Optional.of("a PVC of the pod is being deleted");
+    }
+    return context.pod(pod).filter(one -> runsKnownSpec(resource, one)).isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            "the new pod may not find them: the pod runs neither the last applied nor the desired"
+                + " configuration, so its data files are unknown");
+  }
+
+  /** Returns why a planned restart from the applied spec to the desired one loses the data. */
+  static Optional<String> causeInSpec(ClusterResource resource, String namespace) {
+    ClusterSpec before = resource.appliedSpec().orElse(resource.spec());
+    return Optional.ofNullable(
+            NonPersistentNamespaces.causes(before, resource.names()).get(namespace))
+        .or(
+            () ->
+                Optional.ofNullable(
+                    NonPersistentNamespaces.onPlannedRestart(
+                            before, resource.spec(), resource.names())
+                        .get(namespace)))
+        .map(cause -> "the namespace " + cause);
+  }
+
+  private static boolean runsKnownSpec(ClusterResource resource, ObservedPod pod) {
+    return Stream.concat(Stream.of(resource.spec()), resource.appliedSpec().stream())
+        .flatMap(spec -> spec.rack(pod.rack()).map(rack -> ServerConfig.of(spec, rack)).stream())
+        .anyMatch(config -> config.hash().equals(pod.runningHash()));
+  }
+}

@@ -1,0 +1,64 @@
+package io.acko.domain.policy.rollout;
+
+import io.acko.domain.disruption.SafetyCheck;
+import io.acko.domain.disruption.SingleNodeScaleDown;
+import io.acko.domain.plan.WaitReason;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.topology.RackTopology;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Removes the second of two pods before the replication factor is lowered to 1, while the first
+ * still has a replica of every record. In the usual order, half of the records would be lost.
+ */
+public final class SingleNodeScaleDownPolicy implements ReconcilePolicy {
+  private static final Duration RECHECK = Duration.ofSeconds(5);
+
+  @Override
+  public PolicyResult evaluate(ReconcileContext context) {
+    if (context.spec().size() != 1 || !lowersFactor(context)) {
+      return new PolicyResult.InSync();
+    }
+    RackTopology topology = RackTopology.of(context.observed());
+    if (SingleNodeScaleDown.isRequested(context.observed(), context.operatorState())) {
+      return topology.statefulSets().stream()
+          .filter(set -> set.surplus() > 0)
+          .findFirst()
+          .map(set -> LastPodRemoval.remove(context, set))
+          .orElseGet(PolicyResult.InSync::new);
+    }
+    // A rebalance with both nodes and the new factor would drop the second replicas.
+    return context.observed().pods().stream()
+        .filter(pod -> !topology.pods().contains(pod.name()))
+        .findFirst()
+        .<PolicyResult>map(
+            pod ->
+                new PolicyResult.Wait(
+                    new WaitReason(
+                        SafetyCheck.REMOVED_PODS_GONE.reason(),
+                        "The replication factor is lowered after " + pod.name() + " has terminated",
+                        Optional.of(RECHECK))))
+        .orElseGet(PolicyResult.InSync::new);
+  }
+
+  /** The ConfigMaps cover the case that no node responds. */
+  private static boolean lowersFactor(ReconcileContext context) {
+    Stream<ReplicationFactors> inFiles =
+        RackTopology.of(context.observed()).statefulSets().stream()
+            .flatMap(set -> context.owned(context.names().configMap(set.id())).stream())
+            .map(context::replicationFactorsIn);
+    Stream<ReplicationFactors> running =
+        context.observed().servers().stream()
+            .map(server -> context.observed().node(server.pod()))
+            .flatMap(node -> node.flatMap(ReplicationFactors::of).known().stream());
+    return Stream.concat(inFiles, running)
+        .flatMap(ReplicationFactors.of(context.spec())::reducedToOneFrom)
+        .findAny()
+        .isPresent();
+  }
+}

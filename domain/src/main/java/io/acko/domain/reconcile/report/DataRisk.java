@@ -1,0 +1,92 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.disruption.ForeignNodes;
+import io.acko.domain.disruption.RestartDowntime;
+import io.acko.domain.status.Condition.Status;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.PossibleDataLoss;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.Set;
+
+/** The content of the condition {@code DataAtRisk}. */
+record DataRisk(Status status, String reason, String message) {
+  static final String FOREIGN_NODE = "ForeignNode";
+  static final String RECORDS_MAY_BE_LOST = "RecordsMayBeLost";
+  private static final String RECORDS_UNAVAILABLE = "RecordsUnavailable";
+
+  /** Returns the most severe risk. A foreign node needs action sooner than a loss in the past. */
+  static Optional<DataRisk> of(StatusInput input) {
+    Optional<DataRisk> foreignNode =
+        ForeignNodes.detect(input.observed(), input.operatorState(), input.now())
+            .map(message -> new DataRisk(Status.TRUE, FOREIGN_NODE, message));
+    Optional<DataRisk> lostNodes = lostNodes(input);
+    return input
+        .operatorState()
+        .possibleDataLoss()
+        .filter(_ -> foreignNode.isEmpty() || lostNodes.isPresent())
+        .map(loss -> new DataRisk(Status.TRUE, RECORDS_MAY_BE_LOST, describe(loss) + advice(input)))
+        .or(() -> foreignNode)
+        .or(() -> lostNodes);
+  }
+
+  static String describe(PossibleDataLoss loss) {
+    return "Records of namespace "
+        + String.join(", ", loss.namespaces())
+        + " may be lost: at "
+        + loss.time().truncatedTo(ChronoUnit.SECONDS)
+        + ", "
+        + String.join(", ", loss.pods())
+        + " had stopped without keeping the data, and the other nodes may have had no replica.";
+  }
+
+  private static String advice(StatusInput input) {
+    return input.operatorState().disruption().lostNodes().isEmpty()
+        ? " Check the records and restore missing ones from a backup; this report ends "
+            + PossibleDataLoss.RETENTION.toHours()
+            + " hours after that time."
+        : " Do not delete a pod until the cluster is stable.";
+  }
+
+  private static Optional<DataRisk> lostNodes(StatusInput input) {
+    DisruptionState state = input.operatorState().disruption();
+    Set<String> lost = state.lostNodes().keySet();
+    if (lost.isEmpty()) {
+      return Optional.empty();
+    }
+    String left =
+        "Aerospike nodes that left since the cluster was last stable: " + String.join(", ", lost);
+    boolean hasReplica =
+        state.lastStable().stream()
+            .flatMap(stable -> stable.storage().replicas().values().stream())
+            .allMatch(replicas -> replicas > lost.size());
+    if (hasReplica) {
+      return Optional.of(
+          new DataRisk(
+              Status.TRUE,
+              "NodesLost",
+              left
+                  + ". Do not delete a pod until the cluster is stable, because it may hold the"
+                  + " last replica of a record."));
+    }
+    boolean planned =
+        state
+            .current()
+            .filter(one -> one.type() instanceof DisruptionType.Restart)
+            .filter(one -> one.pods().keySet().containsAll(lost))
+            .isPresent();
+    return RestartDowntime.describe(input.observed().resource(), state)
+        .filter(_ -> planned)
+        .map(downtime -> new DataRisk(Status.FALSE, RECORDS_UNAVAILABLE, left + ". " + downtime))
+        .or(
+            () ->
+                Optional.of(
+                    new DataRisk(
+                        Status.TRUE,
+                        RECORDS_UNAVAILABLE,
+                        left
+                            + ". Some records may be unavailable until these nodes return with"
+                            + " their data, so do not delete their pods or PVCs.")));
+  }
+}

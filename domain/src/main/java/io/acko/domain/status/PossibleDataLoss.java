@@ -1,0 +1,22 @@
+package io.acko.domain.status;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Records that as many nodes lost their storage, without a stable state in between, as a namespace
+ * had replicas.
+ *
+ * @param pods the pods that lost their storage
+ * @param time when that was first observed
+ */
+public record PossibleDataLoss(List<String> namespaces, List<String> pods, Instant time) {
+  /** How long the status reports it. The cluster itself is healthy again within seconds. */
+  public static final Duration RETENTION = Duration.ofHours(24);
+
+  public PossibleDataLoss {
+    namespaces = List.copyOf(namespaces);
+    pods = List.copyOf(pods);
+  }
+}

@@ -1,0 +1,152 @@
+package io.acko.domain.disruption;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonParser;
+import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.RestartReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class SmallClusterTest {
+  private static final String POD = "demo-0-0";
+  private static final DisruptionRequest RESTART =
+      DisruptionRequest.restart(List.of(POD), RestartReason.CONFIG_CHANGED);
+
+  private static TestCluster running(ClusterSpec spec) {
+    TestCluster cluster = TestCluster.stable(spec).withPvcs();
+    return cluster.status(cluster.status().withAppliedSpec(spec.document()));
+  }
+
+  private static ClusterSpec onPvc(int size, int replicas) {
+    return TestCluster.withReplicationFactor(Clusters.persistent(size), replicas);
+  }
+
+  private static ClusterSpec edited(ClusterSpec spec, String from, String to) {
+    String text = JsonPrinter.print(spec.document());
+    assertThat(text).contains(from);
+    return ClusterSpec.read(JsonParser.parse(text.replace(from, to)).orElseThrow().asMap());
+  }
+
+  private static String blockers(TestCluster cluster, DisruptionRequest request) {
+    return DisruptionGuard.check(
+                cluster.observed(), cluster.operatorState(), request, cluster.now())
+            instanceof SafetyResult.Unsafe(var failed)
+        ? failed.stream().map(FailedSafetyCheck::message).collect(Collectors.joining("; "))
+        : "";
+  }
+
+  private static Optional<String> risk(TestCluster cluster) {
+    cluster.reconcile();
+    return cluster.status().trueCondition(ConditionType.DATA_AT_RISK).map(Condition::reason);
+  }
+
+  @Test
+  void singleNodeOnPvcRestartsWithoutTheAnnotation() {
+    TestCluster cluster = running(onPvc(1, 1)).withSpec(TestCluster.changed(onPvc(1, 1)));
+
+    assertThat(blockers(cluster, RESTART)).isEmpty();
+  }
+
+  @Test
+  void unreadySingleNodeOnPvcIsReplacedWithoutTheAnnotation() {
+    TestCluster cluster = running(onPvc(1, 1)).withSpec(TestCluster.changed(onPvc(1, 1)));
+    cluster.pod(POD).server(ServerContainerState.RUNNING).unreachable();
+
+    assertThat(blockers(cluster, DisruptionRequest.repair(POD, RestartReason.CONFIG_CHANGED)))
+        .isEmpty();
+  }
+
+  @Test
+  void singleNodeWaitsIfTheNewPodWouldNotFindItsData() {
+    ClusterSpec spec = onPvc(1, 1);
+    ClusterSpec erasing = edited(spec, "\"filesize\"", "\"cold-start-empty\":true,\"filesize\"");
+    for (ClusterSpec next : List.of(erasing, edited(spec, "test.dat", "other.dat"))) {
+      assertThat(blockers(running(spec).withSpec(next), RESTART))
+          .contains("lost because", "kubectl annotate");
+    }
+  }
+
+  @Test
+  void singleNodeWaitsIfItsDataFilesAreUnknownAfterLostStatus() {
+    TestCluster cluster =
+        TestCluster.stable(onPvc(1, 1)).withSpec(edited(onPvc(1, 1), "test.dat", "other.dat"));
+
+    assertThat(blockers(cluster, RESTART)).contains("data files are unknown");
+  }
+
+  @Test
+  void scaleDownWithOneReplicaWaitsEvenOnPvcs() {
+    TestCluster cluster = running(onPvc(2, 1)).withSpec(onPvc(1, 1));
+
+    assertThat(blockers(cluster, DisruptionRequest.scaleDown("demo-0", 2, "demo-0-1")))
+        .contains("the pod is removed");
+  }
+
+  @Test
+  void annotationCoversOneChangeAndNotItsRepetition() {
+    ClusterSpec first = TestCluster.spec(1);
+    TestCluster cluster = running(first).withSpec(TestCluster.changed(first));
+    String command = blockers(cluster, RESTART);
+    cluster.annotate(DataLossOverride.ANNOTATION, command.substring(command.lastIndexOf('=') + 1));
+    assertThat(blockers(cluster, RESTART)).isEmpty();
+
+    TestCluster completed = cluster.copy();
+    completed.status(completed.status().withAppliedSpec(completed.spec().document()));
+    assertThat(blockers(completed, RESTART)).contains("lacks the ID of this change");
+
+    cluster.withSpec(first).withSpec(TestCluster.changed(first));
+    assertThat(blockers(cluster, RESTART)).contains("lacks the ID of this change");
+  }
+
+  @Test
+  void annotationWithoutChangeIdAllowsNothing() {
+    for (String value : List.of("true", "test", "test@")) {
+      TestCluster cluster =
+          running(TestCluster.spec(1)).annotate(DataLossOverride.ANNOTATION, value);
+
+      assertThat(blockers(cluster, RESTART))
+          .contains("lacks the ID of this change", "kubectl annotate --overwrite");
+    }
+  }
+
+  @Test
+  void restartOfOneOfTwoNodesClaimsNoLoss() {
+    TestCluster cluster = running(TestCluster.spec(2)).without("demo-0-1").joined("5EEE");
+    cluster.pod(POD).responses().set("namespace/test/effective_replication_factor", "1");
+
+    assertThat(risk(cluster)).contains("NodesLost");
+  }
+
+  @Test
+  void stoppedNodesLoseRecordsOnlyWithoutTheirPvcs() {
+    TestCluster cluster = running(onPvc(2, 2)).without(POD).without("demo-0-1");
+    assertThat(risk(cluster.copy())).contains("RecordsUnavailable");
+
+    ClusterPvcs.of(cluster.observed())
+        .all()
+        .forEach(pvc -> cluster.withoutObject(pvc.object().ref()));
+    assertThat(risk(cluster)).contains("RecordsMayBeLost");
+  }
+
+  @Test
+  void lossBetweenTwoReconcilesIsReportedForADay() {
+    TestCluster cluster = running(TestCluster.spec(2));
+    cluster.podNames().forEach(pod -> cluster.pod(pod).restartContainer());
+    cluster.joined("5EEE");
+
+    assertThat(risk(cluster)).contains("RecordsMayBeLost");
+    assertThat(risk(cluster.later(Duration.ofHours(23)))).contains("RecordsMayBeLost");
+    assertThat(risk(cluster.later(Duration.ofHours(1)))).isEmpty();
+  }
+}
