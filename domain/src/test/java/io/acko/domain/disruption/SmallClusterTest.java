@@ -88,6 +88,9 @@ class SmallClusterTest {
   @Test
   void scaleDownWithOneReplicaWaitsEvenOnPvcs() {
     TestCluster cluster = running(onPvc(2, 1)).withSpec(onPvc(1, 1));
+    for (String pod : cluster.podNames()) {
+      cluster.pod(pod).responses().set("namespace/test/effective_replication_factor", "1");
+    }
 
     assertThat(blockers(cluster, DisruptionRequest.scaleDown("demo-0", 2, "demo-0-1")))
         .contains("the pod is removed");
