@@ -3,10 +3,12 @@ package io.acko.application.queue;
 import io.acko.application.port.runtime.ReconcileExecutor;
 import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.TimeSource;
+import io.acko.application.reconcile.NodePoll;
 import io.acko.application.reconcile.ReconcileMemory;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.disruption.ReconcileDelays;
+import io.acko.domain.plan.Requeue;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Starts reconciles when they are due.
+ * Starts reconciles when they are due, and polls the Aerospike nodes in between.
  *
  * <p>Clusters are reconciled independently, so one with unresponsive nodes does not delay the
  * others.
@@ -30,6 +32,8 @@ public final class ReconcileLoop {
   private final ReconcileListener listener;
   private final WorkQueue queue;
   private final Map<ClusterKey, ReconcileMemory> memories = new TreeMap<>();
+  private final Map<ClusterKey, NodePoll> polls = new TreeMap<>();
+  private Instant lastPoll = Instant.MIN;
   private boolean stopped;
 
   /** Creates a loop with the default delays. */
@@ -85,7 +89,17 @@ public final class ReconcileLoop {
   public void ended(ClusterKey key, ReconcileRunResult end) {
     boolean gone =
         end.finish().report().decision().isEmpty() && end.finish().requeue().at().isEmpty();
+    // A reconcile that is due soon queries the nodes itself.
+    Instant nextPoll = pollTime(time.now()).plus(NodePoll.INTERVAL);
+    Optional<NodePoll> poll =
+        end.finish().requeue().at().filter(at -> !at.isAfter(nextPoll)).isPresent()
+            ? Optional.empty()
+            : NodePoll.after(end.finish().report());
     synchronized (this) {
+      if (polls.isEmpty()) {
+        lastPoll = pollTime(time.now());
+      }
+      poll.ifPresent(one -> polls.put(key, one));
       memories.put(key, end.memory());
       queue.finished(key, end.finish().requeue(), time.now());
       if (gone) {
@@ -108,13 +122,36 @@ public final class ReconcileLoop {
     Optional<ClusterKey> due = queue.take(now);
     while (due.isPresent()) {
       ClusterKey key = due.get();
+      polls.remove(key);
       executor.start(key, () -> ended(key, reconcile.run(key, memoryOf(key))));
       due = queue.take(now);
     }
     Instant latestWakeUp = now.plus(MAX_TIMER);
-    queue
-        .nextDue()
+    startPolls(now);
+    new Requeue(queue.nextDue())
+        .or(polls.isEmpty() ? Requeue.ON_CHANGE : Requeue.at(lastPoll.plus(NodePoll.INTERVAL)))
+        .at()
         .map(at -> at.isAfter(latestWakeUp) ? latestWakeUp : at)
         .ifPresent(at -> executor.wakeAt(at, this::dispatch));
+  }
+
+  /** Polls all clusters together, because a CPU wake-up costs more than a poll. */
+  private void startPolls(Instant now) {
+    if (!pollTime(now).equals(lastPoll)) {
+      lastPoll = pollTime(now);
+      new TreeMap<>(polls).forEach((key, poll) -> executor.poll(key, () -> runPoll(key, poll)));
+    }
+  }
+
+  private void runPoll(ClusterKey key, NodePoll poll) {
+    if (reconcile.detectsChange(poll)) {
+      changed(key);
+    }
+  }
+
+  /** Returns the last multiple of the poll interval. */
+  private static Instant pollTime(Instant now) {
+    long second = now.getEpochSecond();
+    return Instant.ofEpochSecond(second - Math.floorMod(second, NodePoll.INTERVAL.toSeconds()));
   }
 }

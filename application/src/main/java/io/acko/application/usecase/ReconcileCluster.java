@@ -11,6 +11,7 @@ import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
+import io.acko.application.reconcile.NodePoll;
 import io.acko.application.reconcile.ReconcileMemory;
 import io.acko.application.reconcile.ReconcileRun;
 import io.acko.application.reconcile.ReconcileRunResult;
@@ -85,6 +86,11 @@ public final class ReconcileCluster {
     } catch (RuntimeException | StackOverflowError | LinkageError error) {
       return run.abort(String.valueOf(error), time.now());
     }
+  }
+
+  /** Queries the nodes of a cluster between two reconciles. */
+  public boolean detectsChange(NodePoll poll) {
+    return poll.detectsChange(infoReader);
   }
 
   private ReconcileRunResult drive(ClusterKey key, ReconcileRun run) {

@@ -11,15 +11,18 @@ import com.aerospike.client.Host;
 import com.aerospike.client.Key;
 import com.aerospike.client.Operation;
 import com.aerospike.client.Record;
+import com.aerospike.client.ResultCode;
 import com.aerospike.client.policy.ClientPolicy;
 import com.aerospike.client.policy.ReadModeAP;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -34,6 +37,7 @@ final class Records implements AutoCloseable {
   private static final int BATCH = 1_000;
   private static final int WRITE_INTERVAL_MILLIS = 50;
   private static final int TIMEOUT_MILLIS = 3_000;
+  private static final Duration FILL_INTERVAL = Duration.ofMillis(10);
   private static final String BIN = "value";
 
   private final Supplier<List<String>> seeds;
@@ -70,6 +74,26 @@ final class Records implements AutoCloseable {
     policy.batchPolicyDefault.readModeAP = ReadModeAP.ALL;
     return new AerospikeClient(
         policy, seeds.get().stream().map(ip -> new Host(ip, SERVICE_PORT)).toArray(Host[]::new));
+  }
+
+  /** Writes large records until the cluster rejects one because it is full. */
+  void fill() {
+    Bin padding = new Bin("padding", new byte[100_000]);
+    try (AerospikeClient filler = connect()) {
+      for (int id = -1; ; id--) {
+        try {
+          filler.put(null, key(id), new Bin(BIN, id), padding);
+          acknowledged.add(id);
+          // Leaves the server time to notice its limit before it runs out of blocks.
+          LockSupport.parkNanos(FILL_INTERVAL.toNanos());
+        } catch (AerospikeException failed) {
+          if (failed.getResultCode() == ResultCode.SERVER_MEM_ERROR) {
+            return;
+          }
+          await("a connection to Aerospike").until(filler::isConnected);
+        }
+      }
+    }
   }
 
   /** Waits until the cluster acknowledges another write. */

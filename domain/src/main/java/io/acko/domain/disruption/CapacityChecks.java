@@ -79,7 +79,8 @@ final class CapacityChecks {
     }
     ObservedStorageUsage one = storage.get();
     double share = used.get() * UNEVENNESS / staying;
-    return isBelowUsedLimit(one.totalBytes(), share, one.usedPercentLimit())
+    return isBelowUsedLimit(
+            one.totalBytes(), share, one.usedPercentLimit().map(_ -> one.limitPercent()))
         && isAboveAvailableLimit(one, share)
         && isMemoryLimitKnown(one);
   }
@@ -87,8 +88,7 @@ final class CapacityChecks {
   private static boolean isBelowUsedLimit(
       Reading<Long> total, double share, Reading<Integer> limit) {
     return total
-        .flatMap(
-            bytes -> limit.map(most -> share * PERCENT <= bytes * (most == 0 ? PERCENT : most)))
+        .flatMap(bytes -> limit.map(most -> share * PERCENT <= bytes * (double) most))
         .is(true);
   }
 

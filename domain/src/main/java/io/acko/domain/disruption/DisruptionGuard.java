@@ -74,6 +74,9 @@ public final class DisruptionGuard {
     for (SafetyCheck rule : SafetyCheck.values()) {
       blockers.addAll(rule.run(context, profile));
     }
+    if (profile == SafetyCheckProfile.RESTART && FullNodeRestart.applies(context)) {
+      blockers.removeIf(blocker -> FullNodeRestart.WAIVED_CHECKS.contains(blocker.check()));
+    }
     return blockers.isEmpty()
         ? new SafetyResult.Safe(
             switch (profile) {

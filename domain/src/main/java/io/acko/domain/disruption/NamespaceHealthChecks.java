@@ -92,17 +92,12 @@ final class NamespaceHealthChecks {
     return failures;
   }
 
-  /** Ignores stop-writes in a namespace that is being removed: its last nodes may fill up. */
-  static List<String> checkNoStopWrites(SafetyContext context) {
+  /** The part of {@link StopWritesCheck} that more room does not cure. */
+  static List<String> checkStopWritesKnown(SafetyContext context) {
     Predicate<String> desired = name -> NamespacePresence.isInSpec(context, name);
     List<String> failures =
         new ArrayList<>(
-            each(
-                context,
-                desired,
-                ObservedNamespace::stopWrites,
-                stopped -> !stopped,
-                "is in stop-writes"));
+            each(context, desired, ObservedNamespace::stopWrites, _ -> true, "is in stop-writes"));
     failures.addAll(
         each(
             context,

@@ -55,7 +55,7 @@ final class PodChecks {
   }
 
   /** Returns whether an on-demand operation requests the restart of this pod UID. */
-  private static boolean isRestartRequested(SafetyContext context, ObservedPod pod) {
+  static boolean isRestartRequested(SafetyContext context, ObservedPod pod) {
     return context
         .operatorState()
         .operation()

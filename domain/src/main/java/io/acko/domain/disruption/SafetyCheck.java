@@ -80,8 +80,8 @@ public enum SafetyCheck {
       "ReplicationFactorChanges",
       NamespaceHealthChecks::checkReplicationFactorUnchanged,
       CheckGroup.POD_RECREATION),
-  /** No namespace is in stop-writes. */
-  NO_STOP_WRITES("StopWrites", NamespaceHealthChecks::checkNoStopWrites, CheckGroup.PLANNED),
+  /** No namespace is in stop-writes, or the disruption adds room. */
+  NO_STOP_WRITES("StopWrites", StopWritesCheck::check, CheckGroup.PLANNED),
   /** Clock skew is below the stop-writes limit. */
   NO_CLOCK_SKEW("ClockSkew", MembershipChecks::clocks, CheckGroup.PLANNED),
   /**

@@ -2,9 +2,15 @@ package io.acko.domain.observation;
 
 import io.acko.domain.aerospike.info.InfoFields;
 import io.acko.domain.failure.Reading;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads typed values from one info response. All values are unknown if there is no response.
@@ -63,14 +69,14 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
     return fact(response -> response.hex(key));
   }
 
-  ObservedNamespace namespace(boolean hasTruncatedSet) {
+  ObservedNamespace namespace(boolean hasTruncatedSet, List<String> fullSets) {
     return new ObservedNamespace(
         number("ns_cluster_size"),
         number("effective_replication_factor"),
         number("replication-factor"),
         count("objects"),
         count("master_objects"),
-        storage(),
+        storage(fullSets),
         bool("stop_writes"),
         bool("clock_skew_stop_writes"),
         new ObservedPartitions(
@@ -80,7 +86,15 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
         hasTruncatedSet || DELETES.stream().anyMatch(this::isPositive));
   }
 
-  private ObservedStorageUsage storage() {
+  private ObservedStorageUsage storage(List<String> fullSets) {
+    SortedMap<CapacitySetting, Long> settings = new TreeMap<>();
+    for (CapacitySetting setting : CapacitySetting.values()) {
+      value(setting.key()).ifPresent(value -> settings.put(setting, value));
+    }
+    List<Long> freeBlocks = new ArrayList<>();
+    for (String kind : List.of("stripe", "file", "device")) {
+      indexed(kind, ".free_wblocks").forEach(key -> value(key).ifPresent(freeBlocks::add));
+    }
     return new ObservedStorageUsage(
         count("data_total_bytes"),
         count("data_used_bytes"),
@@ -88,7 +102,25 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
         percent("storage-engine.stop-writes-used-pct"),
         percent("data_avail_pct"),
         percent("storage-engine.stop-writes-avail-pct"),
-        percent("stop-writes-sys-memory-pct"));
+        percent("stop-writes-sys-memory-pct"),
+        number("indexes_memory_used_pct").known().orElse(0),
+        List.copyOf(freeBlocks),
+        indexed("file", "").size(),
+        indexed("device", "").size(),
+        Collections.unmodifiableSortedMap(settings),
+        fullSets);
+  }
+
+  private Optional<Long> value(String key) {
+    return fields.flatMap(response -> response.count(key)).known();
+  }
+
+  /** Returns the keys {@code storage-engine.KIND[n]SUFFIX} that the response has. */
+  private List<String> indexed(String kind, String suffix) {
+    return Stream.iterate(0, index -> index + 1)
+        .map(index -> "storage-engine." + kind + "[" + index + "]" + suffix)
+        .takeWhile(key -> fields.flatMap(response -> response.text(key)).known().isPresent())
+        .toList();
   }
 
   private boolean isPositive(String key) {

@@ -127,7 +127,9 @@ public record NodeInfoQuery(int size) {
       namespaces.put(
           name,
           new NodeInfoParser(answers.reading(command), command.text())
-              .namespace(answers.reading(ClusterInfoCommands.hasTruncatedSet(name)).is(true)));
+              .namespace(
+                  answers.reading(ClusterInfoCommands.hasTruncatedSet(name)).is(true),
+                  answers.reading(ClusterInfoCommands.fullSets(name)).known().orElse(List.of())));
     }
     return Collections.unmodifiableSortedMap(namespaces);
   }

@@ -1,6 +1,8 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.failure.Reading;
+import java.util.List;
+import java.util.SortedMap;
 
 /**
  * The storage usage of a namespace on one node, for any storage engine. A limit of 0 is disabled.
@@ -11,6 +13,12 @@ import io.acko.domain.failure.Reading;
  * @param availablePercentLimit {@code stop-writes-avail-pct}: writes stop below it
  * @param systemMemoryPercentLimit {@code stop-writes-sys-memory-pct}: writes stop when the host
  *     uses more memory
+ * @param indexesPercent the used part of {@code indexes-memory-budget}; 0 without a budget
+ * @param freeBlocks the free write blocks of each file, device or memory stripe
+ * @param files the number of files
+ * @param devices the number of raw devices
+ * @param settings the parameters that the node reported
+ * @param fullSets the sets that have reached {@code stop-writes-count} or {@code stop-writes-size}
  */
 public record ObservedStorageUsage(
     Reading<Long> totalBytes,
@@ -19,4 +27,43 @@ public record ObservedStorageUsage(
     Reading<Integer> usedPercentLimit,
     Reading<Integer> availablePercent,
     Reading<Integer> availablePercentLimit,
-    Reading<Integer> systemMemoryPercentLimit) {}
+    Reading<Integer> systemMemoryPercentLimit,
+    int indexesPercent,
+    List<Long> freeBlocks,
+    int files,
+    int devices,
+    SortedMap<CapacitySetting, Long> settings,
+    List<String> fullSets) {
+  private static final long BLOCK_BYTES = 8L << 20;
+
+  /**
+   * Returns whether a file, device or stripe has at most this many blocks left for writes. With
+   * none, client writes and migrations fail, whatever {@code stop_writes} says.
+   */
+  public boolean hasAtMostWritableBlocks(int count) {
+    return freeBlocks.stream().anyMatch(free -> free - reservedBlocks() <= count);
+  }
+
+  /** The server keeps these blocks of each file, device or stripe for defragmentation. */
+  private int reservedBlocks() {
+    return files + devices > 0 ? 8 : 1;
+  }
+
+  /**
+   * Returns the usage at which writes stop: at a configured limit or, in a small namespace, when
+   * only the reserved blocks, the header and the open block are left.
+   */
+  public int limitPercent() {
+    long unusable =
+        BLOCK_BYTES * freeBlocks.size() * (reservedBlocks() + (files + devices > 0 ? 2 : 1));
+    long byBlocks =
+        totalBytes
+            .known()
+            .filter(total -> total > 0)
+            .map(total -> 100 * (total - unusable) / total)
+            .orElse(100L);
+    int byUsed = usedPercentLimit.known().filter(limit -> limit > 0).orElse(100);
+    int byAvailable = 100 - availablePercentLimit.known().orElse(0);
+    return Math.clamp(byBlocks, 0, Math.min(byUsed, byAvailable));
+  }
+}

@@ -34,7 +34,7 @@ final class RequeueCalculator {
 
   private static final Duration MAX_CONFLICT_DELAY = Duration.ofSeconds(8);
 
-  /** The interval between queries to the Aerospike nodes of a stable cluster. */
+  /** The interval between reconciles of a stable cluster. Its nodes are also polled in between. */
   static final Duration STABLE_POLL_INTERVAL = Duration.ofMinutes(1);
 
   /** Reconciles of stable clusters are aligned to multiples of this interval. */

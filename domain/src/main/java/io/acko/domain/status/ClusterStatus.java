@@ -25,6 +25,7 @@ import java.util.SortedMap;
  * @param templateSnapshot the snapshot of the template that the cluster uses
  * @param seedsEndpoint the seed address for clients outside the Kubernetes cluster
  * @param restarts the most recent restarts, newest first
+ * @param namespaces the usage of each Aerospike namespace
  */
 public record ClusterStatus(
     Optional<ClusterPhase> phase,
@@ -49,7 +50,8 @@ public record ClusterStatus(
     PersistedOperatorState operatorState,
     Optional<TemplateSnapshot> templateSnapshot,
     Optional<String> seedsEndpoint,
-    List<PodRestart> restarts) {
+    List<PodRestart> restarts,
+    SortedMap<String, NamespaceStatus> namespaces) {
 
   /** The status before the first write. */
   public static final ClusterStatus NONE = builder().build();
@@ -59,6 +61,7 @@ public record ClusterStatus(
     pods = ImmutableSortedMap.copyOf(pods);
     pendingRestartPods = List.copyOf(pendingRestartPods);
     restarts = List.copyOf(restarts);
+    namespaces = ImmutableSortedMap.copyOf(namespaces);
   }
 
   public Optional<Condition> condition(ConditionType type) {
@@ -127,7 +130,8 @@ public record ClusterStatus(
         .operatorState(operatorState)
         .templateSnapshot(templateSnapshot)
         .seedsEndpoint(seedsEndpoint)
-        .restarts(restarts);
+        .restarts(restarts)
+        .namespaces(namespaces);
   }
 
   /** Builds a {@link ClusterStatus}. Each setter is named after its record component. */
@@ -155,6 +159,7 @@ public record ClusterStatus(
     private Optional<TemplateSnapshot> templateSnapshot = Optional.empty();
     private Optional<String> seedsEndpoint = Optional.empty();
     private List<PodRestart> restarts = List.of();
+    private SortedMap<String, NamespaceStatus> namespaces = Collections.emptySortedMap();
 
     private Builder() {}
 
@@ -273,6 +278,11 @@ public record ClusterStatus(
       return this;
     }
 
+    public Builder namespaces(SortedMap<String, NamespaceStatus> value) {
+      namespaces = value;
+      return this;
+    }
+
     public ClusterStatus build() {
       return new ClusterStatus(
           phase,
@@ -297,7 +307,8 @@ public record ClusterStatus(
           operatorState,
           templateSnapshot,
           seedsEndpoint,
-          restarts);
+          restarts,
+          namespaces);
     }
   }
 }

@@ -18,6 +18,8 @@ public enum ConditionType {
   DISRUPTION_OVERDUE("DisruptionOverdue"),
   POD_FAILED("PodFailed"),
   DATA_AT_RISK("DataAtRisk"),
+  STOP_WRITES("StopWrites"),
+  CAPACITY_LOW("CapacityLow"),
   ACL_SYNCED("ACLSynced"),
   NETWORK_POLICY_APPLIED("NetworkPolicyApplied"),
   ADDRESSES_RESOLVED("AddressesResolved"),

@@ -9,6 +9,11 @@ public interface ReconcileExecutor {
   /** Runs a reconcile asynchronously. Reconciles of different clusters run in parallel. */
   void start(ClusterKey key, Runnable reconcile);
 
+  /** Runs a poll of a cluster's Aerospike nodes, by default like a reconcile. */
+  default void poll(ClusterKey key, Runnable poll) {
+    start(key, poll);
+  }
+
   /** Calls {@code wake} at or soon after {@code at}; a later call replaces an earlier one. */
   void wakeAt(Instant at, Runnable wake);
 }

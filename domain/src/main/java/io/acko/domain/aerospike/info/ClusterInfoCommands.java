@@ -1,7 +1,9 @@
 package io.acko.domain.aerospike.info;
 
 import io.acko.domain.failure.Reading;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Info commands for the state of the cluster and its namespaces. */
 public final class ClusterInfoCommands {
@@ -33,6 +35,27 @@ public final class ClusterInfoCommands {
   public static InfoCommand<Boolean> hasTruncatedSet(String namespace) {
     return new InfoCommand<>(
         "sets/" + namespace, text -> new Reading.Known<>(TRUNCATED.matcher(text).find()));
+  }
+
+  /** Returns the command that yields the sets of a namespace that have reached their quota. */
+  public static InfoCommand<List<String>> fullSets(String namespace) {
+    return new InfoCommand<>(
+        "sets/" + namespace,
+        text ->
+            new Reading.Known<>(
+                Stream.of(text.split(";", -1))
+                    .filter(set -> !set.isEmpty())
+                    .flatMap(set -> InfoFields.read(set, ':').known().stream())
+                    .filter(ClusterInfoCommands::isFull)
+                    .flatMap(set -> set.text("set").known().stream())
+                    .toList()));
+  }
+
+  private static boolean isFull(InfoFields set) {
+    long count = set.count("stop-writes-count").known().orElse(0L);
+    long size = set.count("stop-writes-size").known().orElse(0L);
+    return (count > 0 && set.count("objects").map(used -> used >= count).is(true))
+        || (size > 0 && set.count("data_used_bytes").map(used -> used > size).is(true));
   }
 
   /**

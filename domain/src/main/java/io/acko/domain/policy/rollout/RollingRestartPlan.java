@@ -6,6 +6,7 @@ import io.acko.domain.disruption.NodeFailureTolerance;
 import io.acko.domain.disruption.OrderedPodCreation;
 import io.acko.domain.disruption.PlannedRefills;
 import io.acko.domain.disruption.SplitBrainNodes;
+import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ReschedulingEstimator;
@@ -117,6 +118,7 @@ record RollingRestartPlan(
             .sorted(
                 Comparator.comparing((ObservedPod pod) -> !revisions.isCurrent(pod.name()))
                     .thenComparing(pod -> !NamespacePresence.lacksAny(observed, pod.name()))
+                    .thenComparing(pod -> !isOutOfBlocks(pod))
                     .thenComparing(ObservedPod::ready)
                     .thenComparingInt(this::creationOrder))
             .toList();
@@ -183,5 +185,14 @@ record RollingRestartPlan(
     return observed.resource().appliedSpec().stream()
         .flatMap(spec -> spec.racks().stream().map(rack -> ServerConfig.of(spec, rack)))
         .anyMatch(config -> config.minClusterSize() > observed.resource().spec().size());
+  }
+
+  /** Such a pod restarts first, because it can stall the migrations after any other restart. */
+  private boolean isOutOfBlocks(ObservedPod pod) {
+    return observed
+        .node(pod.name())
+        .flatMap(AerospikeNodeInfo::namespaces)
+        .map(all -> all.values().stream().anyMatch(one -> one.storage().hasAtMostWritableBlocks(0)))
+        .is(true);
   }
 }

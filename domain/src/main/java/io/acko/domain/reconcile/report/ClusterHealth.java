@@ -15,11 +15,13 @@ import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.NamespaceStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -53,7 +55,8 @@ record ClusterHealth(
     List<String> configPending,
     Optional<Integer> size,
     Optional<String> membershipProblem,
-    Optional<Long> migrations) {
+    Optional<Long> migrations,
+    SortedMap<String, NamespaceStatus> namespaces) {
   private static final Set<ObjectKind> OF_A_RACK =
       Set.of(ObjectKind.STATEFUL_SET, ObjectKind.CONFIG_MAP);
 
@@ -80,7 +83,8 @@ record ClusterHealth(
         configPending(observed, requested),
         all ? agreedSize(nodes) : Optional.empty(),
         membershipProblem(observed, serving, nodes),
-        all ? migrations(nodes) : Optional.empty());
+        all ? migrations(nodes) : Optional.empty(),
+        NamespaceStatusCalculator.of(observed, observed.resource().status().namespaces()));
   }
 
   /** Returns whether the cluster is hibernated and all its pods are gone. */
@@ -88,6 +92,10 @@ record ClusterHealth(
     return observed.resource().lifecycle().isHibernated()
         && observed.pods().isEmpty()
         && RackTopology.of(observed).pods().isEmpty();
+  }
+
+  boolean rejectsWrites() {
+    return CapacityCondition.STOP_WRITES.reason(namespaces).isPresent();
   }
 
   boolean allPodsReady() {

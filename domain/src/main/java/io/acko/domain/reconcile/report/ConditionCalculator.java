@@ -72,6 +72,7 @@ final class ConditionCalculator {
     calculator.rollingRestart();
     calculator.podFailures();
     calculator.dataAtRisk();
+    calculator.capacity();
     calculator.disruptions();
     calculator.accessControl();
     calculator.network();
@@ -92,6 +93,14 @@ final class ConditionCalculator {
         Status.of(available),
         available ? "ClusterAvailable" : hibernated ? HIBERNATED : "NoPodReady",
         count);
+    if (phase.phase() == ClusterPhase.COMPLETED && health.rejectsWrites()) {
+      put(
+          ConditionType.READY,
+          Status.FALSE,
+          ConditionType.STOP_WRITES.text(),
+          count + "; " + phase.reason());
+      return;
+    }
     // A hibernated cluster is Ready too, because it matches its spec and tools wait for Ready.
     boolean ready = phase.phase() == ClusterPhase.COMPLETED || hibernated;
     put(
@@ -262,6 +271,14 @@ final class ConditionCalculator {
     DataRisk.of(input)
         .ifPresent(
             risk -> put(ConditionType.DATA_AT_RISK, risk.status(), risk.reason(), risk.message()));
+  }
+
+  private void capacity() {
+    for (CapacityCondition one : CapacityCondition.values()) {
+      one.reason(health.namespaces())
+          .ifPresent(
+              reason -> put(one.type(), Status.TRUE, reason, one.message(health.namespaces())));
+    }
   }
 
   private void disruptions() {

@@ -204,6 +204,9 @@ public final class EventFactory {
     TemplateEvents.of(resource, after).forEach(events::add);
     ClusterStatus before = resource.status();
     events.addAll(RolloutEvents.of(before, after));
+    for (CapacityCondition capacity : CapacityCondition.values()) {
+      events.addAll(capacity.events(before, after));
+    }
     becameTrue(before, after, ConditionType.RECONCILIATION_PAUSED)
         .ifPresent(
             paused ->

@@ -142,7 +142,14 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
               + String.join(", ", health.removedRackResources()));
     }
 
-    return new PhaseCalculator(ClusterPhase.COMPLETED, "Cluster is healthy and stable");
+    // The spec is applied, so a lack of room changes only the reason and the conditions.
+    return new PhaseCalculator(
+        ClusterPhase.COMPLETED,
+        Stream.of(CapacityCondition.values())
+            .map(one -> one.message(health.namespaces()))
+            .filter(message -> !message.isEmpty())
+            .findFirst()
+            .orElse("Cluster is healthy and stable"));
   }
 
   private static boolean isUnfinished(PersistedOperatorState state) {

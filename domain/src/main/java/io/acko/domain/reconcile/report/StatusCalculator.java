@@ -75,6 +75,7 @@ public final class StatusCalculator {
             .templateSnapshot(resource.template().snapshotToStore(before.templateSnapshot()))
             .seedsEndpoint(SeedEndpointResolver.endpoint(input.inEffect()))
             .restarts(RestartHistory.after(input))
+            .namespaces(health.namespaces())
             .build();
     return next.equals(before)
         ? before
@@ -124,6 +125,15 @@ public final class StatusCalculator {
             .condition(ConditionType.DATA_AT_RISK)
             .map(Condition::reason)
             .filter(DataRisk.FOREIGN_NODE::equals),
+        status.namespaces().entrySet().stream()
+            .filter(one -> one.getValue().stopWrites().or(one.getValue()::warning).isPresent())
+            .map(
+                one ->
+                    List.of(
+                        one.getKey(),
+                        one.getValue().stopWrites().isPresent(),
+                        one.getValue().warning().isPresent()))
+            .toList(),
         status.breaker(),
         status.observedGeneration(),
         status.lastReconcileError(),

@@ -53,6 +53,8 @@ class AllConditionsTest {
 
   private static final Set<ConditionType> ABSENT_UNLESS_TRUE =
       Set.of(
+          ConditionType.STOP_WRITES,
+          ConditionType.CAPACITY_LOW,
           ConditionType.STALLED,
           ConditionType.SPEC_WARNINGS,
           ConditionType.DYNAMIC_CONFIG_DEGRADED,
@@ -259,6 +261,8 @@ class AllConditionsTest {
     covered.addAll(
         List.of(
             ConditionType.DISRUPTION_OVERDUE,
+            ConditionType.STOP_WRITES, // See CapacityConditionTest.
+            ConditionType.CAPACITY_LOW,
             ConditionType.REVISION_PENDING,
             ConditionType.RESTARTING, // See RolloutEventsTest.
             ConditionType.PROTECTION_DEGRADED, // See ProtectionTest.

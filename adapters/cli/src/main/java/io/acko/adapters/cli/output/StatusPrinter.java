@@ -68,6 +68,9 @@ public final class StatusPrinter {
     if (!stored.isEmpty()) {
       entry(out, "aerospike", nodes() + status.migration().map(this::migration).orElse(""));
     }
+    status
+        .namespaces()
+        .forEach((name, one) -> entry(out, "namespace", name + ": " + one.summary()));
     status.templateSnapshot().ifPresent(snapshot -> entry(out, "template", template(snapshot)));
     status.operatorState().operation().ifPresent(run -> entry(out, "operation", operation(run)));
     entry(out, "restarts", list("pending: ", status.pendingRestartPods()));

@@ -16,6 +16,7 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.OperationKind;
 import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.status.CapacityProblem;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
@@ -30,6 +31,7 @@ import io.acko.domain.status.HibernationState;
 import io.acko.domain.status.LastRestart;
 import io.acko.domain.status.LostNode;
 import io.acko.domain.status.MigrationStatus;
+import io.acko.domain.status.NamespaceStatus;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PodRestart;
@@ -88,7 +90,18 @@ final class RandomStatusGenerator {
         operatorState(),
         maybe(this::templateSnapshot),
         maybe(this::text),
-        some(() -> new PodRestart(time(), text(), new Uid(text()), text())).toList());
+        some(() -> new PodRestart(time(), text(), new Uid(text()), text())).toList(),
+        new TreeMap<>(
+            Map.of(
+                "test",
+                new NamespaceStatus(
+                    count(),
+                    count(),
+                    count(),
+                    maybe(() -> one(CapacityProblem.values())),
+                    some(this::text).toList(),
+                    some(this::text).toList(),
+                    maybe(() -> one(CapacityProblem.values()))))));
   }
 
   /** Uses only fields that are valid in a template. */

@@ -124,6 +124,18 @@ enum Metric {
       "acko_cluster_condition",
       "Status of each condition: 1 True, 0 False, -1 Unknown",
       "type"),
+  NAMESPACE_USED(
+      Kind.GAUGE,
+      Origin.OWN,
+      "acko_namespace_used_ratio",
+      "Used part of an Aerospike namespace's storage on its fullest node, in steps of 0.05",
+      "aerospike_namespace"),
+  NAMESPACE_LIMIT(
+      Kind.GAUGE,
+      Origin.OWN,
+      "acko_namespace_limit_ratio",
+      "Used part of an Aerospike namespace's storage at which writes stop",
+      "aerospike_namespace"),
   QUEUE_CLUSTERS(
       Kind.GAUGE, Origin.OWN, Scope.OPERATOR, "acko_queue_clusters", "Number of managed clusters"),
   QUEUE_RUNNING(

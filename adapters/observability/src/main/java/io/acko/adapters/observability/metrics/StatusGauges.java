@@ -10,12 +10,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Exports a cluster's status as metrics. */
 final class StatusGauges {
   private final ClusterSeries series;
   private final Map<ClusterKey, Instant> pausedSince = new ConcurrentHashMap<>();
+  private final Map<ClusterKey, Set<String>> namespaces = new ConcurrentHashMap<>();
 
   StatusGauges(ClusterSeries series) {
     this.series = series;
@@ -35,6 +37,24 @@ final class StatusGauges {
             changed -> series.set(Metric.STATUS_CHANGED, key, (double) changed.getEpochSecond()));
     showPause(key, status, at);
     showConditions(key, status);
+    showNamespaces(key, status);
+  }
+
+  private void showNamespaces(ClusterKey key, ClusterStatus status) {
+    Set<String> before = namespaces.put(key, Set.copyOf(status.namespaces().keySet()));
+    for (String name : before == null ? Set.<String>of() : before) {
+      if (!status.namespaces().containsKey(name)) {
+        series.remove(Metric.NAMESPACE_USED, key, name);
+        series.remove(Metric.NAMESPACE_LIMIT, key, name);
+      }
+    }
+    status
+        .namespaces()
+        .forEach(
+            (name, one) -> {
+              series.set(Metric.NAMESPACE_USED, key, one.usedPercent() / 100.0, name);
+              series.set(Metric.NAMESPACE_LIMIT, key, one.limitPercent() / 100.0, name);
+            });
   }
 
   private void showConditions(ClusterKey key, ClusterStatus status) {
@@ -74,6 +94,7 @@ final class StatusGauges {
   }
 
   void removeCluster(ClusterKey key) {
+    namespaces.remove(key);
     pausedSince.remove(key);
   }
 

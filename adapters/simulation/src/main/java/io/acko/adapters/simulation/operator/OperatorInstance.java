@@ -80,6 +80,12 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
     proceed(key, reconcile.begin(key, loop.memoryOf(key)));
   }
 
+  /** A poll only reads, so it needs no fault points of its own. */
+  @Override
+  public void poll(ClusterKey key, Runnable poll) {
+    after(Duration.ZERO, poll);
+  }
+
   @Override
   public void wakeAt(Instant at, Runnable wake) {
     long mine = ++wakes;

@@ -12,6 +12,7 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
@@ -83,6 +84,9 @@ public final class StatusAccuracyOracle implements Oracle {
     } else if (call instanceof IoRequest.UpdateStatus(var _, var _, var status)) {
       claimed.getOrDefault(key, List.of()).forEach(object -> requireWritten(key, object));
       views.view(key).ifPresent(view -> requireShown(status, view));
+      if (views.view(key).filter(view -> !view.resource().deleting()).isPresent()) {
+        requireStopWritesShown(status, probed.getOrDefault(key, List.of()));
+      }
       if (status.phase().equals(Optional.of(ClusterPhase.COMPLETED))) {
         views.view(key).ifPresent(view -> evaluate(key, view));
       }
@@ -104,6 +108,32 @@ public final class StatusAccuracyOracle implements Oracle {
     if (holds(status, ConditionType.READY) && ready < view.resource().spec().size()) {
       violations.report(this, "Ready with only " + ready + " ready pods");
     }
+  }
+
+  private void requireStopWritesShown(
+      ClusterStatus status, Collection<Reading<AerospikeNodeInfo>> nodes) {
+    List<ObservedNamespace> namespaces =
+        nodes.stream()
+            .flatMap(node -> node.flatMap(AerospikeNodeInfo::namespaces).known().stream())
+            .flatMap(all -> all.values().stream())
+            .toList();
+    boolean shown = holds(status, ConditionType.STOP_WRITES);
+    if (namespaces.stream().anyMatch(one -> rejectsWrites(one, 0))
+        && (!shown || holds(status, ConditionType.READY))) {
+      violations.report(this, "Ready, or no StopWrites, although a namespace rejects writes");
+    }
+    if (shown
+        && status.phase().equals(Optional.of(ClusterPhase.COMPLETED))
+        && namespaces.stream().noneMatch(one -> rejectsWrites(one, 1))) {
+      violations.report(this, "StopWrites although every namespace accepts writes");
+    }
+  }
+
+  private static boolean rejectsWrites(ObservedNamespace namespace, int blocks) {
+    return namespace.stopWrites().is(true)
+        || namespace.clockSkewStopWrites().is(true)
+        || namespace.storage().hasAtMostWritableBlocks(blocks)
+        || !namespace.storage().fullSets().isEmpty();
   }
 
   private static boolean holds(ClusterStatus status, ConditionType type) {

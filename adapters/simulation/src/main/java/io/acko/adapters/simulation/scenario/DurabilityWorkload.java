@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.scenario;
 
+import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.engine.decision.FaultScheduler;
@@ -7,6 +8,7 @@ import io.acko.adapters.simulation.kubernetes.MutatingAdmission;
 import io.acko.adapters.simulation.kubernetes.PodBehavior;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.scenario.EnvironmentFaults.FaultType;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -69,6 +71,7 @@ final class DurabilityWorkload {
     env.user().applySpec();
     world.runUntil(this::isCompleted, CREATION);
     load.begin();
+    boolean fills = fillNamespaces();
     enableFaults(faults);
     EnvironmentFaults environmentFaults = new EnvironmentFaults(env, 1);
     environmentFaults.begin(HARMLESS);
@@ -87,6 +90,11 @@ final class DurabilityWorkload {
     env.operator().start();
     world.runUntil(
         () -> podFaults.haveTakenEffect() && environmentFaults.haveTakenEffect(), LENGTH);
+    if (fills) {
+      // The records that clients keep adding would otherwise change the status while it must be
+      // idle.
+      env.aerospike().mesh().setRecordBytes(StorageUsage.RECORD_BYTES);
+    }
     drainNodes();
   }
 
@@ -149,5 +157,24 @@ final class DurabilityWorkload {
     public boolean passesProbes(StoredObject pod) {
       return true;
     }
+  }
+
+  /** Sometimes lowers the limit until the namespaces are in stop-writes, and raises it later. */
+  private boolean fillNamespaces() {
+    RandomStream capacity = world.seed().stream("capacity");
+    if (!scheduler.flag("cluster", "fills up", capacity.happens(0.15))) {
+      return false;
+    }
+    env.aerospike().mesh().setRecordBytes(2L << 20);
+    env.user().spec().storageEngine(JsonObject.build().put("stop-writes-used-pct", 2).build());
+    env.user().applySpec();
+    world.after(
+        scheduler.time(
+            "workload", "full for", capacity.between(Duration.ofMinutes(4), LENGTH), LENGTH),
+        () -> {
+          env.user().spec().storageEngine(JsonObject.EMPTY);
+          env.user().applySpec();
+        });
+    return true;
   }
 }

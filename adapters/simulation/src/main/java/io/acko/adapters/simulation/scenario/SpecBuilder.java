@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 /** A mutable builder for the simulated user's cluster spec. */
 public final class SpecBuilder {
   private int size = 3;
+  private JsonObject storageEngine = JsonObject.EMPTY;
   private int racks;
   private int replicationFactor = 2;
   private boolean batches;
@@ -315,7 +316,7 @@ public final class SpecBuilder {
     return JsonObject.build()
         .put("name", name)
         .put("replication-factor", Math.min(size, replicationFactor))
-        .put("storage-engine", engine(name))
+        .put("storage-engine", engine(name).overlaidBy(storageEngine))
         .build();
   }
 
@@ -365,5 +366,11 @@ public final class SpecBuilder {
             .put("cascadeDelete", !retainPvcs)
             .build();
     return JsonObject.build().put("volumes", JsonArray.of(volume)).build();
+  }
+
+  /** Overrides parameters of each namespace's storage engine. */
+  public SpecBuilder storageEngine(JsonObject overrides) {
+    storageEngine = overrides;
+    return this;
   }
 }

@@ -8,8 +8,7 @@
  *   <li>failures beyond the replication factor, where only the operator's own disruptions are
  *       checked (ADR 0043);
  *   <li>two active leaders (a former leader sends its pending write and exits) and lease renewal;
- *   <li>network partitions that isolate more than one server or the operator, and stop-writes from
- *       clock skew;
+ *   <li>network partitions that isolate more than one server or the operator;
  *   <li>the HTTP requests of informers, which the Kubernetes adapter's tests cover;
  *   <li>TLS, DNS, pod networking and the kernel.
  * </ul>

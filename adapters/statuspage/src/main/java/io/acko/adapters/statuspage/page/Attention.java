@@ -5,6 +5,7 @@ import static io.acko.domain.status.ConditionType.DISRUPTION_BLOCKED;
 import static io.acko.domain.status.ConditionType.DISRUPTION_OVERDUE;
 import static io.acko.domain.status.ConditionType.DYNAMIC_CONFIG_DEGRADED;
 import static io.acko.domain.status.ConditionType.STALLED;
+import static io.acko.domain.status.ConditionType.STOP_WRITES;
 
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.disruption.SafetyCheck;
@@ -28,7 +29,7 @@ enum Attention {
 
   /** Conditions that stay true until the user acts. */
   private static final Set<ConditionType> NEEDS_USER =
-      Set.of(STALLED, DISRUPTION_OVERDUE, DYNAMIC_CONFIG_DEGRADED);
+      Set.of(STALLED, STOP_WRITES, DISRUPTION_OVERDUE, DYNAMIC_CONFIG_DEGRADED);
 
   /** Reasons for a blocked disruption that only the user can resolve. */
   private static final Set<String> REASONS_NEEDING_USER =

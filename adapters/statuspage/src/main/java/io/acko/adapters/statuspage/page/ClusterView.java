@@ -38,6 +38,7 @@ final class ClusterView {
   /** The conditions that are shown above the pods while they are true, with their labels. */
   private static final List<Map.Entry<ConditionType, String>> HIGHLIGHTED =
       List.of(
+          Map.entry(ConditionType.STOP_WRITES, "stop-writes"),
           Map.entry(ConditionType.STALLED, "stalled"),
           Map.entry(ConditionType.DISRUPTION_OVERDUE, "overdue"),
           Map.entry(ConditionType.DYNAMIC_CONFIG_DEGRADED, "config drift"),
@@ -45,6 +46,7 @@ final class ClusterView {
           Map.entry(ConditionType.RECONCILING, "progressing"),
           Map.entry(ConditionType.RECONCILIATION_PAUSED, "paused"),
           Map.entry(ConditionType.DATA_AT_RISK, "data at risk"),
+          Map.entry(ConditionType.CAPACITY_LOW, "capacity"),
           Map.entry(ConditionType.SPEC_WARNINGS, "warning"),
           Map.entry(ConditionType.REVISION_PENDING, "operator upgraded"));
 
@@ -216,6 +218,7 @@ final class ClusterView {
   String summary() {
     List<String> parts = new ArrayList<>();
     status.aerospikeClusterSize().ifPresent(size -> parts.add("Aerospike cluster size " + size));
+    status.namespaces().forEach((name, one) -> parts.add(name + ": " + one.summary()));
     status
         .migration()
         .map(MigrationStatus::remainingPartitions)

@@ -84,7 +84,9 @@ public record AerospikeClusterStatus(
     @JsonPropertyDescription("State that the operator keeps to restart and remove pods safely.")
         Optional<DisruptionStatus> disruption,
     @JsonPropertyDescription("The last ten pod restarts of any cause, newest first.")
-        List<RestartEntry> restarts) {
+        List<RestartEntry> restarts,
+    @JsonPropertyDescription("Storage usage of each Aerospike namespace, by name.")
+        Map<String, NamespaceStatusEntry> namespaces) {
 
   /** Converts a domain status. */
   public static AerospikeClusterStatus of(ClusterStatus status) {
@@ -114,7 +116,8 @@ public record AerospikeClusterStatus(
         /* endpoints= */ List.of(),
         CircuitBreakerStatus.of(status.breaker()),
         DisruptionStatus.of(status.operatorState()),
-        status.restarts().stream().map(RestartEntry::of).toList());
+        status.restarts().stream().map(RestartEntry::of).toList(),
+        StatusMaps.mapValues(status.namespaces(), NamespaceStatusEntry::of));
   }
 
   /** Converts to a domain status. Never fails. */
@@ -151,6 +154,7 @@ public record AerospikeClusterStatus(
         .templateSnapshot(templateSnapshot.flatMap(TemplateSnapshotStatus::toDomain))
         .seedsEndpoint(seedsEndpoint)
         .restarts(restarts.stream().map(RestartEntry::toDomain).toList())
+        .namespaces(StatusMaps.mapValues(namespaces, NamespaceStatusEntry::toDomain))
         .build();
   }
 }

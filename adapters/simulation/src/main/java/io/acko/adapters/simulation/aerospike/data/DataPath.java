@@ -48,7 +48,9 @@ public final class DataPath {
     if (!master.node().isRunning()) {
       return new Write.InDoubt("the master does not answer");
     }
-    if (master.node().stopsWrites()) {
+    if (master.node().stopsWrites(master.namespace())
+        || master.node().stopsWritesForClockSkew(master.namespace())
+        || master.node().isOutOfBlocks(master.namespace())) {
       return new Write.Rejected(Write.STOPPED);
     }
     master.workload().served(RequestRates.Kind.WRITE, master.node().tick(now));
@@ -93,7 +95,10 @@ public final class DataPath {
     change.accept(partition.copyOf(master));
     boolean all = true;
     for (NodeNamespace replica : partition.places()) {
-      if (replica != master && replica.node().isRunning()) {
+      // The master acknowledges a write even if a replica has no block for it.
+      if (replica != master
+          && replica.node().isRunning()
+          && !replica.node().isOutOfBlocks(replica.namespace())) {
         change.accept(partition.copyOf(replica));
       }
       all &= replica.node().isRunning();

@@ -25,8 +25,14 @@ public interface MigrationNode {
   /** Returns whether conflicts are resolved by last-update time instead of generation. */
   boolean latestWins(String namespace);
 
-  /** Returns whether the node is in stop-writes. */
-  boolean stopsWrites();
+  /** Returns whether the namespace is in stop-writes, which does not apply to migrations. */
+  boolean stopsWrites(String namespace);
+
+  /** Returns whether the namespace rejects client writes because of clock skew. */
+  boolean stopsWritesForClockSkew(String namespace);
+
+  /** Returns whether the namespace cannot store another record, even from a migration. */
+  boolean isOutOfBlocks(String namespace);
 
   /** Called when the node's partition map changes. */
   void mapChanged();

@@ -95,6 +95,13 @@ public final class Migrator {
       return;
     }
     Sender receiver = handler(migration.to().node().id());
+    // A node without free blocks acknowledges no new record, so the sender retransmits it.
+    if (migration.to().node().isOutOfBlocks(migration.to().namespace())
+        && migration.partition().copyOf(migration.from()).size()
+            > migration.partition().copyOf(migration.to()).size()) {
+      time.at(time.now() + 5_000, () -> offer(migration));
+      return;
+    }
     if (receiver.receiving >= migration.to().node().migrateMaxIncoming()) {
       time.at(time.now() + AGAIN, () -> offer(migration));
       return;

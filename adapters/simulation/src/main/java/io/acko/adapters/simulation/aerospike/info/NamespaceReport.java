@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The statistics of one namespace on one server. */
 final class NamespaceReport {
@@ -21,6 +22,7 @@ final class NamespaceReport {
           "effective_replication_factor",
           "unavailable_partitions",
           "stop_writes",
+          "clock_skew_stop_writes",
           "current_time",
           "objects",
           "master_objects",
@@ -55,12 +57,17 @@ final class NamespaceReport {
   private final NodeNamespace nodeNamespace;
   private final KeyValues settings;
   private final StatisticsTemplate template;
+  private final List<String> freeBlockKeys;
 
   NamespaceReport(Server server, NodeNamespace nodeNamespace) {
     this.server = server;
     this.nodeNamespace = nodeNamespace;
     this.settings = server.settings().namespace(nodeNamespace.namespace()).orElseThrow();
-    this.template = new StatisticsTemplate(new StorageStatistics(settings).in(SAMPLE), LIVE);
+    List<String> lines = new StorageStatistics(settings).in(SAMPLE);
+    this.freeBlockKeys = StorageStatistics.freeBlockKeys(lines);
+    Set<String> liveKeys = new TreeSet<>(LIVE);
+    liveKeys.addAll(freeBlockKeys);
+    this.template = new StatisticsTemplate(lines, liveKeys);
   }
 
   /** Returns the statistics followed by the configuration. */
@@ -71,7 +78,9 @@ final class NamespaceReport {
     migrations(live);
     String budgeted =
         server.setting(nodeNamespace.namespace(), "indexes-memory-budget") > 0
-            ? ";indexes_memory_used_pct=0;"
+            ? ";indexes_memory_used_pct="
+                + StorageUsage.of(server, nodeNamespace).indexesPercent()
+                + ";"
             : ";";
     return template.with(live.values(), budgeted, settings.toString());
   }
@@ -86,13 +95,17 @@ final class NamespaceReport {
 
   private void cluster(Live live, long now) {
     ClusterView standing = server.clusterView();
+    live.values()
+        .put(
+            "clock_skew_stop_writes",
+            Boolean.toString(server.stopsWritesForClockSkew(nodeNamespace.namespace())));
     PartitionTable territory = nodeNamespace.partitionTable();
     live.set("ns_cluster_size", standing.namespaceSize(nodeNamespace.namespace()))
         .set("effective_replication_factor", territory == null ? 0 : territory.replicas())
         .set("unavailable_partitions", standing.isAbandoned() ? REAL_PARTITIONS : 0)
         .set("current_time", now / 1_000 - EPOCH)
         .values()
-        .put("stop_writes", Boolean.toString(server.stopsWrites()));
+        .put("stop_writes", Boolean.toString(server.stopsWrites(nodeNamespace.namespace())));
   }
 
   private void objects(Live live) {
@@ -110,6 +123,7 @@ final class NamespaceReport {
         .set("data_used_bytes", room.used())
         .set("data_used_pct", room.usedShare())
         .set("data_avail_pct", room.available());
+    freeBlockKeys.forEach(key -> live.set(key, room.freeBlocks()));
   }
 
   private void migrations(Live live) {

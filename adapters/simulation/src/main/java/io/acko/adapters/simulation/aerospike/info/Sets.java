@@ -2,7 +2,6 @@ package io.acko.adapters.simulation.aerospike.info;
 
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.server.Server;
-import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -75,7 +74,7 @@ final class Sets {
         List.of(
             "objects=" + objects,
             "tombstones=0",
-            "data_used_bytes=" + objects * StorageUsage.RECORD_BYTES,
+            "data_used_bytes=" + objects * server.recordBytes(),
             "truncate_lut=" + nodeNamespace.truncationMark(set),
             "sindexes=" + indexes.over(namespace, set),
             "index_populating=false",

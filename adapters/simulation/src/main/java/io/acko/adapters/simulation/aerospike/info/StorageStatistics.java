@@ -53,4 +53,12 @@ record StorageStatistics(KeyValues settings) {
       }
     }
   }
+
+  /** Returns the keys of the free write blocks. */
+  static List<String> freeBlockKeys(List<String> lines) {
+    return lines.stream()
+        .map(line -> line.substring(0, line.indexOf('=')))
+        .filter(key -> key.endsWith(".free_wblocks"))
+        .toList();
+  }
 }

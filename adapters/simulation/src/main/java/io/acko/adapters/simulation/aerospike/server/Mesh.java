@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.aerospike.server;
 
 import io.acko.adapters.simulation.aerospike.data.DataPath;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.data.SystemMetadata;
 import io.acko.adapters.simulation.aerospike.data.TimerQueue;
 import io.acko.adapters.simulation.engine.RandomStream;
@@ -21,6 +22,7 @@ public final class Mesh {
   private final List<Server> running = new ArrayList<>();
   private final DiskStore warehouse;
   private final OrphanState orphans = new OrphanState(this);
+  private long recordBytes = StorageUsage.RECORD_BYTES;
   private long namesUnresolvedUntil = Long.MIN_VALUE;
 
   public Mesh(MeshSettings settings, RandomStream chance) {
@@ -34,6 +36,7 @@ public final class Mesh {
     advance(now);
     Server server = new Server(order, warehouse.metadata(order), now);
     running.add(server);
+    applyRecordBytes(server);
     int records = warehouse.load(server);
     after(
         settings.timings().opening(chance, records),
@@ -266,6 +269,29 @@ public final class Mesh {
   private void checkRoom(Server server) {
     server.stopWrites(
         server.namespaces().stream()
-            .anyMatch(nodeNamespace -> StorageUsage.of(server, nodeNamespace).stops()));
+            .filter(nodeNamespace -> StorageUsage.of(server, nodeNamespace).stops())
+            .map(NodeNamespace::namespace)
+            .toList());
+  }
+
+  private void checkRoomPeriodically(Server server) {
+    if (server.isRunning()) {
+      checkRoom(server);
+      after(10_000, () -> checkRoomPeriodically(server));
+    }
+  }
+
+  /** Sets the storage that each record takes, so that a few records can fill a namespace. */
+  public void setRecordBytes(long bytes) {
+    recordBytes = bytes;
+    running.forEach(this::applyRecordBytes);
+  }
+
+  private void applyRecordBytes(Server server) {
+    boolean checked = server.hasLargeRecords();
+    server.recordBytes(recordBytes);
+    if (!checked && server.hasLargeRecords()) {
+      after(10_000, () -> checkRoomPeriodically(server));
+    }
   }
 }

@@ -13,6 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /** One simulated Aerospike server process. */
 public final class Server implements MigrationNode {
+  /** The recorded {@code system_free_mem_pct}. */
+  static final int FREE_MEMORY_PERCENT = 89;
+
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(40);
+
   private final ServerStartParameters startParameters;
   private final NodeId id;
   private final RuntimeSettings settings;
@@ -26,7 +31,8 @@ public final class Server implements MigrationNode {
   private boolean cutOff;
   private boolean open;
   private boolean ended;
-  private boolean stopWrites;
+  private List<String> stopWrites = List.of();
+  private long recordBytes = StorageUsage.RECORD_BYTES;
   private int orphanStates;
   private Duration skew = Duration.ZERO;
 
@@ -106,11 +112,39 @@ public final class Server implements MigrationNode {
   }
 
   @Override
-  public boolean stopsWrites() {
-    return stopWrites;
+  public boolean stopsWrites(String namespace) {
+    return stopWrites.contains(namespace);
   }
 
-  void stopWrites(boolean now) {
+  /** Clock skew stops writes only in a namespace whose records expire. */
+  @Override
+  public boolean stopsWritesForClockSkew(String namespace) {
+    return skew.abs().compareTo(MAX_CLOCK_SKEW) > 0 && setting(namespace, "nsup-period") > 0;
+  }
+
+  @Override
+  public boolean isOutOfBlocks(String namespace) {
+    return hasLargeRecords()
+        && nodeNamespace(namespace)
+            .filter(one -> StorageUsage.of(this, one).outOfBlocks())
+            .isPresent();
+  }
+
+  /** Returns the storage that each record takes. */
+  public long recordBytes() {
+    return recordBytes;
+  }
+
+  void recordBytes(long bytes) {
+    recordBytes = bytes;
+  }
+
+  /** Small records never fill a namespace, so the simulation skips the checks for them. */
+  boolean hasLargeRecords() {
+    return recordBytes > StorageUsage.RECORD_BYTES;
+  }
+
+  void stopWrites(List<String> now) {
     stopWrites = now;
   }
 

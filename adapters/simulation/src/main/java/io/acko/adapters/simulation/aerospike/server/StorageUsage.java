@@ -2,7 +2,6 @@ package io.acko.adapters.simulation.aerospike.server;
 
 import io.acko.adapters.simulation.aerospike.conf.KeyValues;
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
-import java.util.Optional;
 
 /**
  * A namespace's storage usage and stop-writes state.
@@ -10,49 +9,75 @@ import java.util.Optional;
  * @param total the configured size in bytes
  * @param used the used bytes
  * @param available the percentage of free write blocks; 87 for an empty 512M namespace
+ * @param freeBlocks the free write blocks of each file, device or memory stripe
+ * @param outOfBlocks whether a write needs a block that is reserved for defragmentation
+ * @param indexesPercent the used part of {@code indexes-memory-budget}
+ * @param stops whether a stop-writes limit is breached
  */
-public record StorageUsage(long total, long used, int available, boolean stops) {
+public record StorageUsage(
+    long total,
+    long used,
+    int available,
+    long freeBlocks,
+    boolean outOfBlocks,
+    long indexesPercent,
+    boolean stops) {
   /** The measured size of a small record, in bytes. */
   public static final long RECORD_BYTES = 80;
 
+  private static final long INDEX_ENTRY_BYTES = 64;
   private static final long BLOCK = 8L << 20;
   private static final int STRIPES = 8;
+  private static final int DEFRAG_RESERVE = 8;
   private static final int HUNDRED = 100;
 
   public static StorageUsage of(Server server, NodeNamespace nodeNamespace) {
     KeyValues settings =
         server.settings().namespace(nodeNamespace.namespace()).orElseGet(KeyValues::new);
-    long total = total(settings);
-    long used = RECORD_BYTES * nodeNamespace.objects().all();
-    long blocks = Math.max(1, total / BLOCK);
-    long taken = Math.min(blocks, used / BLOCK + STRIPES);
-    int available = (int) (HUNDRED * (blocks - taken) / blocks);
-    int usedShare = (int) (HUNDRED * used / Math.max(1, total));
-    long least = settings.number("storage-engine.stop-writes-avail-pct");
+    int files = files(settings);
+    int parts = files == 0 ? STRIPES : files;
+    long total = total(settings, files);
+    long objects = nodeNamespace.objects().all();
+    long used = Math.min(total, server.recordBytes() * objects);
+    long blocks = Math.max(1, total / parts / BLOCK);
+    // The first block holds the header. Memory stripes also store records in it.
+    long taken = 1 + (files == 0 ? used / parts / BLOCK : Math.ceilDiv(used / parts, BLOCK));
+    long free = Math.max(0, blocks - taken);
+    int available = (int) (HUNDRED * free / blocks);
+    long budget = settings.number("indexes-memory-budget");
     long most = settings.number("storage-engine.stop-writes-used-pct");
+    long memory = settings.number("stop-writes-sys-memory-pct");
     return new StorageUsage(
-        total, used, available, available < least || (most > 0 && usedShare >= most));
+        total,
+        used,
+        available,
+        free,
+        free < (files == 0 ? 1 : DEFRAG_RESERVE),
+        budget == 0 ? 0 : HUNDRED * objects * INDEX_ENTRY_BYTES / budget,
+        available < settings.number("storage-engine.stop-writes-avail-pct")
+            || (most > 0 && HUNDRED * used / total >= most)
+            || (budget > 0 && objects * INDEX_ENTRY_BYTES > budget)
+            || (memory > 0 && HUNDRED - Server.FREE_MEMORY_PERCENT > memory));
   }
 
   /** Returns the used percentage. */
   public int usedShare() {
-    return (int) (HUNDRED * used / Math.max(1, total));
+    return (int) (HUNDRED * used / total);
   }
 
-  private static long total(KeyValues settings) {
-    if (settings.has("storage-engine.data-size")) {
-      return settings.number("storage-engine.data-size");
-    }
-    long size = settings.number("storage-engine.filesize");
+  /** A raw device has 1 GiB. */
+  private static long total(KeyValues settings, int files) {
+    long size =
+        settings.number(files == 0 ? "storage-engine.data-size" : "storage-engine.filesize");
+    return Math.max(1, files) * (size > 0 ? size : 1L << 30);
+  }
+
+  private static int files(KeyValues settings) {
     int files = 0;
-    while (Optional.of(files).filter(n -> hasStorage(settings, n)).isPresent()) {
+    while (settings.has("storage-engine.file[" + files + "]")
+        || settings.has("storage-engine.device[" + files + "]")) {
       files++;
     }
-    return Math.max(1, files) * Math.max(size, 1L << 30);
-  }
-
-  private static boolean hasStorage(KeyValues settings, int number) {
-    return settings.has("storage-engine.file[" + number + "]")
-        || settings.has("storage-engine.device[" + number + "]");
+    return files;
   }
 }

@@ -1,0 +1,45 @@
+package io.acko.adapters.crd.model.status;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.status.CapacityProblem;
+import io.acko.domain.status.NamespaceStatus;
+import java.util.List;
+import java.util.Optional;
+
+/** The usage of an Aerospike namespace. */
+record NamespaceStatusEntry(
+    @JsonPropertyDescription(
+            "Used percentage of the storage on the fullest node. Updated when it changes by 5 points.")
+        int usedPercent,
+    @JsonPropertyDescription("Used percentage at which writes stop.") int limitPercent,
+    @JsonPropertyDescription("Size of the storage on that node, in bytes.") long totalBytes,
+    @JsonPropertyDescription("Why the namespace rejects writes. Absent while it accepts them.")
+        Optional<String> stopWrites,
+    @JsonPropertyDescription("Names of the pods that reject writes.") List<String> stopWritesPods,
+    @JsonPropertyDescription("Names of up to ten sets that have reached their quota.")
+        List<String> fullSets,
+    @JsonPropertyDescription("Why writes may soon be rejected. Absent while there is enough room.")
+        Optional<String> warning) {
+
+  static NamespaceStatusEntry of(NamespaceStatus status) {
+    return new NamespaceStatusEntry(
+        status.usedPercent(),
+        status.limitPercent(),
+        status.totalBytes(),
+        status.stopWrites().map(CapacityProblem::text),
+        status.stopWritesPods(),
+        status.fullSets(),
+        status.warning().map(CapacityProblem::text));
+  }
+
+  NamespaceStatus toDomain() {
+    return new NamespaceStatus(
+        usedPercent,
+        limitPercent,
+        totalBytes,
+        stopWrites.flatMap(CapacityProblem::of),
+        stopWritesPods,
+        fullSets,
+        warning.flatMap(CapacityProblem::of));
+  }
+}

@@ -1,0 +1,71 @@
+package io.acko.application.reconcile;
+
+import io.acko.application.port.runtime.AerospikeInfoReader;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.reconcile.report.NamespaceStatusCalculator;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.NamespaceStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * Decides whether the Aerospike nodes have changed since a reconcile. No watch event reports such a
+ * change, and querying the nodes costs much less than reconciling.
+ */
+public final class NodePoll {
+  /** With the request timeout, a change is reported within 15 s. */
+  public static final Duration INTERVAL = Duration.ofSeconds(10);
+
+  private final ObservedCluster observed;
+  private final SortedMap<String, NamespaceStatus> reported;
+  private final List<Object> summary;
+
+  private NodePoll(ObservedCluster observed, ClusterStatus status) {
+    this.observed = observed;
+    this.reported = status.namespaces();
+    this.summary = summary(observed, reported);
+  }
+
+  /** Returns the poll that follows a reconcile; empty if the reconcile queried no node. */
+  public static Optional<NodePoll> after(ReconcileReport report) {
+    return report
+        .decision()
+        .map(ReconcileDecision::observed)
+        .filter(observed -> !observed.aerospike().nodes().isEmpty())
+        .map(
+            observed ->
+                new NodePoll(
+                    observed,
+                    report
+                        .result()
+                        .flatMap(ReconcileResult::status)
+                        .orElse(observed.resource().status())));
+  }
+
+  /** Queries the nodes and returns whether the cluster needs a reconcile. */
+  public boolean detectsChange(AerospikeInfoReader reader) {
+    ObservedCluster now =
+        observed.withNodes(reader.read(observed.startedServers(), ReconcileTimeouts.NODE_REQUEST));
+    return !summary(now, reported).equals(summary);
+  }
+
+  /** Returns the values that are worth a reconcile. Client load alone changes none of them. */
+  private static List<Object> summary(
+      ObservedCluster observed, SortedMap<String, NamespaceStatus> reported) {
+    return List.of(
+        observed.aerospike().nodes().values().stream()
+            .map(
+                node ->
+                    node.known()
+                        .map(AerospikeNodeInfo::membership)
+                        .map(one -> List.of(one.key().known(), one.integrity().known())))
+            .toList(),
+        NamespaceStatusCalculator.of(observed, reported));
+  }
+}

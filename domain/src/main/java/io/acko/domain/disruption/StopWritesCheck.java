@@ -1,0 +1,232 @@
+package io.acko.domain.disruption;
+
+import io.acko.domain.aerospike.conffile.ConfBlock;
+import io.acko.domain.aerospike.conffile.ConfSetting;
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.CapacitySetting;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedStorageUsage;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.OnDemandOperation;
+import io.acko.domain.state.topology.NonPersistentNamespaces;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Blocks a disruption while a namespace rejects writes, unless the disruption adds room. */
+final class StopWritesCheck {
+  /** The parts of the spec that decide how much system memory a server has. */
+  private static final List<Function<JsonObject, Optional<JsonValue>>> MEMORY_FIELDS =
+      List.of(
+          spec -> spec.at("podSpec", "aerospikeContainer", "resources"),
+          spec -> spec.at("podSpec", "nodeSelector"),
+          spec -> spec.at("podSpec", "affinity"),
+          spec -> spec.at("aerospikeConfig", "service", "cgroup-mem-tracking"),
+          spec -> spec.get("k8sNodeBlockList"),
+          spec -> spec.get("rackConfig"));
+
+  private record Node(
+      String pod, String name, AerospikeNodeInfo info, ObservedNamespace namespace) {
+    ObservedStorageUsage storage() {
+      return namespace.storage();
+    }
+
+    boolean isOutOfBlocks() {
+      return storage().hasAtMostWritableBlocks(0);
+    }
+
+    boolean isFull() {
+      return namespace.stopWrites().is(true) || isOutOfBlocks();
+    }
+  }
+
+  private StopWritesCheck() {}
+
+  static List<String> check(SafetyContext context) {
+    List<String> failures = new ArrayList<>(NamespaceHealthChecks.checkStopWritesKnown(context));
+    List<Node> nodes = nodes(context);
+    // The last nodes of a namespace or a rack that is being removed may fill up.
+    List<Node> full =
+        nodes.stream()
+            .filter(node -> node.isFull() && NamespacePresence.isInSpec(context, node.name()))
+            .toList();
+    if (!full.isEmpty()
+        && !addsRoom(context, nodes)
+        && !full.stream().allMatch(node -> isLeaving(context, node.pod()))) {
+      full.forEach(
+          node ->
+              failures.add(
+                  "namespace "
+                      + node.name()
+                      + " on "
+                      + node.pod()
+                      + " is in stop-writes; add room first, for example with a larger data-size or filesize"));
+    }
+    full.stream()
+        .filter(Node::isOutOfBlocks)
+        .map(Node::name)
+        .distinct()
+        .filter(name -> wouldLoseUnreplicatedRecords(context, name, nodes))
+        .forEach(
+            name ->
+                failures.add(
+                    "namespace "
+                        + name
+                        + " is out of free blocks, so some records have no second replica, and the pod would return empty; keep its data on a PVC without a refill, rewrite the newest records after deleting others, or "
+                        + DataLossOverride.hint(name)));
+    return failures;
+  }
+
+  /** Returns whether the pod is out of free blocks, and its restart gives it more. */
+  static boolean getsFreeBlocks(SafetyContext context, String pod) {
+    return nodes(context).stream()
+        .filter(node -> node.pod().equals(pod) && node.isOutOfBlocks())
+        .anyMatch(node -> addsRoom(context, List.of(node)));
+  }
+
+  private static List<Node> nodes(SafetyContext context) {
+    List<Node> nodes = new ArrayList<>();
+    for (String pod : context.members()) {
+      context
+          .node(pod)
+          .known()
+          .ifPresent(
+              info ->
+                  info.namespaces()
+                      .known()
+                      .ifPresent(
+                          all ->
+                              all.forEach(
+                                  (name, namespace) ->
+                                      nodes.add(new Node(pod, name, info, namespace)))));
+    }
+    return nodes;
+  }
+
+  /** A separate check verifies that the other nodes have room for the data of a removed pod. */
+  private static boolean isLeaving(SafetyContext context, String pod) {
+    List<String> surplus =
+        context.topology().statefulSets().stream()
+            .flatMap(set -> set.pods().stream().skip(set.target()))
+            .toList();
+    return surplus.contains(pod) && surplus.containsAll(context.targets());
+  }
+
+  /** The master keeps a write that a replica without free blocks has rejected. */
+  private static boolean wouldLoseUnreplicatedRecords(
+      SafetyContext context, String name, List<Node> nodes) {
+    long missing =
+        nodes.stream()
+            .filter(node -> node.name().equals(name))
+            .map(Node::namespace)
+            .mapToLong(
+                one ->
+                    one.masterObjects().known().orElse(0L)
+                            * one.replicationFactor().known().orElse(1)
+                        - one.objects().known().orElse(0L))
+            .sum();
+    return missing > 0
+        && !context.dataLossOverride().covers(name)
+        && emptiedByRestart(context).contains(name);
+  }
+
+  /** Returns the namespaces whose records a restarted pod must get from the other nodes. */
+  static Set<String> emptiedByRestart(SafetyContext context) {
+    ClusterResource resource = context.observed().resource();
+    return (context.spec().lifecycle().refillsOnRestart()
+            || context.spec().operation().stream().anyMatch(OnDemandOperation::refill))
+        ? NamespaceHealthChecks.names(context)
+        : NonPersistentNamespaces.onPlannedRestart(
+                resource.appliedSpec().orElse(context.spec()), context.spec(), resource.names())
+            .keySet();
+  }
+
+  /** Compares the spec with what the nodes run, so that it also holds for a reverted change. */
+  private static boolean addsRoom(SafetyContext context, List<Node> nodes) {
+    return nodes.stream()
+        .anyMatch(
+            node ->
+                desired(context, node).filter(block -> addsRoom(node, block)).isPresent()
+                    || addsMemory(context, node)
+                    // A server reads the size of an expanded raw device only at startup.
+                    || (node.storage().devices() > 0
+                        && context
+                            .pod(node.pod())
+                            .filter(pod -> PodChecks.isRestartRequested(context, pod))
+                            .isPresent()));
+  }
+
+  private static boolean addsRoom(Node node, ConfBlock desired) {
+    ObservedStorageUsage storage = node.storage();
+    long files = count(desired, "file");
+    long bytes =
+        files > 0
+            ? files * CapacitySetting.FILE_SIZE.in(desired)
+            : CapacitySetting.DATA_SIZE.in(desired);
+    long running =
+        storage.files() > 0
+            ? storage.files() * storage.settings().getOrDefault(CapacitySetting.FILE_SIZE, 0L)
+            : storage.settings().getOrDefault(CapacitySetting.DATA_SIZE, 0L);
+    if (running > 0 && bytes > 0 && bytes != running) {
+      return bytes > running || lacksMemory(node);
+    }
+    return count(desired, "device") > storage.devices()
+        || storage.settings().entrySet().stream()
+            .anyMatch(one -> one.getKey().addsRoom(one.getValue(), one.getKey().in(desired)));
+  }
+
+  private static long count(ConfBlock namespace, String setting) {
+    return namespace.block("storage-engine").stream()
+        .flatMap(engine -> engine.items().stream())
+        .filter(item -> item instanceof ConfSetting(String name, var _) && name.equals(setting))
+        .count();
+  }
+
+  private static Optional<ConfBlock> desired(SafetyContext context, Node node) {
+    ClusterSpec spec = context.spec();
+    return context.pod(node.pod()).flatMap(pod -> spec.rack(pod.rack())).stream()
+        .map(
+            rack ->
+                ServerConfig.of(spec, rack)
+                    .withoutSeeds(context.observed().resource().names(), spec))
+        .flatMap(conf -> conf.blocks("namespace").stream())
+        .filter(block -> block.label().equals(List.of(node.name())))
+        .findFirst();
+  }
+
+  private static boolean addsMemory(SafetyContext context, Node node) {
+    return lacksMemory(node)
+        && context
+            .observed()
+            .resource()
+            .status()
+            .appliedSpec()
+            .filter(
+                applied ->
+                    MEMORY_FIELDS.stream()
+                        .anyMatch(
+                            field ->
+                                !field
+                                    .apply(applied)
+                                    .equals(field.apply(context.spec().document()))))
+            .isPresent();
+  }
+
+  private static boolean lacksMemory(Node node) {
+    return node.storage()
+        .systemMemoryPercentLimit()
+        .flatMap(
+            limit ->
+                node.info()
+                    .host()
+                    .freeMemoryPercent()
+                    .map(free -> limit > 0 && 100 - free >= limit))
+        .is(true);
+  }
+}

@@ -1,0 +1,264 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.CapacitySetting;
+import io.acko.domain.observation.ClusterStableResponse;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ObservedStorageUsage;
+import io.acko.domain.status.CapacityProblem;
+import io.acko.domain.status.NamespaceStatus;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Computes the usage and the capacity problems of each namespace. Every value has a hysteresis, so
+ * that steady client load changes nothing.
+ */
+public final class NamespaceStatusCalculator {
+  /** The change of usage, in percentage points, that is worth a status write. */
+  private static final int USAGE_STEP = 5;
+
+  /** A namespace is nearly full at this fraction of a limit. */
+  private static final double NEARLY_FULL = 0.8;
+
+  /** A warning ends when the usage is this fraction of the usage at which it starts. */
+  private static final double WARNING_END = 0.92;
+
+  private record Node(String pod, AerospikeNodeInfo info, ObservedNamespace namespace) {
+    ObservedStorageUsage storage() {
+      return namespace.storage();
+    }
+
+    int used() {
+      return storage().usedPercent().known().orElse(0);
+    }
+
+    double fractionOfLimit() {
+      return (double) used() / Math.max(1, storage().limitPercent());
+    }
+  }
+
+  private final ObservedCluster observed;
+  private final List<Node> nodes;
+  private final Optional<NamespaceStatus> before;
+
+  private NamespaceStatusCalculator(
+      ObservedCluster observed, List<Node> nodes, Optional<NamespaceStatus> before) {
+    this.observed = observed;
+    this.nodes = nodes;
+    this.before = before;
+  }
+
+  /** Returns the status of each namespace. It stays the same while no node reports any usage. */
+  public static SortedMap<String, NamespaceStatus> of(
+      ObservedCluster observed, SortedMap<String, NamespaceStatus> before) {
+    SortedMap<String, List<Node>> byNamespace = new TreeMap<>();
+    for (ObservedPod pod : observed.pods()) {
+      observed
+          .node(pod.name())
+          .known()
+          .ifPresent(
+              info ->
+                  info.namespaces()
+                      .known()
+                      .ifPresent(
+                          all ->
+                              all.forEach(
+                                  (name, namespace) -> {
+                                    if (namespace.storage().usedPercent().known().isPresent()) {
+                                      byNamespace
+                                          .computeIfAbsent(name, _ -> new ArrayList<>())
+                                          .add(new Node(pod.name(), info, namespace));
+                                    }
+                                  })));
+    }
+    if (byNamespace.isEmpty() && !ClusterHealth.isHibernated(observed)) {
+      return before;
+    }
+    SortedMap<String, NamespaceStatus> all = new TreeMap<>();
+    byNamespace.forEach(
+        (name, nodes) ->
+            all.put(
+                name,
+                new NamespaceStatusCalculator(
+                        observed, nodes, Optional.ofNullable(before.get(name)))
+                    .status()));
+    return all;
+  }
+
+  private NamespaceStatus status() {
+    List<Node> stopped = nodes.stream().filter(node -> cause(node).isPresent()).toList();
+    if (stopped.isEmpty() && before.filter(this::hasSilentStoppedPod).isPresent()) {
+      return before.get();
+    }
+    Node fullest = Collections.max(nodes, Comparator.comparingDouble(Node::fractionOfLimit));
+    Optional<CapacityProblem> cause =
+        stopped.stream().flatMap(node -> cause(node).stream()).min(Comparator.naturalOrder());
+    Optional<CapacityProblem> warning =
+        isSettled()
+            ? warning()
+            : before
+                .flatMap(NamespaceStatus::warning)
+                .filter(_ -> !hasAllNodes() || warning().isPresent());
+    List<String> pods = stopped.stream().map(Node::pod).toList();
+    List<String> sets =
+        nodes.stream()
+            .flatMap(node -> node.storage().fullSets().stream())
+            .distinct()
+            .sorted()
+            .limit(10)
+            .toList();
+    return before
+        .filter(old -> old.stopWrites().equals(cause) && old.warning().equals(warning))
+        .filter(old -> old.stopWritesPods().equals(pods) && old.fullSets().equals(sets))
+        .filter(old -> Math.abs(old.usedPercent() - fullest.used()) < USAGE_STEP)
+        // Racks can differ in size, and their nodes can alternate as the fullest.
+        .filter(
+            old ->
+                nodes.stream()
+                    .map(Node::storage)
+                    .anyMatch(
+                        one ->
+                            one.totalBytes().is(old.totalBytes())
+                                && one.limitPercent() == old.limitPercent()))
+        .orElseGet(
+            () ->
+                new NamespaceStatus(
+                    fullest.used(),
+                    fullest.storage().limitPercent(),
+                    fullest.storage().totalBytes().known().orElse(0L),
+                    cause,
+                    pods,
+                    sets,
+                    warning));
+  }
+
+  /** Stop-writes is not known to have ended on a pod that does not respond. */
+  private boolean hasSilentStoppedPod(NamespaceStatus old) {
+    return old.stopWritesPods().stream()
+        .anyMatch(pod -> observed.pod(pod).isPresent() && observed.node(pod).known().isEmpty());
+  }
+
+  private Optional<CapacityProblem> cause(Node node) {
+    Optional<CapacityProblem> previous =
+        before
+            .filter(old -> old.stopWritesPods().contains(node.pod()))
+            .flatMap(NamespaceStatus::stopWrites);
+    if (node.namespace().stopWrites().is(true)) {
+      // The server checks its limits only every ten seconds.
+      return breachedLimit(node)
+          .or(() -> previous.filter(old -> old.compareTo(CapacityProblem.LIMIT_REACHED) < 0))
+          .or(() -> Optional.of(CapacityProblem.LIMIT_REACHED));
+    }
+    if (node.namespace().clockSkewStopWrites().is(true)) {
+      return Optional.of(CapacityProblem.CLOCK_SKEW);
+    }
+    // Clients fill a single block that defragmentation has freed within moments.
+    if (node.storage()
+        .hasAtMostWritableBlocks(
+            previous.equals(Optional.of(CapacityProblem.OUT_OF_BLOCKS)) ? 1 : 0)) {
+      return Optional.of(CapacityProblem.OUT_OF_BLOCKS);
+    }
+    return Optional.of(CapacityProblem.SET_QUOTA).filter(_ -> !node.storage().fullSets().isEmpty());
+  }
+
+  private static Optional<CapacityProblem> breachedLimit(Node node) {
+    ObservedStorageUsage storage = node.storage();
+    if (storage.usedPercentLimit().map(limit -> limit > 0 && node.used() >= limit).is(true)) {
+      return Optional.of(CapacityProblem.DATA_USED);
+    }
+    if (storage
+        .availablePercentLimit()
+        .flatMap(limit -> storage.availablePercent().map(free -> free < limit))
+        .is(true)) {
+      return Optional.of(CapacityProblem.DATA_AVAILABLE);
+    }
+    if (storage.indexesPercent() >= 100) {
+      return Optional.of(CapacityProblem.INDEXES_MEMORY);
+    }
+    return storage
+        .systemMemoryPercentLimit()
+        .flatMap(
+            limit ->
+                node.info().host().freeMemoryPercent().map(free -> limit > 0 && 100 - free > limit))
+        .known()
+        .filter(breached -> breached)
+        .map(_ -> CapacityProblem.SYSTEM_MEMORY);
+  }
+
+  private boolean hasAllNodes() {
+    return nodes.size() == observed.pods().size()
+        && nodes.size() >= observed.resource().spec().size();
+  }
+
+  /** While a node is missing or partitions migrate, the others hold more than their share. */
+  private boolean isSettled() {
+    return hasAllNodes()
+        && nodes.stream()
+            .allMatch(
+                node ->
+                    node.info()
+                        .membership()
+                        .stability()
+                        .map(ClusterStableResponse.Stable.class::isInstance)
+                        .is(true));
+  }
+
+  private Optional<CapacityProblem> warning() {
+    Optional<CapacityProblem> previous = before.flatMap(NamespaceStatus::warning);
+    double data =
+        nodes.stream()
+            .filter(node -> !isLimitedByEviction(node))
+            .mapToDouble(Node::fractionOfLimit)
+            .max()
+            .orElse(0);
+    double indexes =
+        nodes.stream()
+            .filter(node -> !evicts(node, CapacitySetting.EVICT_INDEXES_MEMORY))
+            .mapToDouble(node -> node.storage().indexesPercent() / 100.0)
+            .max()
+            .orElse(0);
+    double fraction = Math.max(data, indexes);
+    boolean wasNearlyFull =
+        previous.filter(old -> old != CapacityProblem.NO_ROOM_FOR_NODE_LOSS).isPresent();
+    if (fraction >= NEARLY_FULL * (wasNearlyFull ? WARNING_END : 1)) {
+      return Optional.of(
+          data >= NEARLY_FULL * WARNING_END
+              ? CapacityProblem.NEARLY_FULL
+              : CapacityProblem.INDEXES_NEARLY_FULL);
+    }
+    // The other nodes take over data only if they have a replica to copy and lack some partitions.
+    int size = nodes.size();
+    boolean takesOver =
+        nodes
+            .getFirst()
+            .namespace()
+            .replicationFactor()
+            .map(factor -> factor > 1 && factor < size)
+            .is(true);
+    return takesOver && fraction * size / (size - 1) >= (previous.isPresent() ? WARNING_END : 1)
+        ? Optional.of(CapacityProblem.NO_ROOM_FOR_NODE_LOSS)
+        : Optional.empty();
+  }
+
+  /** A cache is meant to stay at its eviction threshold. */
+  private static boolean isLimitedByEviction(Node node) {
+    long threshold = node.storage().settings().getOrDefault(CapacitySetting.EVICT_USED, 0L);
+    return evicts(node, CapacitySetting.EVICT_USED)
+        && threshold < node.storage().limitPercent()
+        && node.used() < threshold + USAGE_STEP;
+  }
+
+  private static boolean evicts(Node node, CapacitySetting threshold) {
+    return Stream.of(threshold, CapacitySetting.NSUP_PERIOD)
+        .allMatch(setting -> node.storage().settings().getOrDefault(setting, 0L) > 0);
+  }
+}

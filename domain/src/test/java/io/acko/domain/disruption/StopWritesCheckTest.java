@@ -1,0 +1,113 @@
+package io.acko.domain.disruption;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Doc;
+import io.acko.domain.TestCluster;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.MigrationStatus;
+import io.acko.domain.status.RestartReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StopWritesCheckTest {
+  private static final String TARGET = "demo-0-2";
+  private static final String OUT_OF_BLOCKS =
+      "storage-engine.file[0]=/opt/aerospike/data/test.dat storage-engine.file[0].free_wblocks=8 storage-engine.filesize=268435456";
+  private static final String ON_PVC =
+      """
+      {storage: {volumes: [{name: data, source: {persistentVolume: {size: 4Gi}}, aerospike: {path: /opt/aerospike/data}}]},
+       aerospikeConfig: {namespaces: [{name: test, replication-factor: 2,
+         storage-engine: {type: device, file: /opt/aerospike/data/test.dat, filesize: 1073741824}}]}}
+      """;
+
+  private static TestCluster running(String spec, String statistics) {
+    TestCluster cluster =
+        TestCluster.stable(
+            ClusterSpec.read(TestCluster.spec(3).document().overlaidBy(Doc.of(spec))));
+    for (String statistic : statistics.split(" ", -1)) {
+      String[] pair = statistic.split("=", 2);
+      cluster
+          .podNames()
+          .forEach(pod -> cluster.pod(pod).responses().set("namespace/test/" + pair[0], pair[1]));
+    }
+    return cluster;
+  }
+
+  private static List<SafetyCheck> blockers(TestCluster cluster) {
+    DisruptionRequest restart =
+        DisruptionRequest.restart(List.of(TARGET), RestartReason.MANUAL_RESTART);
+    return DisruptionGuard.check(
+                cluster.observed(), cluster.operatorState(), restart, cluster.now())
+            instanceof SafetyResult.Unsafe(var failed)
+        ? failed.stream().map(FailedSafetyCheck::check).distinct().toList()
+        : List.of();
+  }
+
+  /** The spec has 1 GiB and the default limits. */
+  @ParameterizedTest
+  @CsvSource({
+    "storage-engine.data-size=536870912, false",
+    "storage-engine.data-size=1073741824, true",
+    "storage-engine.data-size=2147483648, true",
+    "storage-engine.stop-writes-used-pct=20, false",
+    "storage-engine.stop-writes-used-pct=90, true",
+    "storage-engine.stop-writes-avail-pct=20, false",
+    "stop-writes-sys-memory-pct=50, false",
+    "indexes-memory-budget=1048576, false",
+    "storage-engine.evict-used-pct=60, true"
+  })
+  void stopWritesBlocksOnlyARestartThatAddsNoRoom(String runningSetting, boolean blocked) {
+    assertThat(blockers(running("{}", "stop_writes=true " + runningSetting)))
+        .isEqualTo(blocked ? List.of(SafetyCheck.NO_STOP_WRITES) : List.of());
+  }
+
+  @Test
+  void enablingEvictionAndExpiryAddsRoom() {
+    String spec =
+        "{aerospikeConfig: {namespaces: [{name: test, replication-factor: 2, nsup-period: 2m, storage-engine: {type: memory, data-size: 1G}}]}}";
+
+    assertThat(blockers(running(spec, "stop_writes=true nsup-period=0"))).isEmpty();
+    assertThat(blockers(running(spec, "stop_writes=true nsup-period=120"))).isNotEmpty();
+  }
+
+  @Test
+  void recordsWithOneReplicaInMemoryBlockEvenALargerDataSize() {
+    String full = "storage-engine.stripe[0].free_wblocks=1 storage-engine.data-size=536870912";
+
+    assertThat(blockers(running("{}", full))).isEmpty();
+    assertThat(blockers(running("{}", full + " objects=600")))
+        .containsExactly(SafetyCheck.NO_STOP_WRITES);
+  }
+
+  @Test
+  void fullNodeOnAPvcRestartsOnceItHasStalledMigrations() {
+    TestCluster cluster = migrating(running(ON_PVC, OUT_OF_BLOCKS));
+
+    assertThat(blockers(cluster)).contains(SafetyCheck.NO_MIGRATIONS);
+    assertThat(blockers(cluster.later(Duration.ofSeconds(30)))).isEmpty();
+  }
+
+  @Test
+  void fullNodeInMemoryAlwaysWaitsForMigrations() {
+    TestCluster cluster =
+        migrating(
+            running(
+                "{}",
+                "storage-engine.stripe[0].free_wblocks=1 storage-engine.data-size=536870912"));
+
+    assertThat(blockers(cluster.later(Duration.ofHours(1)))).contains(SafetyCheck.NO_MIGRATIONS);
+  }
+
+  private static TestCluster migrating(TestCluster cluster) {
+    cluster.pod(TARGET).responses().set("statistics/migrate_partitions_remaining", "9");
+    return cluster.status(
+        cluster.status().toBuilder()
+            .migration(Optional.of(new MigrationStatus(true, 9, cluster.now())))
+            .build());
+  }
+}
