@@ -12,7 +12,7 @@ import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedStorageUsage;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.OnDemandOperation;
-import io.acko.domain.state.topology.NonPersistentNamespaces;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +79,7 @@ final class StopWritesCheck {
                     "namespace "
                         + name
                         + " is out of free blocks, so some records have no second replica, and the pod would return empty; keep its data on a PVC without a refill, rewrite the newest records after deleting others, or "
-                        + DataLossOverride.hint(name)));
+                        + context.dataLossOverride().hint(List.of(name))));
     return failures;
   }
 
