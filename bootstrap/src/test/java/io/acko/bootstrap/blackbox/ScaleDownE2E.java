@@ -10,7 +10,7 @@ class ScaleDownE2E {
   @Test
   @Tag("B181")
   void removesPendingPodsOfRevertedScaleUpBeforeRollingRestart(ClusterUnderTest cluster) {
-    cluster.start("{size: 2, rackConfig: {racks: [{id: 1}]}}");
+    cluster.start("size: 2\nrackConfig: {racks: [{id: 1}]}");
 
     cluster.patch(
         """
@@ -19,7 +19,7 @@ class ScaleDownE2E {
         aerospikeConfig: {service: {proto-fd-max: 16000}}
         """);
     cluster.awaitCondition("DisruptionBlocked", "True");
-    cluster.patch("{size: 2, rackConfig: {racks: [{id: 1}]}}");
+    cluster.patch("size: 2\nrackConfig: {racks: [{id: 1}]}");
     cluster.awaitCompleted();
 
     assertThat(cluster.history().deleted()).containsExactly("db-2-1", "db-2-0", "db-1-1", "db-1-0");

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The settings to change on running nodes, either instead of a restart or before one.
@@ -76,10 +77,51 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
                 request.append(set.id()).append(step.from()).append(step.to());
                 targets.putAll(step.targets(observed, revisions, set));
               });
+      set.rack().stream()
+          .flatMap(rack -> superseded(observed, applied, set, rack).stream())
+          .forEach(target -> targets.putIfAbsent(target.pod().name(), target));
     }
     return targets.isEmpty()
         ? Optional.empty()
         : Optional.of(new DynamicConfigPlan(JsonDigest.of(request.toString()), targets));
+  }
+
+  /**
+   * Returns the joining pods that run a configuration which was replaced before it was fully
+   * applied. It may have stopped the migrations that their restart waits for, so they get the
+   * desired limits.
+   */
+  private static List<Target> superseded(
+      ObservedCluster observed, ClusterSpec applied, RackStatefulSet set, Rack rack) {
+    List<ObservedPod> joining =
+        observed.pods().stream()
+            .filter(pod -> pod.isJoining() && set.pods().contains(pod.name()))
+            .toList();
+    if (joining.isEmpty()) {
+      return List.of();
+    }
+    ServerConfig desired = ServerConfig.of(observed.resource().spec(), rack);
+    String before = ServerConfig.of(applied, applied.rack(rack.id()).orElse(rack)).hash();
+    List<DynamicSetting> limits =
+        Stream.of(
+                limit(desired, "migrate-threads", 1), limit(desired, "migrate-max-num-incoming", 4))
+            .flatMap(Optional::stream)
+            .toList();
+    return joining.stream()
+        .filter(
+            pod ->
+                !limits.isEmpty() && !List.of(before, desired.hash()).contains(pod.runningHash()))
+        .map(pod -> new Target(pod, limits, false, false, desired.hash()))
+        .toList();
+  }
+
+  private static Optional<DynamicSetting> limit(
+      ServerConfig config, String name, int serverDefault) {
+    int value =
+        Step.number(config.document().flatMap(one -> one.text("service", name)), serverDefault);
+    return DynamicSetting.of(
+            new SetConfigCommand("set-config:context=service;" + name + "=" + value))
+        .filter(_ -> value > 0);
   }
 
   private static Optional<Step> step(ObservedCluster observed, ClusterSpec applied, Rack rack) {

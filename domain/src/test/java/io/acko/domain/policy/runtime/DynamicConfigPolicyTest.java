@@ -134,6 +134,22 @@ class DynamicConfigPolicyTest {
   }
 
   @Test
+  void restoresMigrationLimitsOfJoiningPodAfterRevert() {
+    String threads = "set-config:context=service;migrate-threads=";
+    TestCluster cluster = world(false);
+    ClusterSpec original = cluster.spec();
+    wanting(cluster)
+        .addPod("demo-0-2", 0, TestCluster.KEY)
+        .joining()
+        .has(threads, "0")
+        .has("set-config:context=service;migrate-max-num-incoming=", "4")
+        .responses()
+        .set("statistics/migrate_partitions_remaining", "5");
+    runScenario(cluster.withSpec(original), 6);
+    assertThat(cluster.pod("demo-0-2").setting(threads)).isEqualTo("1");
+  }
+
+  @Test
   void appliesDynamicChangeWithoutRestart() {
     TestCluster cluster = wanting(world(true));
     runScenario(cluster, 8);
