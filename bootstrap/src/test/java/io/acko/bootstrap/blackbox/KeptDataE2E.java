@@ -83,7 +83,7 @@ class KeptDataE2E {
             text -> text.contains("cold-start-empty"));
   }
 
-  private static String onPvc(int size, boolean coldStartEmpty) {
+  static String onPvc(int size, boolean coldStartEmpty) {
     return """
         size: %d
         storage:
