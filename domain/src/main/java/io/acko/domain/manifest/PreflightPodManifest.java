@@ -15,7 +15,6 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.plan.Manifest;
-import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Volume;
@@ -112,8 +111,7 @@ public final class PreflightPodManifest {
   private Manifest build() {
     ObjectNames names = owner.names();
     JsonObject template =
-        new PodTemplate(names, withoutRefill(owner.spec()), rack, Optional.empty(), security)
-            .build();
+        new PodTemplate(names, owner.spec(), rack, Optional.empty(), security).build();
     JsonObject real = template.map("spec");
     PreflightConf adapter =
         new PreflightConf(
@@ -158,13 +156,6 @@ public final class PreflightPodManifest {
         JsonObject.of("spec", placed));
   }
 
-  /** The preflight pod has no records to empty. */
-  private static ClusterSpec withoutRefill(ClusterSpec spec) {
-    return spec.requestsRefill()
-        ? ClusterSpec.read(spec.document().without("lifecycle").without("operations"))
-        : spec;
-  }
-
   private JsonObject container(JsonObject real) {
     JsonObject container = without(real, OMITTED_CONTAINER_FIELDS);
     if (container.get("volumeMounts").isPresent()) {
@@ -192,6 +183,9 @@ public final class PreflightPodManifest {
   private JsonArray initContainers(JsonObject real) {
     List<JsonObject> containers = new ArrayList<>();
     for (JsonObject init : real.list("initContainers").maps()) {
+      if (name(init).equals(ObjectNames.REFILL_CONTAINER)) {
+        continue; // The preflight pod has no records to empty.
+      }
       if (Set.of(ObjectNames.INIT_CONTAINER, ObjectNames.DIRECTORIES_CONTAINER).contains(name(init))
           || !init.map("securityContext").isTrue("privileged")) {
         containers.add(container(init));
@@ -216,7 +210,8 @@ public final class PreflightPodManifest {
       String name = name(volume);
       if (name.equals(VolumeLayout.CONFIG_MAP_VOLUME)) {
         volumes.add(volume(name, "downwardAPI", JsonObject.of("items", JsonArray.of(items))));
-      } else if (!empty.contains(name) && !name.equals(ObjectNames.ADVERTISED_VOLUME)) {
+      } else if (!empty.contains(name)
+          && !Set.of(ObjectNames.ADVERTISED_VOLUME, ObjectNames.REFILL_CONTAINER).contains(name)) {
         volumes.add(volume);
       }
     }

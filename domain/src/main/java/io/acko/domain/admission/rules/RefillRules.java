@@ -7,6 +7,8 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.NamespaceStorage;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Checks that a pod which returns empty can be filled from other replicas. */
@@ -15,37 +17,54 @@ final class RefillRules {
   private static final String OR_KEEP = ", or restart without a refill";
 
   static final List<ValidationRule> ALL =
-      List.of(
-          ValidationRule.error(
-              "planned-restart-unknown",
-              FIELD,
-              "'{}' is not a valid value",
-              "use Keep or Refill",
-              ifNotOneOf(List.of("Keep", "Refill"))),
-          ValidationRule.error(
-              "refill-single-replica",
-              FIELD,
-              "a refill would lose the records of namespace {}, which has replication factor 1",
-              "set its replication-factor to at least 2" + OR_KEEP,
-              input ->
-                  refilled(input)
-                      .filter(
-                          name ->
-                              ReplicationFactors.of(input.cluster())
-                                      .byNamespace()
-                                      .getOrDefault(name, 2)
-                                  < 2)
-                      .map(name -> match(input, name))),
-          ValidationRule.error(
-              "refill-too-few-pods",
-              FIELD,
-              "a refill needs the other pods to form a cluster, but spec.size is {}",
-              "set spec.size to at least {}" + OR_KEEP,
-              RefillRules::tooFewPods));
+      Stream.of(
+              Stream.of(
+                  ValidationRule.error(
+                      "planned-restart-unknown",
+                      FIELD,
+                      "'{}' is not a valid value",
+                      "use Keep or Refill",
+                      ifNotOneOf(List.of("Keep", "Refill")))),
+              requirements("refill", FIELD, "Refill"),
+              requirements("operation-refill", "spec.operations[*].refill", "true"))
+          .flatMap(rules -> rules)
+          .toList();
 
   private RefillRules() {}
 
-  private static Stream<RuleMatch> tooFewPods(ValidationInput input) {
+  /** Returns the rules for a field that requests a refill with this value. */
+  private static Stream<ValidationRule> requirements(String id, String path, String value) {
+    Function<ValidationInput, Stream<SpecField>> requests =
+        input ->
+            input
+                .spec()
+                .select(path.substring("spec.".length()))
+                .filter(field -> field.text().equals(Optional.of(value)));
+    return Stream.of(
+        ValidationRule.error(
+            id + "-single-replica",
+            path,
+            "'{}' would lose the records of namespace {}, which has replication factor 1",
+            "set its replication-factor to at least 2" + OR_KEEP,
+            input ->
+                requests
+                    .apply(input)
+                    .flatMap(field -> unreplicated(input).map(name -> field.invalid(name)))),
+        ValidationRule.error(
+            id + "-too-few-pods",
+            path,
+            "'{}' needs the other pods to form a cluster, but spec.size is {}",
+            "set spec.size to at least {}" + OR_KEEP,
+            input -> requests.apply(input).flatMap(field -> tooFewPods(input, field))));
+  }
+
+  private static Stream<String> unreplicated(ValidationInput input) {
+    return refilled(input)
+        .filter(
+            name -> ReplicationFactors.of(input.cluster()).byNamespace().getOrDefault(name, 2) < 2);
+  }
+
+  private static Stream<RuleMatch> tooFewPods(ValidationInput input, SpecField field) {
     ClusterSpec spec = input.cluster();
     int others =
         spec.racks().stream()
@@ -53,19 +72,12 @@ final class RefillRules {
             .reduce(1, Math::max);
     return input.size().stream()
         .filter(size -> size <= others && refilled(input).findAny().isPresent())
-        .map(size -> match(input, size, others + 1L));
+        .map(size -> field.invalid(size, others + 1L));
   }
 
   private static Stream<String> refilled(ValidationInput input) {
     return input.cluster().racks().stream()
         .flatMap(rack -> NamespaceStorage.refilled(input.cluster(), rack, input.names()).stream())
         .distinct();
-  }
-
-  private static RuleMatch match(ValidationInput input, Object... words) {
-    List<String> arguments = Stream.of(words).map(String::valueOf).toList();
-    return input.cluster().lifecycle().refillsOnRestart()
-        ? new RuleMatch(FIELD, "Refill", arguments)
-        : new RuleMatch("spec.operations[0].refill", "true", arguments);
   }
 }

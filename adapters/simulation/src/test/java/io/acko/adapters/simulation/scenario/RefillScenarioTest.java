@@ -26,11 +26,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A restart with refill loses no record and brings none back, whatever fails during it. */
+@Tag("slow")
 class RefillScenarioTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
   private static final int DELETED = 40;
