@@ -10,6 +10,7 @@ import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PossibleDataLoss;
+import io.acko.domain.status.Refill;
 import io.acko.domain.status.StableClusterSnapshot;
 import io.acko.domain.status.StorageSnapshot;
 import java.time.Instant;
@@ -92,7 +93,12 @@ final class DataLossDetector {
               || isPersistent(context.observed().resource(), namespace.getKey());
       List<String> emptied =
           stopped.stream()
-              .filter(pod -> !kept || hasLostPvc(context, stable, pod) || isRemoved(updated, pod))
+              .filter(
+                  pod ->
+                      !kept
+                          || hasLostPvc(context, stable, pod)
+                          || isRemoved(updated, pod)
+                          || wasEmptied(updated, stable, pod, namespace.getValue()))
               .toList();
       if (emptied.size() >= namespace.getValue()) {
         namespaces.add(namespace.getKey());
@@ -149,5 +155,19 @@ final class DataLossDetector {
 
   private static boolean isRemoved(DisruptionState state, String pod) {
     return state.scaleDown().filter(removal -> removal.pods().containsKey(pod)).isPresent();
+  }
+
+  /** A refill destroys a replica unless the other nodes have restored the replication factor. */
+  private static boolean wasEmptied(
+      DisruptionState state, StableClusterSnapshot stable, String pod, int replicas) {
+    return state
+        .refill()
+        .filter(refill -> refill.previous().equals(stable.pods().get(pod)))
+        .filter(refill -> !refill.plan().awaitsMigrations() || refill.peers().size() < replicas)
+        .filter(
+            refill ->
+                refill.stage() == Refill.Stage.REFILLING
+                    || refill.stage() == Refill.Stage.COMPLETED)
+        .isPresent();
   }
 }

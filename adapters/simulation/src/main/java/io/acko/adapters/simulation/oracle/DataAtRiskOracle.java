@@ -9,12 +9,15 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.StableClusterSnapshot;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Compares the reason {@code RecordsMayBeLost} with what the simulated servers really hold, from
@@ -35,6 +38,9 @@ public final class DataAtRiskOracle implements Oracle {
   private List<String> records = List.of();
   private List<String> unreported = List.of();
   private boolean reported;
+
+  /** The UIDs of the pods whose replacement emptied their storage for a refill. */
+  private final Set<String> refilled = new TreeSet<>();
 
   /** A pod with its server process and its PVCs. */
   private record Member(StoredObject pod, Optional<Server> server, List<StoredObject> pvcs) {}
@@ -67,6 +73,14 @@ public final class DataAtRiskOracle implements Oracle {
 
   @Override
   public void changed(StoreChange change) {
+    if (change.isOfDatabasePod()
+        && change.before().pod().refillReport().isEmpty()
+        && change.after().pod().refillReport().equals(Optional.of(ObservedRefill.EMPTIED))) {
+      members.stream()
+          .map(Member::pod)
+          .filter(pod -> pod.key().equals(change.key()))
+          .forEach(pod -> refilled.add(pod.uid().text()));
+    }
     if (!change.isOf(Kinds.CLUSTER)) {
       return;
     }
@@ -152,7 +166,8 @@ public final class DataAtRiskOracle implements Oracle {
   private boolean hasLostStorage(Member member) {
     return member.pvcs().isEmpty()
         ? hasStopped(member)
-        : member.pvcs().stream().anyMatch(pvc -> !exists(pvc));
+        : refilled.contains(member.pod().uid().text())
+            || member.pvcs().stream().anyMatch(pvc -> !exists(pvc));
   }
 
   private boolean hasStopped(Member member) {

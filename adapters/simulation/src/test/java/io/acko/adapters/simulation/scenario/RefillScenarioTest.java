@@ -262,15 +262,47 @@ class RefillScenarioTest {
   }
 
   @Test
+  void reportsTheLossOfTheOnlyOtherVolumeAfterTheWipe() {
+    Run run = new Run();
+    run.patch("{\"size\": 2}");
+    run.apply("{}").patch(OPERATION.replace(TARGET, "demo-0-1"));
+    assertThat(run.env.engine().runUntil(() -> !run.emptied.isEmpty(), TIMEOUT)).isTrue();
+    run.env.user().delete(Kinds.PVC, "data-" + PEER);
+    run.env.user().delete(Kinds.POD, PEER);
+    run.env.engine().run(Duration.ofMinutes(3));
+
+    assertThat(
+            run.env
+                .user()
+                .cluster()
+                .orElseThrow()
+                .clusterStatus()
+                .operatorState()
+                .possibleDataLoss())
+        .isPresent();
+  }
+
+  @Test
   void lossOfAnotherVolumeRightAfterTheWipeLosesNothing() {
-    new Run()
-        .at(
-            Moment.EMPTIED,
-            one -> {
-              one.env.user().delete(Kinds.PVC, "data-" + PEER);
-              one.env.user().delete(Kinds.POD, PEER);
-            })
-        .apply(OPERATION);
+    Run run =
+        new Run()
+            .at(
+                Moment.EMPTIED,
+                one -> {
+                  one.env.user().delete(Kinds.PVC, "data-" + PEER);
+                  one.env.user().delete(Kinds.POD, PEER);
+                })
+            .apply(OPERATION);
+
+    assertThat(
+            run.env
+                .user()
+                .cluster()
+                .orElseThrow()
+                .clusterStatus()
+                .operatorState()
+                .possibleDataLoss())
+        .isEmpty();
   }
 
   @ParameterizedTest
