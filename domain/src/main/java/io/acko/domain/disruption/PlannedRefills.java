@@ -14,6 +14,7 @@ import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Refill;
 import io.acko.domain.status.RefillPlan;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -21,7 +22,28 @@ import java.util.stream.Stream;
 
 /** Decides which restarts refill their pod, and which namespaces may be emptied (ADR 0073). */
 public final class PlannedRefills {
+  /**
+   * How long a running server may take to become Ready before its pod is replaced without a refill.
+   */
+  public static final Duration STARTUP_GRACE = Duration.ofMinutes(1);
+
   private PlannedRefills() {}
+
+  /**
+   * Returns whether a pod that is due for a refill has only just started. It has received records
+   * already, so replacing it as an unready pod would bring back those deleted since.
+   */
+  public static boolean isStarting(
+      ObservedCluster observed, PersistedOperatorState state, ObservedPod pod) {
+    return !pod.ready()
+        && isRequested(
+            observed.resource().spec(), observed.resource().names(), state.operation(), pod)
+        && observed
+            .node(pod.name())
+            .flatMap(node -> node.host().uptime())
+            .map(uptime -> uptime.compareTo(STARTUP_GRACE) < 0)
+            .is(true);
+  }
 
   /** Returns whether a planned restart of the pod, for any reason, empties its storage. */
   public static boolean isRequested(

@@ -1,6 +1,7 @@
 package io.acko.domain.policy.rollout;
 
 import io.acko.domain.disruption.DisruptionRequest;
+import io.acko.domain.disruption.PlannedRefills;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.policy.DisruptionPlanner;
@@ -41,7 +42,10 @@ public final class OnDemandRestartPolicy implements ReconcilePolicy {
     if (remaining.size() < run.pendingPods().size()) {
       return awaitOthers(context, run, remaining);
     }
-    return restart(context, run, remaining.getFirst());
+    return PlannedRefills.isStarting(
+            context.observed(), context.operatorState(), remaining.getFirst())
+        ? new PolicyResult.InSync()
+        : restart(context, run, remaining.getFirst());
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.acko.domain.policy.rollout;
 
 import io.acko.domain.disruption.DisruptionRequest;
+import io.acko.domain.disruption.PlannedRefills;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
@@ -31,12 +32,19 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
   public PolicyResult evaluate(ReconcileContext context) {
     RollingRestartPlan rollout = RollingRestartPlan.of(context.observed(), context.operatorState());
     Optional<ObservedPod> broken = rollout.nextRepair().filter(pod -> needsRepair(context, pod));
-    if (broken.isPresent()) {
-      return repair(context, rollout, broken.get());
-    }
     // Hibernated pods get the new revision when they resume.
     List<ObservedPod> next =
         context.resource().isHibernatedOrResuming() ? List.of() : rollout.next();
+    // Only a Ready pod can be refilled, so one that is about to become Ready is left running.
+    if (broken
+        .or(() -> next.stream().findFirst())
+        .filter(pod -> PlannedRefills.isStarting(context.observed(), context.operatorState(), pod))
+        .isPresent()) {
+      return new PolicyResult.InSync();
+    }
+    if (broken.isPresent()) {
+      return repair(context, rollout, broken.get());
+    }
     return next.isEmpty() ? new PolicyResult.InSync() : restart(context, rollout, next);
   }
 

@@ -74,7 +74,8 @@ public final class SimulateCommand implements Callable<Integer> {
           "Randomized test to run: durability (client writes, one failure at a time), "
               + "swarm (all fault types), short (one minute of swarm), chaos (swarm with "
               + "client writes), spec-fuzz (valid and invalid spec changes), "
-              + "reverts (edits that cannot complete), basic (fixed "
+              + "reverts (edits that cannot complete), "
+              + "deletes (refill restarts while a client deletes), basic (fixed "
               + "changes, no faults) or mixed (a mix of all).")
   private Optional<SimulationProfile> profile = Optional.empty();
 

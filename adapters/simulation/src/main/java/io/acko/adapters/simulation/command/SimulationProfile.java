@@ -8,6 +8,8 @@ import java.util.Locale;
 public enum SimulationProfile {
   /** Client writes with one Aerospike node failing at a time. No write may be lost. */
   DURABILITY,
+  /** Refill restarts under faults, with client deletes. No deleted record may come back. */
+  DELETES,
   /** Random user actions and a random subset of all fault types. */
   SWARM,
   /** A one-minute version of {@link #SWARM}. */
@@ -26,6 +28,7 @@ public enum SimulationProfile {
   Scenario scenario(long seed) {
     return switch (this) {
       case DURABILITY -> Scenario.durability(seed);
+      case DELETES -> Scenario.deletes(seed);
       case SWARM -> Scenario.of(seed);
       case SHORT -> Scenario.shortSwarm(seed);
       case CHAOS -> Scenario.chaos(seed);

@@ -30,7 +30,8 @@ public final class PermanentFailureOracle implements Oracle {
           ObjectNames.FENCED_VERSION,
           ObjectNames.ADVERTISED_ADDRESSES,
           ObjectNames.VOLUME_STATE,
-          ObjectNames.VOLUME_INIT_COMMAND);
+          ObjectNames.VOLUME_INIT_COMMAND,
+          ObjectNames.REFILL_COMMAND);
 
   private final OperatorClock clock;
   private final OracleViolations violations;

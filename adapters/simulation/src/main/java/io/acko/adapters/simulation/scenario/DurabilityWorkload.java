@@ -31,7 +31,7 @@ final class DurabilityWorkload {
    * Excludes node failures, which {@link PodFaults} injects one at a time, and split brain, in
    * which Community Edition loses conflicting writes regardless of the operator.
    */
-  private static final Set<FaultType> HARMLESS =
+  static final Set<FaultType> HARMLESS =
       EnumSet.complementOf(
           EnumSet.of(
               FaultType.HOST_LOST,
@@ -145,7 +145,7 @@ final class DurabilityWorkload {
         .equals(Optional.of(ClusterPhase.COMPLETED));
   }
 
-  private record BadImageCrashes() implements PodBehavior {
+  record BadImageCrashes() implements PodBehavior {
     @Override
     public boolean crashes(StoredObject pod) {
       return pod.spec().list("containers").maps().stream()

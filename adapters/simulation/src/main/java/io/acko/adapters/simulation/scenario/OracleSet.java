@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
+import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.oracle.ApiBudgetOracle;
@@ -16,6 +17,7 @@ import io.acko.adapters.simulation.oracle.EvictionOracle;
 import io.acko.adapters.simulation.oracle.FencingOracle;
 import io.acko.adapters.simulation.oracle.IdempotenceOracle;
 import io.acko.adapters.simulation.oracle.LastReplicaOracle;
+import io.acko.adapters.simulation.oracle.MetadataOracle;
 import io.acko.adapters.simulation.oracle.NoDisruptionOnUnknownOracle;
 import io.acko.adapters.simulation.oracle.NoExceptionOracle;
 import io.acko.adapters.simulation.oracle.OneDisruptionOracle;
@@ -25,10 +27,12 @@ import io.acko.adapters.simulation.oracle.OwnershipOracle;
 import io.acko.adapters.simulation.oracle.PdbOracle;
 import io.acko.adapters.simulation.oracle.PermanentFailureOracle;
 import io.acko.adapters.simulation.oracle.ReconcileObservations;
+import io.acko.adapters.simulation.oracle.ResurrectionOracle;
 import io.acko.adapters.simulation.oracle.RevertOracle;
 import io.acko.adapters.simulation.oracle.RuntimeConfigOracle;
 import io.acko.adapters.simulation.oracle.StatusAccuracyOracle;
 import io.acko.adapters.simulation.oracle.TransientFailureOracle;
+import io.acko.adapters.simulation.oracle.WipeOracle;
 import io.acko.adapters.simulation.oracle.WriteBudgetOracle;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +45,7 @@ final class OracleSet {
   private final OwnershipOracle ownership;
   private final RevertOracle revert;
   private final WriteBudgetOracle writeBudget;
-  private final List<Oracle> all;
+  private final List<Oracle> all = new ArrayList<>();
 
   OracleSet(SimulationEnvironment env) {
     SimulationEngine world = env.engine();
@@ -52,12 +56,18 @@ final class OracleSet {
     ownership = new OwnershipOracle(store, violations);
     revert = new RevertOracle(violations);
     writeBudget = new WriteBudgetOracle(store, violations);
-    all = new ArrayList<>(createOracles(env));
-    for (Oracle oracle : all) {
-      store.listen(oracle);
-      env.kubernetes().api().observe(oracle);
-      env.operator().addListener(oracle);
+    createOracles(env).forEach(oracle -> add(env, oracle));
+  }
+
+  private <T extends Oracle> T add(SimulationEnvironment env, T oracle) {
+    all.add(oracle);
+    env.kubernetes().store().listen(oracle);
+    env.kubernetes().api().observe(oracle);
+    env.operator().addListener(oracle);
+    if (oracle instanceof MeshListener listener) {
+      env.aerospike().mesh().listen(listener);
     }
+    return oracle;
   }
 
   /** Registers the shared listeners first, so that they are up to date for the oracles. */
@@ -103,6 +113,25 @@ final class OracleSet {
   /** Adds the oracle for a client workload in which faults alone may lose records. */
   void checkLastReplicaOnly(SimulationEnvironment env, SimulatedClient client) {
     checkLastReplica(env, client, true);
+  }
+
+  /** Adds the oracle for a client that deletes records. */
+  ResurrectionOracle checkDeletes(SimulationEnvironment env) {
+    return add(
+        env,
+        new ResurrectionOracle(
+            env.engine(),
+            env.kubernetes().store(),
+            env.aerospike(),
+            env.operator().clock(),
+            violations));
+  }
+
+  /** Adds the oracles for what a restart or a hibernation does to the storage. */
+  void checkStorage(SimulationEnvironment env, SimulatedClient client) {
+    ObjectStore store = env.kubernetes().store();
+    add(env, new WipeOracle(store, env.aerospike().mesh(), client, violations));
+    add(env, new MetadataOracle(store, env.aerospike(), violations));
   }
 
   private void checkLastReplica(

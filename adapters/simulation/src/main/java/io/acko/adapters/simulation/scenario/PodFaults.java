@@ -39,6 +39,7 @@ final class PodFaults {
   private final RandomStream random;
   private final Set<String> silent = new TreeSet<>();
   private boolean over;
+  private boolean concurrent;
   private boolean unnoticed;
   private Instant recoveredAt = Instant.MIN;
 
@@ -69,6 +70,12 @@ final class PodFaults {
     env.faultScheduler().plan("pod faults", count, () -> drawn(within), this::inject);
   }
 
+  /** Plans faults that do not wait for a stable cluster, so several nodes may fail at once. */
+  void planConcurrent(int count, Duration within) {
+    concurrent = true;
+    plan(count, within);
+  }
+
   private PlannedAction drawn(Duration within) {
     Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
     return new PlannedAction(kind.name(), random.between(Duration.ZERO, within));
@@ -89,7 +96,8 @@ final class PodFaults {
       return;
     }
     Kind kind = Kind.valueOf(scheduled.name());
-    boolean guarded = kind == Kind.POD_EVICTED && !unnoticed && !env.user().pods().isEmpty();
+    boolean guarded =
+        (kind == Kind.POD_EVICTED ? !unnoticed : concurrent) && !env.user().pods().isEmpty();
     if (reconcileRun.isActive() || !(guarded || health.isHealthy())) {
       world.after(RETRY_DELAY, () -> inject(scheduled));
       return;

@@ -1,5 +1,8 @@
 package io.acko.adapters.simulation.scenario;
 
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.server.MeshListener;
+import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -11,15 +14,21 @@ import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
+import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Counts the situations that a run exercised, so that tests can detect vacuous runs. */
 final class RunCoverage
-    implements StoreChange.Listener, FaultInjectingApi.Observer, OperatorListener {
+    implements StoreChange.Listener, FaultInjectingApi.Observer, OperatorListener, MeshListener {
   private static final String RESET = "CircuitBreakerReset";
 
   private final TreeMap<String, Integer> counts = new TreeMap<>();
+
+  /** The volumes that were erased with data on them. */
+  private final Set<String> erased = new TreeSet<>();
 
   SortedMap<String, Integer> counts(SimulationEnvironment env) {
     counts.put("dropped watches", env.kubernetes().watches().drops());
@@ -45,6 +54,22 @@ final class RunCoverage
       case WriteResponse.Accepted _ -> {}
       case WriteResponse.Rejected rejected -> count("response: " + rejected.code());
       case WriteResponse.NoResponse _ -> count("response: none");
+    }
+  }
+
+  @Override
+  public void erased(String volume, List<NodeNamespace> data) {
+    if (!data.isEmpty()) {
+      erased.add(volume);
+    }
+  }
+
+  @Override
+  public void started(Server server) {
+    if (erased.removeAll(server.startParameters().mounts().volumes().values())) {
+      count("refills");
+    } else if (server.namespaces().stream().anyMatch(one -> one.objects().all() > 0)) {
+      count("cold starts with records");
     }
   }
 

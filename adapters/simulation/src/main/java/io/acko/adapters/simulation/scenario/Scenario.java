@@ -61,6 +61,11 @@ public record Scenario(
     return new Scenario(seed, Profile.CHAOS, Optional.empty()).withSlowMigrationsIf(seed % 3 == 0);
   }
 
+  public static Scenario deletes(long seed) {
+    return new Scenario(seed, Profile.DELETES, Optional.empty())
+        .withSlowMigrationsIf(seed % 3 == 0);
+  }
+
   public static Scenario specFuzz(long seed) {
     return new Scenario(seed, Profile.SPEC_FUZZ, Optional.empty());
   }
@@ -92,6 +97,7 @@ public record Scenario(
       case SHORT -> shortSwarm(seed);
       case DURABILITY -> durability(seed);
       case CHAOS -> chaos(seed);
+      case DELETES -> deletes(seed);
       case SPEC_FUZZ -> specFuzz(seed);
       case REVERTS -> new Scenario(seed, profile, Optional.of(CrashPlan.NEVER));
       case ROLL,
@@ -178,6 +184,8 @@ public record Scenario(
     DURABILITY,
     /** Edits that cannot complete on the available Kubernetes nodes and are reverted. */
     REVERTS,
+    /** Refill restarts on PVCs under faults, with client writes, deletes and truncations. */
+    DELETES,
     /** An image change. This and the following profiles make one change, without faults. */
     ROLL,
     ROLL_WITH_PVCS,

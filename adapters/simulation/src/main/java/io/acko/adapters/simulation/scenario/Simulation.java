@@ -47,6 +47,7 @@ public final class Simulation implements OperatorListener {
     env.operator().addListener(coverage);
     env.kubernetes().store().listen(coverage);
     env.kubernetes().api().observe(coverage);
+    env.aerospike().mesh().listen(coverage);
     env.operator().setWiring(scenario.wiring());
     env.operator().injectedBug(scenario.injectedBug());
     scenario.crashes().ifPresent(env.operator()::setCrashPlan);
@@ -116,9 +117,11 @@ public final class Simulation implements OperatorListener {
         writes = Optional.of(oracles.checkDurability(env, load.client()));
         RevertWorkload.run(env, load);
       }
+      case DELETES -> writes = DeletesWorkload.run(env, oracles);
       case DURABILITY -> {
         ClientLoad load = new ClientLoad(env);
         writes = Optional.of(oracles.checkDurability(env, load.client()));
+        oracles.checkStorage(env, load.client());
         DurabilityWorkload.run(env, load);
       }
       case ROLL,
@@ -135,6 +138,7 @@ public final class Simulation implements OperatorListener {
           HIBERNATION -> {
         ClientLoad load = new ClientLoad(env);
         writes = Optional.of(oracles.checkDurability(env, load.client()));
+        oracles.checkStorage(env, load.client());
         SingleChangeWorkload.run(env, load, scenario.profile());
       }
     }
@@ -142,7 +146,9 @@ public final class Simulation implements OperatorListener {
   }
 
   private boolean isBrief() {
-    return scenario.profile() == Profile.SHORT || scenario.profile() == Profile.REVERTS;
+    return scenario.profile() == Profile.SHORT
+        || scenario.profile() == Profile.REVERTS
+        || scenario.profile() == Profile.DELETES;
   }
 
   /** Waits for the next reconcile, so that the status is up to date. */

@@ -33,6 +33,7 @@ public final class SpecBuilder {
   private boolean unschedulable;
   private int rackInEmptyZone;
   private int maxIgnorablePods;
+  private boolean refill;
   private boolean preflight = true;
   private boolean dynamicConfig;
   private String podManagement = "Parallel";
@@ -177,6 +178,12 @@ public final class SpecBuilder {
     return this;
   }
 
+  /** Sets whether {@code onPlannedRestart} is {@code Refill}. */
+  public SpecBuilder refill(boolean on) {
+    refill = on;
+    return this;
+  }
+
   /** Sets whether data is stored on PVCs instead of in memory. */
   public SpecBuilder pvcs(boolean on) {
     pvcs = on;
@@ -224,6 +231,13 @@ public final class SpecBuilder {
                 .put("id", id)
                 .putUnlessEmpty("podList", JsonArray.ofTexts(List.of(pods)))
                 .build());
+    return this;
+  }
+
+  /** Replaces the operation with a restart that refills all pods. */
+  public SpecBuilder refillOperation(String id) {
+    operation("PodRestart", id);
+    operations = JsonArray.of(operations.maps().getFirst().with("refill", JsonValue.of(true)));
     return this;
   }
 
@@ -286,6 +300,7 @@ public final class SpecBuilder {
             "lifecycle",
             JsonObject.build()
                 .put("hibernated", Optional.of(JsonValue.of(true)).filter(_ -> hibernated))
+                .putText("onPlannedRestart", Optional.of("Refill").filter(_ -> refill))
                 .put("preflight", Optional.of(JsonValue.of(false)).filter(_ -> !preflight))
                 .build())
         .build();

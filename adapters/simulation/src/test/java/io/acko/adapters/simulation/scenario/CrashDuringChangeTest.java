@@ -35,7 +35,7 @@ class CrashDuringChangeTest {
   @ParameterizedTest
   @EnumSource(
       value = Profile.class,
-      names = {"BASIC", "SWARM", "SHORT", "CHAOS", "SPEC_FUZZ", "REVERTS", "DURABILITY"},
+      names = {"BASIC", "SWARM", "SHORT", "CHAOS", "SPEC_FUZZ", "REVERTS", "DURABILITY", "DELETES"},
       mode = EnumSource.Mode.EXCLUDE)
   void survivesCrashOrLostResponseAtEveryWrite(Profile change) {
     long began = System.nanoTime();
@@ -72,7 +72,8 @@ class CrashDuringChangeTest {
                         Profile.CHAOS,
                         Profile.SPEC_FUZZ,
                         Profile.REVERTS,
-                        Profile.DURABILITY)
+                        Profile.DURABILITY,
+                        Profile.DELETES)
                     .size());
   }
 

@@ -38,6 +38,11 @@ public final class PartitionTable {
     return replicas;
   }
 
+  /** Returns whether some partition has divergent versions that migrations have yet to merge. */
+  public boolean hasDuplicates() {
+    return partitions.stream().anyMatch(partition -> !partition.duplicates().isEmpty());
+  }
+
   Partition partition(int id) {
     return partitions.get(id);
   }

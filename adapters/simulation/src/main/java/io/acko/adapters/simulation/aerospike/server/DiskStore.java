@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The persistent storage of all simulated servers. */
@@ -83,13 +84,23 @@ final class DiskStore {
     }
   }
 
-  void empty(String volume, String path) {
-    stored.keySet().removeIf(place -> place.spots().contains(new Spot(volume, path)));
+  List<NodeNamespace> all() {
+    return List.copyOf(stored.values());
   }
 
-  void wipe(String volume) {
+  /** Returns the data that was erased. */
+  List<NodeNamespace> empty(String volume, String path) {
+    return erase(place -> place.spots().contains(new Spot(volume, path)));
+  }
+
+  /** Returns the data that was erased. */
+  List<NodeNamespace> wipe(String volume) {
     metadata.keySet().removeIf(spot -> spot.isOn(volume));
-    stored.keySet().removeIf(place -> place.isOn(volume));
+    return erase(place -> place.isOn(volume));
+  }
+
+  private List<NodeNamespace> erase(Predicate<Place> which) {
+    return stored.keySet().stream().filter(which).toList().stream().map(stored::remove).toList();
   }
 
   private Optional<NodeNamespace> stored(Server server, ConfBlock namespace) {

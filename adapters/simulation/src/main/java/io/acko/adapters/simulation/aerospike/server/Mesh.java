@@ -8,6 +8,7 @@ import io.acko.adapters.simulation.engine.RandomStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * All simulated servers and their storage.
@@ -23,12 +24,30 @@ public final class Mesh {
   private final DiskStore warehouse;
   private final OrphanState orphans = new OrphanState(this);
   private long recordBytes = StorageUsage.RECORD_BYTES;
+  private final List<MeshListener> listeners = new ArrayList<>();
   private long namesUnresolvedUntil = Long.MIN_VALUE;
 
   public Mesh(MeshSettings settings, RandomStream chance) {
     this.settings = settings;
     this.chance = chance;
     this.warehouse = new DiskStore(settings.partitions());
+  }
+
+  public void listen(MeshListener listener) {
+    listeners.add(listener);
+  }
+
+  /** Returns the servers that are running, including those that outlive their pod. */
+  public List<Server> running() {
+    return List.copyOf(running);
+  }
+
+  /** Returns the data of the running servers and the data that stopped ones left on a volume. */
+  public List<NodeNamespace> data() {
+    return Stream.concat(
+            running.stream().flatMap(server -> server.namespaces().stream()),
+            warehouse.all().stream())
+        .toList();
   }
 
   /** Starts a server with a valid configuration. */
@@ -38,6 +57,7 @@ public final class Mesh {
     running.add(server);
     applyRecordBytes(server);
     int records = warehouse.load(server);
+    listeners.forEach(listener -> listener.started(server));
     after(
         settings.timings().opening(chance, records),
         () -> {
@@ -57,6 +77,9 @@ public final class Mesh {
     server.end();
     running.remove(server);
     warehouse.store(server, cleanly, now);
+    if (!cleanly) {
+      listeners.forEach(listener -> listener.failed(server));
+    }
     long lastPulse =
         now - settings.timings().between(chance, 0, (int) server.heartbeat("interval"));
     server.heartbeatGroup().ifPresent(heard -> heard.heartbeatsStopped(server, lastPulse));
@@ -65,12 +88,14 @@ public final class Mesh {
 
   /** Erases a volume. */
   public void wipe(String volume) {
-    warehouse.wipe(volume);
+    List<NodeNamespace> data = warehouse.wipe(volume);
+    listeners.forEach(listener -> listener.erased(volume, data));
   }
 
   /** Empties one data file or device on a volume. */
   public void empty(String volume, String path) {
-    warehouse.empty(volume, path);
+    List<NodeNamespace> data = warehouse.empty(volume, path);
+    listeners.forEach(listener -> listener.erased(volume, data));
   }
 
   /** Runs all events due by {@code now}. */
@@ -148,6 +173,7 @@ public final class Mesh {
       return;
     }
     server.cutOff(true);
+    listeners.forEach(listener -> listener.failed(server));
     server.heartbeatGroup().ifPresent(heard -> heard.heartbeatsStopped(server, time.now()));
     long alone = time.now() + settings.timings().expiry(server) + server.heartbeat("interval");
     at(

@@ -233,7 +233,8 @@ public final class Server implements MigrationNode {
     clusterView.orphaned();
   }
 
-  boolean isCutOff() {
+  /** Returns whether the node is isolated from its peers. */
+  public boolean isCutOff() {
     return cutOff;
   }
 

@@ -4,8 +4,8 @@ import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 
 /**
- * Maps seeds to profiles. Of 20 seeds, 12 are short, 3 are swarm, and basic, durability, chaos,
- * spec-fuzz and reverts get one each.
+ * Maps seeds to profiles. Of 20 seeds, 11 are short, 3 are swarm, and basic, durability, chaos,
+ * spec-fuzz, reverts and deletes get one each.
  */
 public final class ProfileMix {
   private static final int OF = 20;
@@ -25,6 +25,7 @@ public final class ProfileMix {
       case 2 -> Profile.CHAOS;
       case 3 -> Profile.SPEC_FUZZ;
       case 7 -> Profile.REVERTS;
+      case 8 -> Profile.DELETES;
       default -> place < SWARMS + 4 ? Profile.SWARM : Profile.SHORT;
     };
   }

@@ -53,6 +53,8 @@ class RandomSeedsTest {
           "clock changes",
           "delayed writes",
           "upgrades",
+          "refills",
+          "cold starts with records",
           "failed reads",
           "fencing writes");
 

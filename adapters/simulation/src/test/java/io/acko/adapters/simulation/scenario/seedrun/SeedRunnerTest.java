@@ -117,7 +117,9 @@ class SeedRunnerTest {
         .isEqualTo(
             Map.of(
                 Profile.SHORT,
-                12L,
+                11L,
+                Profile.DELETES,
+                1L,
                 Profile.SWARM,
                 3L,
                 Profile.REVERTS,

@@ -1,0 +1,16 @@
+package io.acko.adapters.simulation.aerospike.server;
+
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import java.util.List;
+
+/** Observes what happens to the servers and their storage. Must not change the mesh. */
+public interface MeshListener {
+  /** Called when a server has loaded its data, before it joins a cluster. */
+  default void started(Server server) {}
+
+  /** Called when a server is killed or cut off from its peers. */
+  default void failed(Server server) {}
+
+  /** Called with the data that a volume held, after it has been erased. */
+  default void erased(String volume, List<NodeNamespace> data) {}
+}

@@ -1,0 +1,296 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.data.PartitionTable;
+import io.acko.adapters.simulation.aerospike.server.Mesh;
+import io.acko.adapters.simulation.aerospike.server.MeshListener;
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.operator.OperatorClock;
+import io.acko.domain.disruption.PlannedRefills;
+import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.LifecycleSettings;
+import io.acko.domain.spec.OnDemandOperation;
+import io.acko.domain.status.DisruptionType;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Checks that an acknowledged delete stays deleted, unless something other than a refill restart
+ * brings the record back. Only the records that such a cause affects are exempt:
+ *
+ * <ul>
+ *   <li>A server loads deleted records after a crash, an eviction, a hibernation, a restart with
+ *       {@code Keep}, or a refill during which another node failed, the operator's clock changed,
+ *       the operator was unavailable until the pod timed out, or the user withdrew the request.
+ *   <li>During migrations, a delete does not reach a node that is about to drop the partition. That
+ *       copy can become a replica again if a node fails, or if partition versions have diverged.
+ * </ul>
+ */
+public final class ResurrectionOracle implements Oracle, MeshListener {
+  private static final String NAMESPACE = "test";
+  private static final Comparator<Key> ORDER =
+      Comparator.comparing(Key::name).thenComparing(Key::set);
+
+  /** The operator compares its clock with the time at which it recorded the restart. */
+  private static final Duration CLOCK_MATTERS = Duration.ofMinutes(2);
+
+  private final SimulationEngine world;
+  private final ObjectStore store;
+  private final SimulatedAerospike aerospike;
+  private final OperatorClock clock;
+
+  private final Mesh mesh;
+  private final OracleViolations violations;
+  private final HibernationTracker hibernation = new HibernationTracker();
+
+  /** The records that must stay deleted. */
+  private final Set<Key> deleted = new TreeSet<>(ORDER);
+
+  /** Those of them that a node still had after the delete. */
+  private final Set<Key> incomplete = new TreeSet<>(ORDER);
+
+  /** The pods whose next server must start empty, with the time of their deletion. */
+  private final Map<String, Instant> refilling = new TreeMap<>();
+
+  private int clockChanges;
+  private Instant clockChangedAt = Instant.MIN;
+  private boolean delayedWrite;
+
+  /** Whether a node has failed since the cluster was last stable. */
+  private boolean degraded;
+
+  private record Key(String set, String name) {}
+
+  public ResurrectionOracle(
+      SimulationEngine world,
+      ObjectStore store,
+      SimulatedAerospike aerospike,
+      OperatorClock clock,
+      OracleViolations violations) {
+    this.world = world;
+    this.store = store;
+    this.aerospike = aerospike;
+    this.mesh = aerospike.mesh();
+    this.clock = clock;
+    this.violations = violations;
+  }
+
+  /** Records an acknowledged delete. */
+  public void deleted(String set, String name) {
+    checkIfStable();
+    Key key = new Key(set, name);
+    if (!exists(key)) {
+      deleted.add(key);
+    } else if (!degraded && !hasDiverged()) {
+      deleted.add(key);
+      incomplete.add(key);
+    }
+  }
+
+  /** Records a truncation. It misses isolated nodes, and records from a node with a fast clock. */
+  public void truncated(String set, String name) {
+    Key key = new Key(set, name);
+    if (!exists(key)) {
+      deleted.add(key);
+    }
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    hibernation.changed(change);
+    if (change.isOf(Kinds.CLUSTER)) {
+      if (!refilling.isEmpty() && !ClusterSpec.read(change.after().spec()).requestsRefill()) {
+        refilling.clear();
+      }
+      checkIfStable();
+    }
+    boolean goes = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;
+    if (change.isOfDatabasePod() && goes && !change.before().terminating()) {
+      stopping(change.before(), change.by());
+    }
+  }
+
+  private void stopping(StoredObject pod, StoreWriter by) {
+    boolean scaledDown =
+        by == StoreWriter.STATEFUL_SET_CONTROLLER && !hibernation.isAllowed() && pod.pod().ready();
+    if (by == StoreWriter.OPERATOR
+        && !delayedWrite
+        && !isRepairOfUnreadyPod(pod)
+        && isRefillRequested(pod)) {
+      if (!degraded && pod.pod().running()) {
+        refilling.put(pod.key().name(), world.now());
+      }
+    } else if (!scaledDown) {
+      onFailure();
+    }
+  }
+
+  /** A pod that has had time to become Ready and has not counts as failed. */
+  private boolean isRepairOfUnreadyPod(StoredObject pod) {
+    long latestStart = world.now().minus(PlannedRefills.STARTUP_GRACE).toEpochMilli();
+    return aerospike.server(pod.key()).filter(server -> server.started() <= latestStart).isPresent()
+        && store.list(Kinds.CLUSTER).stream()
+            .flatMap(
+                cluster -> cluster.clusterStatus().operatorState().disruption().current().stream())
+            .anyMatch(one -> !pod.pod().ready() || one.type() instanceof DisruptionType.Repair);
+  }
+
+  @Override
+  public void onDelayedWriteStart(ClusterKey key) {
+    delayedWrite = true;
+  }
+
+  @Override
+  public void onDelayedWriteEnd(ClusterKey key) {
+    delayedWrite = false;
+  }
+
+  private boolean isRefillRequested(StoredObject pod) {
+    return store.list(Kinds.CLUSTER).stream().anyMatch(cluster -> requestsRefill(cluster, pod));
+  }
+
+  private static boolean requestsRefill(StoredObject cluster, StoredObject pod) {
+    ClusterSpec spec = ClusterSpec.read(cluster.spec());
+    return LifecycleSettings.in(cluster.spec()).refillsOnRestart()
+        || cluster
+            .clusterStatus()
+            .operatorState()
+            .operation()
+            .filter(run -> pod.uid().equals(run.pendingPods().get(pod.key().name())))
+            .flatMap(run -> spec.operation().filter(request -> request.id().equals(run.id())))
+            .filter(OnDemandOperation::refill)
+            .isPresent();
+  }
+
+  @Override
+  public void failed(Server server) {
+    onFailure();
+  }
+
+  private void onFailure() {
+    degraded = true;
+    refilling.clear();
+    exemptIncomplete();
+  }
+
+  private void exemptIncomplete() {
+    incomplete.stream().filter(this::exists).forEach(deleted::remove);
+    incomplete.clear();
+  }
+
+  @Override
+  public void started(Server server) {
+    Optional<Instant> since =
+        server.startParameters().names().stream()
+            .flatMap(name -> Stream.ofNullable(refilling.remove(name)))
+            .findFirst();
+    if (server.namespaces().stream().allMatch(one -> one.objects().all() == 0)) {
+      return;
+    }
+    List<Key> loaded = deleted.stream().filter(key -> has(server, key)).toList();
+    if (since.filter(this::wasRefillPossible).isPresent()) {
+      report("node " + server + " was restarted by the operator and loaded", loaded);
+    }
+    loaded.forEach(deleted::remove);
+    onFailure();
+  }
+
+  private boolean wasRefillPossible(Instant since) {
+    noticeClockChange();
+    return clockChangedAt.isBefore(since.minus(CLOCK_MATTERS))
+        && world.now().isBefore(since.plus(StartupFiles.REFILL_TIMEOUT))
+        && store.list(Kinds.POD).stream()
+            .filter(pod -> pod.pod().ready())
+            .allMatch(pod -> aerospike.info(pod.key(), "status").isPresent());
+  }
+
+  private void noticeClockChange() {
+    if (clock.changeCount() > clockChanges) {
+      clockChanges = clock.changeCount();
+      clockChangedAt = world.now();
+    }
+  }
+
+  @Override
+  public void ended() {
+    checkIfStable();
+    deleted.removeAll(incomplete);
+    report("the cluster has", deleted.stream().filter(this::exists).toList());
+  }
+
+  private void checkIfStable() {
+    noticeClockChange();
+    if (!incomplete.isEmpty() && hasDiverged()) {
+      exemptIncomplete();
+    }
+    if ((degraded || !incomplete.isEmpty()) && isStable()) {
+      degraded = false;
+      List<Key> back = incomplete.stream().filter(this::exists).toList();
+      report("after migrations, the cluster has", back);
+      back.forEach(deleted::remove);
+      incomplete.clear();
+    }
+  }
+
+  /** Whether each pod is ready, and their servers form one cluster without migrations. */
+  private boolean isStable() {
+    List<Server> servers = mesh.running();
+    List<StoredObject> pods =
+        store.list(Kinds.POD).stream().filter(pod -> !pod.isPreflightPod()).toList();
+    return servers.size() == pods.size()
+        && pods.stream().allMatch(pod -> pod.pod().ready() && !pod.terminating())
+        && servers.stream()
+            .allMatch(
+                server ->
+                    !server.isCutOff()
+                        && server.clusterView().migrateAllowed()
+                        && server.clusterView().size() == servers.size())
+        && namespaces().allMatch(one -> one.counters().remaining() + one.counters().signals() == 0);
+  }
+
+  private boolean hasDiverged() {
+    return namespaces()
+        .flatMap(one -> Stream.ofNullable(one.partitionTable()))
+        .anyMatch(PartitionTable::hasDuplicates);
+  }
+
+  private Stream<NodeNamespace> namespaces() {
+    return mesh.running().stream().flatMap(server -> server.nodeNamespace(NAMESPACE).stream());
+  }
+
+  private boolean exists(Key key) {
+    return mesh.running().stream().anyMatch(server -> has(server, key));
+  }
+
+  private static boolean has(Server server, Key key) {
+    return server
+        .nodeNamespace(NAMESPACE)
+        .flatMap(one -> one.record(key.set(), key.name()))
+        .isPresent();
+  }
+
+  private void report(String subject, List<Key> back) {
+    if (!back.isEmpty()) {
+      violations.report(
+          this,
+          subject + " " + back.size() + " deleted records, for example " + back.getFirst().name());
+    }
+  }
+}

@@ -1,0 +1,164 @@
+package io.acko.adapters.simulation.scenario;
+
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.engine.decision.FaultScheduler;
+import io.acko.adapters.simulation.engine.decision.FaultScheduler.PlannedAction;
+import io.acko.adapters.simulation.engine.decision.ScheduledAction;
+import io.acko.adapters.simulation.oracle.DurabilityOracle;
+import io.acko.adapters.simulation.scenario.EnvironmentFaults.FaultType;
+import io.acko.domain.status.ClusterPhase;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Refill restarts of a cluster on PVCs, under faults and with clients that write, delete and
+ * truncate.
+ *
+ * <p>In half of the runs, one node fails at a time and no write may be lost. In the others, any
+ * fault can occur at any time, also while a pod waits for its wipe.
+ */
+final class DeletesWorkload {
+  private static final Duration CREATION = Duration.ofMinutes(20);
+  private static final Duration LENGTH = Duration.ofMinutes(4);
+  private static final Duration MAX_RECOVERY_TIME = Duration.ofMinutes(6);
+
+  private final SimulationEnvironment env;
+  private final SimulationEngine world;
+  private final FaultScheduler scheduler;
+  private final OracleSet oracles;
+  private final RandomStream random;
+  private final boolean concurrent;
+  private boolean faultsEnabled = true;
+  private int turns;
+
+  private enum Change {
+    CHANGE_LABELS,
+    REFILL_OPERATION,
+    GROW,
+    SHRINK,
+    HIBERNATE
+  }
+
+  private DeletesWorkload(SimulationEnvironment env, OracleSet oracles) {
+    this.env = env;
+    this.world = env.engine();
+    this.scheduler = env.faultScheduler();
+    this.oracles = oracles;
+    this.random = world.seed().stream("refills");
+    this.concurrent = scheduler.flag("pod faults", "concurrent", random.happens(0.5));
+  }
+
+  /** Returns the durability oracle if it applies to this run. */
+  static Optional<DurabilityOracle> run(SimulationEnvironment env, OracleSet oracles) {
+    return new DeletesWorkload(env, oracles).run();
+  }
+
+  private Optional<DurabilityOracle> run() {
+    ClientLoad load = new ClientLoad(env);
+    Optional<DurabilityOracle> writes = Optional.empty();
+    if (concurrent) {
+      oracles.checkLastReplicaOnly(env, load.client());
+    } else {
+      writes = Optional.of(oracles.checkDurability(env, load.client()));
+    }
+    oracles.checkStorage(env, load.client());
+    DeleteLoad deletes = new DeleteLoad(env, oracles.checkDeletes(env));
+    RandomSpecChanges specChanges = new RandomSpecChanges(env);
+    Change restart = create();
+
+    load.begin();
+    deletes.begin();
+
+    apply(restart);
+    scheduler.plan("restarts", random.nextInt(3), this::drawn, this::execute);
+    specChanges.plan(concurrent ? 0 : random.nextInt(3), LENGTH);
+    runWithFaults(specChanges);
+    deletes.end();
+    return writes;
+  }
+
+  /** Creates the cluster, and returns a change that refills its pods. */
+  private Change create() {
+    boolean keep = scheduler.flag("cluster", "keep", random.happens(0.25));
+    env.user()
+        .spec()
+        .pvcs(true)
+        .refill(!keep)
+        .size(scheduler.number("cluster", "size", 2 + random.nextInt(2), 2))
+        .racks(scheduler.number("cluster", "racks", random.happens(0.2) ? 2 : 0, 0))
+        .podManagement(
+            scheduler.flag("cluster", "ordered", random.happens(0.3))
+                ? "OrderedReady"
+                : "Parallel");
+    env.kubernetes().setPodBehavior(new DurabilityWorkload.BadImageCrashes());
+    env.operator().start();
+    env.user().applySpec();
+    world.runUntil(
+        () ->
+            env.user()
+                .cluster()
+                .flatMap(cluster -> cluster.clusterStatus().phase())
+                .equals(Optional.of(ClusterPhase.COMPLETED)),
+        CREATION);
+    return keep ? Change.REFILL_OPERATION : Change.CHANGE_LABELS;
+  }
+
+  private void runWithFaults(RandomSpecChanges specChanges) {
+    SwarmFaults apiFaults = new SwarmFaults(world.seed(), scheduler);
+    env.kubernetes().api().add(apiFaults);
+    if (!random.happens(0.3) && !scheduler.isReplaying()) {
+      apiFaults.stop();
+    }
+    WatchLag.applyRandom(env, random, Duration.ofSeconds(3));
+    double rate = random.happens(0.5) ? random.logUniform(0.01, 0.2) : 0;
+    env.operator().setCrashPlan(OperatorCrashes.random(env, rate, () -> faultsEnabled));
+    EnvironmentFaults environmentFaults = new EnvironmentFaults(env, 1);
+    boolean allTypes = random.happens(0.5) || scheduler.isReplaying();
+    environmentFaults.begin(
+        concurrent && allTypes ? List.of(FaultType.values()) : DurabilityWorkload.HARMLESS);
+    PodFaults podFaults = new PodFaults(env);
+    if (concurrent) {
+      podFaults.planConcurrent(1 + random.nextInt(3), LENGTH);
+    } else {
+      podFaults.plan(random.nextInt(3), LENGTH);
+    }
+    world.run(scheduler.time("workload", "length", LENGTH, LENGTH));
+
+    faultsEnabled = false;
+    podFaults.end();
+    specChanges.end();
+    apiFaults.stop();
+    environmentFaults.end();
+    env.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
+    env.operator().start();
+    world.runUntil(
+        () -> podFaults.haveTakenEffect() && environmentFaults.haveTakenEffect(),
+        MAX_RECOVERY_TIME);
+  }
+
+  private PlannedAction drawn() {
+    Change change = Change.values()[random.nextInt(Change.values().length)];
+    return new PlannedAction(change.name(), random.between(Duration.ZERO, LENGTH));
+  }
+
+  private void execute(ScheduledAction scheduled) {
+    scheduled.markStarted();
+    apply(Change.valueOf(scheduled.name()));
+  }
+
+  private void apply(Change change) {
+    world.addTrace("restarts", "change", change.name());
+    SpecBuilder spec = env.user().spec();
+    turns++;
+    switch (change) {
+      case CHANGE_LABELS -> spec.label("restart", "r" + turns);
+      case REFILL_OPERATION -> spec.refillOperation("refill-" + turns);
+      case GROW -> spec.size(spec.size() + 1);
+      case SHRINK -> spec.size(Math.max(2, spec.size() - 1));
+      case HIBERNATE -> spec.hibernated(true);
+    }
+    env.user().applySpec();
+  }
+}

@@ -1,0 +1,141 @@
+package io.acko.adapters.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.simulation.engine.decision.ChoiceScript;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.NodeCapacity;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.oracle.OracleViolation;
+import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
+import io.acko.domain.observation.ObservedRefill;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Checks that the oracles for deletes, wipes and system metadata detect what they are for. */
+class StorageOraclesTest {
+  /** One refill restart of two pods, without faults. */
+  private static final Scenario REFILL = Scenario.deletes(1).withChoices(ChoiceScript.NONE);
+
+  @Test
+  void refillRestartBringsNoDeletedRecordBack() {
+    SimulationResult result = Simulation.run(REFILL);
+
+    assertThat(result.violations()).isEmpty();
+    assertThat(result.coverage())
+        .containsEntry("refills", 2)
+        .doesNotContainKey("cold starts with records");
+  }
+
+  @Test
+  void podThatIsOutdatedWhileItStartsIsRefilledAgain() {
+    SimulationResult result =
+        Simulation.run(REFILL.with(StorageOraclesTest::changeSpecDuringFirstRefill));
+
+    assertThat(result.violations()).isEmpty();
+    assertThat(result.coverage())
+        .containsEntry("refills", 3)
+        .doesNotContainKey("cold starts with records");
+  }
+
+  /** The refilled pod also takes 40 s to pass its readiness probe. */
+  private static void changeSpecDuringFirstRefill(SimulationEnvironment env) {
+    env.kubernetes()
+        .setJoinCheck(
+            pod -> {
+              if (pod.pod().refillReport().filter(ObservedRefill.EMPTIED::equals).isEmpty()) {
+                return env.aerospike().passesReadinessProbe(pod);
+              }
+              env.user().spec().label("second", "change");
+              env.user().applySpec();
+              long latestStart = env.engine().now().minusSeconds(40).toEpochMilli();
+              return env.aerospike()
+                  .server(pod.key())
+                  .filter(server -> server.started() < latestStart)
+                  .isPresent();
+            });
+  }
+
+  @Test
+  void detectsRestartThatKeepsDeletedRecords() {
+    assertThat(oracles(Simulation.run(REFILL.with(RefillBugs.keepsTheData()))))
+        .contains("ResurrectionOracle");
+  }
+
+  @Test
+  void detectsWipeAfterCrash() {
+    SetupHook crashAfterRefills =
+        env ->
+            env.engine()
+                .after(
+                    Duration.ofSeconds(210),
+                    () -> {
+                      StoredObject pod = env.user().pods().getFirst();
+                      // The new pod is pending for long enough that the operator sees it before it
+                      // starts.
+                      new NodeFaults(env).limitCapacity(NodeCapacity.FULL, Duration.ofMinutes(1));
+                      env.aerospike().kill(pod.key());
+                      env.user().delete(Kinds.POD, pod.key().name());
+                    });
+    Scenario scenario = REFILL.with(crashAfterRefills);
+
+    assertThat(Simulation.run(scenario).violations()).isEmpty();
+    assertThat(oracles(Simulation.run(scenario.with(RefillBugs.wipesAfterCrash()))))
+        .contains("WipeOracle");
+  }
+
+  @Test
+  void indexAndUdfSurviveHibernation() {
+    HibernationFixture cluster = hibernated();
+    cluster.resume();
+    cluster.oracles.ended();
+
+    assertThat(cluster.oracles.violations().all()).isEmpty();
+  }
+
+  @Test
+  void detectsMetadataLostInHibernation() {
+    HibernationFixture cluster = hibernated();
+    pvcs(cluster).forEach(pvc -> cluster.env.aerospike().mesh().wipe(pvc + "/aerospike-smd"));
+    cluster.resume();
+    cluster.oracles.ended();
+
+    assertThat(cluster.oracles.violations().all())
+        .extracting(OracleViolation::oracle)
+        .containsOnly("MetadataOracle");
+  }
+
+  @Test
+  void detectsWipeAfterHibernationAndOfLastCopy() {
+    HibernationFixture cluster = hibernated();
+    pvcs(cluster).stream()
+        .limit(2)
+        .forEach(pvc -> cluster.env.aerospike().mesh().empty(pvc, "/opt/aerospike/data/test.dat"));
+
+    assertThat(cluster.oracles.violations().all())
+        .extracting(OracleViolation::message)
+        .satisfiesExactly(
+            first -> assertThat(first).contains("had not restarted it"),
+            second -> assertThat(second).contains("had not restarted it"),
+            third -> assertThat(third).contains("with the last copy"));
+  }
+
+  private static HibernationFixture hibernated() {
+    HibernationFixture cluster = new HibernationFixture(1);
+    cluster.oracles.checkStorage(cluster.env, cluster.load.client());
+    cluster.start();
+    cluster.hibernate();
+    return cluster;
+  }
+
+  private static List<String> pvcs(HibernationFixture cluster) {
+    return cluster.env.kubernetes().store().list(Kinds.PVC).stream()
+        .map(pvc -> pvc.uid().text())
+        .toList();
+  }
+
+  private static List<String> oracles(SimulationResult result) {
+    return result.violations().stream().map(OracleViolation::oracle).toList();
+  }
+}
