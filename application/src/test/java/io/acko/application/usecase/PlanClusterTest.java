@@ -249,9 +249,9 @@ class PlanClusterTest {
     assertThat(kept.pods()).extracting(PodImpact::action).containsOnly(Action.RESTART);
     assertThat(kept.risks())
         .filteredOn(risk -> risk.type() != ChangeRisk.Type.DELETED_RECORDS)
-        .singleElement()
-        .asString()
-        .contains("unavailable while");
+        .satisfiesExactly(
+            downtime -> assertThat(downtime.what()).contains("unavailable while"),
+            update -> assertThat(update.what()).contains("the stored version can replace it"));
     assertThat(lost.risks()).singleElement().asString().contains("permanently");
   }
 

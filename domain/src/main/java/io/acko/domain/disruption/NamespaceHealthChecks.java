@@ -194,7 +194,8 @@ final class NamespaceHealthChecks {
     int remaining =
         context.topology().pods().size() - context.targets().size() - context.ignored().size();
     // In a scale-down to one node, the factor is lowered after the removal.
-    Map<String, Integer> desired = ReplicationFactors.of(context.spec()).byNamespace();
+    Map<String, Integer> desired =
+        remaining == 1 ? ReplicationFactors.of(context.spec()).byNamespace() : Map.of();
     List<String> failures = new ArrayList<>();
     for (String name : names(context)) {
       if (NamespacePresence.isInSpec(context, name)
