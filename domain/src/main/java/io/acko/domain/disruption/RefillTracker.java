@@ -44,6 +44,7 @@ final class RefillTracker {
                     .filter(known -> known.previous().equals(started.previous()))
                     .isEmpty())
         .or(state::refill)
+        .map(refill -> ignoresMigrations(refill, context) ? refill.ignoringMigrations() : refill)
         .map(refill -> state.withRefill(advance(refill, state, context)))
         .orElse(state);
   }
@@ -97,6 +98,16 @@ final class RefillTracker {
                   ? refill.abandoned("the operator did not observe the restart in time")
                   : refill;
             });
+  }
+
+  /** The authorization differs from the plan if another node has filled up since the restart. */
+  private static boolean ignoresMigrations(Refill refill, SafetyContext context) {
+    return context
+        .pod(refill.pod())
+        .filter(pod -> refill.isFor(pod.uid()))
+        .flatMap(ObservedPod::refill)
+        .filter(ObservedRefill::ignoresMigrations)
+        .isPresent();
   }
 
   private static Refill advance(Refill stored, DisruptionState state, SafetyContext context) {

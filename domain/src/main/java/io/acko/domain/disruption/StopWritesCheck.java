@@ -11,7 +11,6 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedStorageUsage;
 import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.OnDemandOperation;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,10 +39,6 @@ final class StopWritesCheck {
     boolean isOutOfBlocks() {
       return storage().hasAtMostWritableBlocks(0);
     }
-
-    boolean isFull() {
-      return namespace.stopWrites().is(true) || isOutOfBlocks();
-    }
   }
 
   private StopWritesCheck() {}
@@ -54,7 +49,9 @@ final class StopWritesCheck {
     // The last nodes of a namespace or a rack that is being removed may fill up.
     List<Node> full =
         nodes.stream()
-            .filter(node -> node.isFull() && NamespacePresence.isInSpec(context, node.name()))
+            .filter(
+                node ->
+                    node.namespace().isFull() && NamespacePresence.isInSpec(context, node.name()))
             .toList();
     if (!full.isEmpty()
         && !addsRoom(context, nodes)
@@ -139,8 +136,12 @@ final class StopWritesCheck {
   /** Returns the namespaces whose records a restarted pod must get from the other nodes. */
   static Set<String> emptiedByRestart(SafetyContext context) {
     ClusterResource resource = context.observed().resource();
-    return (context.spec().lifecycle().refillsOnRestart()
-            || context.spec().operation().stream().anyMatch(OnDemandOperation::refill))
+    return context.targets().stream()
+            .flatMap(name -> context.pod(name).stream())
+            .anyMatch(
+                pod ->
+                    PlannedRefills.isRequested(
+                        context.spec(), resource.names(), context.operatorState().operation(), pod))
         ? NamespaceHealthChecks.names(context)
         : NonPersistentNamespaces.onPlannedRestart(
                 resource.appliedSpec().orElse(context.spec()), context.spec(), resource.names())

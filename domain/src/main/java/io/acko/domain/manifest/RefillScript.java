@@ -73,6 +73,8 @@ final class RefillScript {
         finish EMPTIED
       }
       empty() {
+        # A device that is zeroed in part can bring deleted records back.
+        trap '' TERM
         select_paths "$1"
         for path in "${paths[@]}"; do
           [ -w "$path" ] || finish "$path is not writable"
@@ -96,6 +98,8 @@ final class RefillScript {
         select_paths "${outcome#erasing }"
         erase
       fi
+      # Process 1 ignores a signal that has no handler, so a deleted pod would empty its storage.
+      trap 'exit 143' TERM
       valid_at=0 reached_at=0
       while true; do
         words=()

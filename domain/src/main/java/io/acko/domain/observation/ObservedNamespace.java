@@ -23,4 +23,10 @@ public record ObservedNamespace(
     Reading<Boolean> stopWrites,
     Reading<Boolean> clockSkewStopWrites,
     ObservedPartitions partitions,
-    boolean hasDeletes) {}
+    boolean hasDeletes) {
+
+  /** Returns whether the node rejects writes. Free blocks can run out before stop-writes begins. */
+  public boolean isFull() {
+    return stopWrites.is(true) || storage.hasAtMostWritableBlocks(0);
+  }
+}

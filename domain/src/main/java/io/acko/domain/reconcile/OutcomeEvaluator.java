@@ -81,7 +81,7 @@ final class OutcomeEvaluator {
     StatusInput result = result(decision, outcomes, transition, retries, now);
     ClusterStatus status = statusCalculator.calculate(result);
     events.addAll(EventFactory.of(resource, status));
-    EventFactory.deletedRecords(decision.observed(), status).ifPresent(events::add);
+    events.addAll(EventFactory.deletedRecords(decision.observed(), status));
     // The start of a rolling restart precedes the event for its first pod.
     events.sort(
         Comparator.comparing(event -> !event.reason().equals(EventFactory.RESTART_STARTED)));

@@ -79,6 +79,12 @@ public record Refill(
     return new Refill(pod, previous, replacement, peers, plan, startTime, next, "");
   }
 
+  /** Records that the pod does not wait for the other nodes to restore the replication factor. */
+  public Refill ignoringMigrations() {
+    RefillPlan next = new RefillPlan(plan.namespaces(), false);
+    return new Refill(pod, previous, replacement, peers, next, startTime, stage, cause);
+  }
+
   /** A different pod needs its own authorization. */
   public Refill withReplacement(Optional<Uid> next) {
     return new Refill(pod, previous, next, peers, plan, startTime, Stage.PENDING, "");

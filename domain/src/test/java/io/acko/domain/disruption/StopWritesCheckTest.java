@@ -92,6 +92,20 @@ class StopWritesCheckTest {
     assertThat(blockers(cluster.later(Duration.ofSeconds(30)))).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "lifecycle: {onPlannedRestart: Refill} | true",
+        "operations: [{kind: PodRestart, id: ended, refill: true}] | false"
+      })
+  void fullNodeWaitsForMigrationsOnlyIfItWouldBeRefilled(String field, boolean waits) {
+    TestCluster cluster =
+        migrating(running(ON_PVC.replace("{storage:", "{" + field + ", storage:"), OUT_OF_BLOCKS));
+
+    assertThat(blockers(cluster.later(Duration.ofSeconds(30))).isEmpty()).isEqualTo(!waits);
+  }
+
   @Test
   void fullNodeInMemoryAlwaysWaitsForMigrations() {
     TestCluster cluster =

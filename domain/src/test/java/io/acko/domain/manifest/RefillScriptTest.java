@@ -139,6 +139,28 @@ class RefillScriptTest {
   }
 
   @Test
+  void podThatIsDeletedBeforeTheWipeKeepsItsRecords() throws Exception {
+    // Like process 1 of a container, this shell survives a signal that the script does not handle.
+    edit =
+        script ->
+            "trap : TERM\n"
+                + script
+                    .replace("exit 143", "exit " + WAITS)
+                    .replace("words=()", "words=(); kill $BASHPID");
+
+    assertThat(run()).isEqualTo("waits");
+    assertKept();
+  }
+
+  @Test
+  void podThatIsDeletedDuringTheWipeCompletesIt() throws Exception {
+    edit = script -> script.replace("say \"zeroing $path\"", "kill $BASHPID");
+
+    assertThat(run()).isEqualTo("emptied");
+    assertThat(isDeviceZeroed()).isTrue();
+  }
+
+  @Test
   void waitsForMigrationsUnlessToldOtherwise() throws Exception {
     nodes.getLast().migrating = true;
     assertThat(run()).isEqualTo("waits");

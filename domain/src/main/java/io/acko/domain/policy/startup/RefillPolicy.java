@@ -120,7 +120,7 @@ public final class RefillPolicy implements ReconcilePolicy {
     }
     // Migrations to a node that is full may never end.
     boolean ignoresMigrations =
-        !refill.plan().awaitsMigrations() || nodes.stream().anyMatch(RefillPolicy::stopsWrites);
+        !refill.plan().awaitsMigrations() || nodes.stream().anyMatch(RefillPolicy::isFull);
     return Optional.of(
         String.join(
             " ",
@@ -143,9 +143,9 @@ public final class RefillPolicy implements ReconcilePolicy {
         && node.namespaces().known().isPresent();
   }
 
-  private static boolean stopsWrites(AerospikeNodeInfo node) {
+  private static boolean isFull(AerospikeNodeInfo node) {
     return node.namespaces()
-        .map(all -> all.values().stream().anyMatch(one -> one.stopWrites().is(true)))
+        .map(all -> all.values().stream().anyMatch(ObservedNamespace::isFull))
         .is(true);
   }
 }

@@ -264,8 +264,15 @@ public final class EventFactory {
     return events;
   }
 
-  /** Warns once, at the start of a rolling restart, that it can bring deleted records back. */
-  public static Optional<ClusterEvent> deletedRecords(
+  /** Returns the warnings that a restart can bring deleted records back. */
+  public static List<ClusterEvent> deletedRecords(ObservedCluster observed, ClusterStatus after) {
+    List<ClusterEvent> events = new ArrayList<>(RefillEvents.skipped(observed, after));
+    restartWithoutRefill(observed, after).ifPresent(events::add);
+    return events;
+  }
+
+  /** Warns once, at the start of a rolling restart. */
+  private static Optional<ClusterEvent> restartWithoutRefill(
       ObservedCluster observed, ClusterStatus after) {
     ClusterStatus before = observed.resource().status();
     return becameTrue(before, after, ConditionType.RESTARTING)

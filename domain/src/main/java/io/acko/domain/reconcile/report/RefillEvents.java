@@ -1,15 +1,26 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ClusterEvent.Severity;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.PodRestart;
 import io.acko.domain.status.Refill;
+import io.acko.domain.status.RestartReason;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reports the authorization, the progress and the end of a refill. */
 final class RefillEvents {
@@ -32,12 +43,7 @@ final class RefillEvents {
     }
     // Without a history, the status was lost, and with it any refill that was pending.
     return Optional.of(
-            new ClusterEvent(
-                Severity.WARNING,
-                ABANDONED,
-                command.target().name()
-                    + " keeps its storage because the status was lost. Deleted records may return; delete them again, then run acko restart --refill",
-                ABANDONED + "/" + command.precondition().uid().text()))
+            kept(command.target().name(), command.precondition().uid(), "the status was lost"))
         .filter(_ -> state.lastStable().isEmpty());
   }
 
@@ -56,6 +62,56 @@ final class RefillEvents {
                   case ABANDONED -> Optional.of(event(Severity.WARNING, ABANDONED, refill));
                   case PENDING, AUTHORIZED, REFILLING -> Optional.empty();
                 });
+  }
+
+  /** Returns a warning for each pod that was due for a refill and was replaced without one. */
+  static List<ClusterEvent> skipped(ObservedCluster observed, ClusterStatus after) {
+    ClusterStatus before = observed.resource().status();
+    return after.restarts().stream()
+        .filter(restart -> !before.restarts().contains(restart))
+        .filter(restart -> observed.pod(restart.pod()).flatMap(ObservedPod::refill).isPresent())
+        .filter(restart -> wasDue(restart, observed.resource().spec(), before.operatorState()))
+        .filter(restart -> !hasRefill(restart.pod(), before, after))
+        .map(
+            restart ->
+                kept(
+                    restart.pod(),
+                    restart.uid(),
+                    "its predecessor was not ready, or was deleted outside the operator"))
+        .toList();
+  }
+
+  private static boolean wasDue(
+      PodRestart restart, ClusterSpec spec, PersistedOperatorState state) {
+    Stream<Map<String, Uid>> requested =
+        state.operation().filter(OperationState::isInProgress).stream()
+            .map(OperationState::pendingPods);
+    Stream<Map<String, Uid>> replaced =
+        state.disruption().current().filter(_ -> spec.lifecycle().refillsOnRestart()).stream()
+            // A pod whose volume was lost returns empty anyway.
+            .filter(one -> !one.type().equals(new DisruptionType.Repair(RestartReason.NODE_GONE)))
+            .map(CurrentDisruption::pods);
+    return Stream.concat(requested, replaced)
+        .flatMap(pods -> Stream.ofNullable(pods.get(restart.pod())))
+        .anyMatch(uid -> !uid.equals(restart.uid()));
+  }
+
+  /** A refill that has begun reports its own end. */
+  private static boolean hasRefill(String pod, ClusterStatus before, ClusterStatus after) {
+    Optional<Uid> member =
+        before.operatorState().disruption().lastStable().map(stable -> stable.pods().get(pod));
+    return after.operatorState().disruption().refill().map(Refill::previous).equals(member);
+  }
+
+  private static ClusterEvent kept(String pod, Uid uid, String why) {
+    return new ClusterEvent(
+        Severity.WARNING,
+        ABANDONED,
+        pod
+            + " keeps its storage because "
+            + why
+            + ". Deleted records may return; delete them again, then run acko restart --refill",
+        ABANDONED + "/" + uid.text());
   }
 
   /** Returns the message of the condition Restarting, with the progress of the current refill. */

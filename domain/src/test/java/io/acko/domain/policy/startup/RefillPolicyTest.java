@@ -10,9 +10,11 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.status.Refill;
 import io.acko.domain.status.RestartReason;
@@ -54,6 +56,7 @@ class RefillPolicyTest {
         .asString()
         .matches("refill B0B false test \\S+:3000 \\S+:3000");
     assertThat(cluster.operatorState().disruption().lostNodes()).containsOnlyKeys(POD);
+    assertThat(abandoned()).isEmpty();
   }
 
   @Test
@@ -85,8 +88,7 @@ class RefillPolicyTest {
     cluster.reconcile();
 
     assertThat(commands()).containsExactly("keep");
-    assertThat(cluster.lastResult().events())
-        .filteredOn(event -> event.reason().equals("RefillAbandoned"))
+    assertThat(abandoned())
         .singleElement()
         .asString()
         .contains(PEER + " has stopped or restarted", "Deleted records may return");
@@ -177,6 +179,55 @@ class RefillPolicyTest {
   }
 
   @Test
+  void stopsWaitingForMigrationsToANodeThatRanOutOfBlocks() {
+    restart();
+    cluster.reconcile();
+    cluster.pod(POD).refill(commands().getFirst(), Optional.empty());
+    cluster.pod(PEER).responses().set("namespace/test/storage-engine.file[0]", "/data/a");
+    cluster.pod(PEER).responses().set("namespace/test/storage-engine.file[0].free_wblocks", "8");
+    cluster.reconcile();
+
+    assertThat(commands()).singleElement().asString().startsWith("refill B0B true ");
+  }
+
+  @Test
+  void wipeThatStoppedWaitingForMigrationsCountsAsALostReplica() {
+    cluster.withPvcs().reconcile();
+    restart();
+    cluster.reconcile();
+    cluster.pod(PEER).responses().set("namespace/test/stop_writes", "true");
+    cluster.pod(POD).refill(commands().getFirst(), Optional.of(ObservedRefill.EMPTIED));
+    cluster.reconcile();
+    cluster.without(PEER).withoutObject(ObjectNames.pvc("data", PEER)).reconcile();
+
+    assertThat(cluster.operatorState().possibleDataLoss()).isPresent();
+  }
+
+  @Test
+  void warnsOfAnUnreadyPodThatIsReplacedWithoutARefill() {
+    cluster.pod(POD).down("Error");
+    restart();
+    cluster.reconcile();
+    assertThat(abandoned()).singleElement().asString().contains(POD + " keeps its storage");
+
+    cluster.reconcile();
+    assertThat(abandoned()).isEmpty();
+  }
+
+  @Test
+  void warnsOfAPodThatIsEvictedBeforeItsRequestedRefill() {
+    cluster.withSpec(
+        with(
+            KEEP,
+            "{\"operations\": [{\"kind\": \"PodRestart\", \"id\": \"a\", \"refill\": true}]}"));
+    cluster.reconcile();
+    cluster.addPod(PEER, 0, "B0B").server(ServerContainerState.ABSENT).refill("", Optional.empty());
+    cluster.reconcile();
+
+    assertThat(abandoned()).singleElement().asString().contains(PEER + " keeps its storage");
+  }
+
+  @Test
   void reportOfThePodOverridesALateWithdrawal() {
     restart();
     cluster.reconcile();
@@ -211,6 +262,12 @@ class RefillPolicyTest {
   private void replace() {
     cluster.addPod(POD, 0, "B0B").server(ServerContainerState.ABSENT).refill("", Optional.empty());
     cluster.joined("B0B").pod(POD).unreachable();
+  }
+
+  private List<ClusterEvent> abandoned() {
+    return cluster.lastResult().events().stream()
+        .filter(event -> event.reason().equals("RefillAbandoned"))
+        .toList();
   }
 
   private Refill refill() {
