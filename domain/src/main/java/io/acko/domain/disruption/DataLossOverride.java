@@ -5,6 +5,8 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -32,19 +34,24 @@ public record DataLossOverride(ClusterKey cluster, String value, String changeId
   /** Reads the override of a stored AerospikeCluster. */
   public static DataLossOverride of(ClusterResource resource) {
     JsonObject spec = resource.spec().document();
-    boolean applied = resource.status().appliedSpec().equals(Optional.of(spec));
+    String id = changeId(resource.generation(), spec);
+    // A repair or a revert leaves the applied spec as it is, and ends when the cluster is Ready.
+    if (resource.status().appliedSpec().equals(Optional.of(spec))) {
+      Optional<Condition> ready = resource.status().condition(ConditionType.READY);
+      id = JsonDigest.of(id + ready.map(one -> " " + one.lastTransitionTime()).orElse(""));
+    }
     return new DataLossOverride(
         resource.key(),
         resource.annotations().getOrDefault(ANNOTATION, ""),
-        changeId(resource.generation(), spec, applied));
+        id);
   }
 
   /**
-   * Identifies a change. The generation distinguishes a repetition of the same change; the spec, a
-   * template resync or a recreated resource; and {@code applied}, a repair after the change.
+   * Identifies a change that is not applied yet. The generation distinguishes a repetition of the
+   * same change; the spec, a template resync or a recreated resource.
    */
-  public static String changeId(long generation, JsonObject effectiveSpec, boolean applied) {
-    return JsonDigest.of(generation + " " + applied + " " + JsonPrinter.print(effectiveSpec));
+  public static String changeId(long generation, JsonObject effectiveSpec) {
+    return JsonDigest.of(generation + " " + JsonPrinter.print(effectiveSpec));
   }
 
   /** Returns the namespaces in a value of the annotation, regardless of its change ID. */

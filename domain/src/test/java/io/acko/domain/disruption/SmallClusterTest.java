@@ -113,6 +113,30 @@ class SmallClusterTest {
   }
 
   @Test
+  void annotationForARepairExpiresWhenTheClusterIsReadyAgain() {
+    TestCluster cluster = running(TestCluster.spec(1));
+    cluster.pod(POD).server(ServerContainerState.RUNNING);
+    cluster.reconcile();
+    cluster.allowDataLoss("test").later(Duration.ofSeconds(10)).reconcile();
+    assertThat(DataLossOverride.of(cluster.observed().resource()).covers("test")).isTrue();
+
+    cluster.pod(POD).server(ServerContainerState.READY);
+    cluster.later(Duration.ofSeconds(10)).reconcile();
+
+    assertThat(cluster.status().trueCondition(ConditionType.READY)).isPresent();
+    assertThat(blockers(cluster, RESTART)).contains("lacks the ID of this change");
+  }
+
+  @Test
+  void namespaceInMemoryIsProtectedBeforeItsRolloutHasCompleted() {
+    TestCluster cluster = TestCluster.stable(TestCluster.spec(1));
+    ClusterSpec before = edited(onPvc(1, 1), "\"test\"", "\"other\"");
+    cluster.status(cluster.status().withAppliedSpec(before.document()));
+
+    assertThat(blockers(cluster, RESTART)).contains("is not stored on a PVC");
+  }
+
+  @Test
   void annotationWithoutChangeIdAllowsNothing() {
     for (String value : List.of("true", "test", "test@")) {
       TestCluster cluster =

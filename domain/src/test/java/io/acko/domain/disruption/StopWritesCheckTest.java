@@ -76,6 +76,20 @@ class StopWritesCheckTest {
   }
 
   @Test
+  void moreMemoryAddsRoomOnlyIfSystemMemoryIsExhausted() {
+    String spec = "{podSpec: {aerospikeContainer: {resources: {limits: {memory: 8Gi}}}}}";
+    TestCluster cluster = running(spec, "stop_writes=true");
+    cluster.status(cluster.status().withAppliedSpec(TestCluster.spec(3).document()));
+    assertThat(blockers(cluster)).containsExactly(SafetyCheck.NO_STOP_WRITES);
+
+    cluster.pod(TARGET).responses().set("statistics/system_free_mem_pct", "9");
+    assertThat(blockers(cluster)).isEmpty();
+
+    cluster.status(cluster.status().withAppliedSpec(cluster.spec().document()));
+    assertThat(blockers(cluster)).containsExactly(SafetyCheck.NO_STOP_WRITES);
+  }
+
+  @Test
   void recordsWithOneReplicaInMemoryBlockEvenALargerDataSize() {
     String full = "storage-engine.stripe[0].free_wblocks=1 storage-engine.data-size=536870912";
 

@@ -77,7 +77,7 @@ final class HibernationRules {
     String value = DataLossOverride.valueIn(after.object());
     String id =
         DataLossOverride.changeId(
-            generation(before).orElse(0) + 1L, after.cluster().document(), /* applied= */ false);
+            generation(before).orElse(0) + 1L, after.cluster().document());
     return new DataLossOverride(
         after.names().cluster(),
         generation(before).isPresent()

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Blocks a spec that would lose data: one that removes a non-empty namespace, moves its storage
- * during hibernation, or lowers its replication factor to 1 during a scale-down.
+ * during hibernation or with one replica, or lowers its replication factor to 1 during a scale-down.
  *
  * <p>The safety checks cover only pods that the operator stops. Once the ConfigMap has changed, any
  * pod recreated by a drain or a user starts with it, and nodes that resume together have no replica
@@ -32,6 +32,9 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
   private static final String MOVED =
       "may not find its data after hibernation. Change its storage only while the "
           + "cluster is running, and let that rolling restart finish before hibernating";
+  private static final String ONLY_REPLICA_MOVED =
+      "has replication factor 1, and a pod that restarts with the new storage settings would not "
+          + "find its records. Revert them until the cluster is Ready with two replicas";
   private static final String SINGLE_REPLICA =
       "would have replication factor 1 during a scale-down, so each removed pod "
           + "would take its records with it. Keep the replication factor at 2 or more"
@@ -44,6 +47,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
     }
     return unlessOverridden(context, dropped(context), DROPPED)
         .or(() -> unlessOverridden(context, moved(context), MOVED))
+        .or(() -> unlessOverridden(context, movedWithOneReplica(context), ONLY_REPLICA_MOVED))
         .or(() -> unlessOverridden(context, reducedToOneReplica(context), SINGLE_REPLICA))
         .orElseGet(PolicyResult.InSync::new);
   }
@@ -127,6 +131,28 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
                         before, context.spec(), context.names(), NamespaceStorage::riskOnChangeTo)
                         .keySet()
                         .stream());
+  }
+
+  /** Omits a namespace whose records are lost in any restart: the change adds no risk for it. */
+  private static Stream<String> movedWithOneReplica(ReconcileContext context) {
+    ClusterSpec spec = context.spec();
+    return appliedSpec(context).filter(before -> !before.document().equals(spec.document())).stream()
+        .flatMap(
+            before ->
+                NonPersistentNamespaces.compare(
+                        before,
+                        spec,
+                        context.names(),
+                        (old, now) ->
+                            old.lossOnChangeTo(now).filter(_ -> old.lossOnRestart().isEmpty()))
+                    .keySet()
+                    .stream()
+                    .filter(name -> hasOneReplica(before, name) || hasOneReplica(spec, name)))
+        .filter(name -> mayHaveRecords(context, name));
+  }
+
+  private static boolean hasOneReplica(ClusterSpec spec, String name) {
+    return spec.size() == 1 || ReplicationFactors.of(spec).byNamespace().getOrDefault(name, 0) == 1;
   }
 
   /** A pod left from a superseded rollout runs a configuration whose storage paths are unknown. */

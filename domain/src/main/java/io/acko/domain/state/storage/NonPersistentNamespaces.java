@@ -37,12 +37,20 @@ public final class NonPersistentNamespaces {
 
   /**
    * Returns the namespaces that a pod loses when the operator restarts it from one spec to another.
-   * It does not consider a refill, or a namespace that only one of the specs has.
+   * It does not consider a refill, or a namespace that is removed.
    */
   public static SortedMap<String, String> onPlannedRestart(
       ClusterSpec before, ClusterSpec after, ObjectNames names) {
-    return compare(
-        before, after, names, (old, now) -> old.lossOnChangeTo(now).or(now::lossOnPlannedRestart));
+    // A pod may already run a namespace or a rack that only the later spec has.
+    SortedMap<String, String> causes =
+        new TreeMap<>(compare(after, after, names, (_, same) -> same.lossOnPlannedRestart()));
+    causes.putAll(
+        compare(
+            before,
+            after,
+            names,
+            (old, now) -> old.lossOnChangeTo(now).or(now::lossOnPlannedRestart)));
+    return Collections.unmodifiableSortedMap(causes);
   }
 
   /** Compares the storage of each namespace in each rack, and returns its first difference. */

@@ -39,6 +39,20 @@ class DataLossGuardPolicyTest {
   }
 
   @Test
+  void storageMoveOfTheOnlyReplicaReachesNoConfigMapWithoutConsent() {
+    ClusterSpec before = TestCluster.withReplicationFactor(spec("test", FILE, false), 1);
+    TestCluster cluster = TestCluster.stable(before);
+    cluster.status(Statuses.applied(cluster.status(), before.document()));
+    assertThat(isHeld(cluster.withUnappliedSpec(TestCluster.changed(before)))).isFalse();
+
+    cluster.withUnappliedSpec(TestCluster.withReplicationFactor(spec("test", OTHER, false), 1));
+    assertThat(cluster.reconcile().plan().steps()).isEmpty();
+    assertThat(cluster.status().phaseReason()).contains("would not find its records");
+
+    assertThat(isHeld(cluster.allowDataLoss("test"))).isFalse();
+  }
+
+  @Test
   void allowsOtherChangesDuringHibernation() {
     assertThat(
             isHeld(running(FILE).withUnappliedSpec(TestCluster.changed(spec("test", FILE, true)))))
