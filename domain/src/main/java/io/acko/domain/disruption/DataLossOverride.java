@@ -41,9 +41,7 @@ public record DataLossOverride(ClusterKey cluster, String value, String changeId
       id = JsonDigest.of(id + ready.map(one -> " " + one.lastTransitionTime()).orElse(""));
     }
     return new DataLossOverride(
-        resource.key(),
-        resource.annotations().getOrDefault(ANNOTATION, ""),
-        id);
+        resource.key(), resource.annotations().getOrDefault(ANNOTATION, ""), id);
   }
 
   /**

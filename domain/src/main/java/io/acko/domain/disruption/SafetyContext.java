@@ -186,10 +186,16 @@ record SafetyContext(
     return topology.isSurplus(name) && holdsNoData(name);
   }
 
-  /** Returns whether the pod never joined, or runs no server and has no volume with records. */
+  /**
+   * Returns whether the pod never joined, or runs no server and has no volume with records. The
+   * loss of a member must be recorded, so that the checks wait until the other nodes have noticed
+   * it.
+   */
   boolean holdsNoData(String name) {
     return neverJoined(name)
         || (server(pods, name) == ServerContainerState.ABSENT
+            && (operatorState.disruption().lastStable().isEmpty()
+                || operatorState.disruption().lostNodes().containsKey(name))
             && EphemeralStorageCheck.hasNoPersistentData(observed, topology, name));
   }
 

@@ -76,8 +76,7 @@ final class HibernationRules {
   private static DataLossOverride override(ValidationInput before, ValidationInput after) {
     String value = DataLossOverride.valueIn(after.object());
     String id =
-        DataLossOverride.changeId(
-            generation(before).orElse(0) + 1L, after.cluster().document());
+        DataLossOverride.changeId(generation(before).orElse(0) + 1L, after.cluster().document());
     return new DataLossOverride(
         after.names().cluster(),
         generation(before).isPresent()

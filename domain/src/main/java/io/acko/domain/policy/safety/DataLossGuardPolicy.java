@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Blocks a spec that would lose data: one that removes a non-empty namespace, moves its storage
- * during hibernation or with one replica, or lowers its replication factor to 1 during a scale-down.
+ * during hibernation or with one replica, or lowers its replication factor to 1 during a
+ * scale-down.
  *
  * <p>The safety checks cover only pods that the operator stops. Once the ConfigMap has changed, any
  * pod recreated by a drain or a user starts with it, and nodes that resume together have no replica
@@ -136,7 +137,9 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
   /** Omits a namespace whose records are lost in any restart: the change adds no risk for it. */
   private static Stream<String> movedWithOneReplica(ReconcileContext context) {
     ClusterSpec spec = context.spec();
-    return appliedSpec(context).filter(before -> !before.document().equals(spec.document())).stream()
+    return appliedSpec(context)
+        .filter(before -> !before.document().equals(spec.document()))
+        .stream()
         .flatMap(
             before ->
                 NonPersistentNamespaces.compare(
