@@ -17,15 +17,19 @@ class TypedSpecTest {
 
   /** The classes that need the spec as JSON, each with the reason. */
   private static final Map<String, String> JSON_READERS =
-      Map.of(
-          "ClusterResource", "merges the template into the spec",
-          "AdmissionRequest", "passes the spec to validation, which reports malformed values",
-          "ValidatedSpec", "passes the spec to validation",
-          "PodSpecHash", "hashes the fields as they are written",
-          "StatusCalculator", "stores the spec as status.appliedSpec",
-          "RestartHistory", "names the fields that differ from status.appliedSpec",
-          "RenderedManifests", "renders the spec without its paused field",
-          "PlanCluster", "compares a proposed spec with the stored one");
+      Map.ofEntries(
+          Map.entry("ClusterResource", "merges the template into the spec"),
+          Map.entry(
+              "AdmissionRequest", "passes the spec to validation, which reports malformed values"),
+          Map.entry("ValidatedSpec", "passes the spec to validation"),
+          Map.entry("PodSpecHash", "hashes the fields as they are written"),
+          Map.entry("StatusCalculator", "stores the spec as status.appliedSpec"),
+          Map.entry("RestartHistory", "names the fields that differ from status.appliedSpec"),
+          Map.entry("RenderedManifests", "renders the spec without its paused field"),
+          Map.entry("PlanCluster", "compares a proposed spec with the stored one"),
+          Map.entry("DataLossOverride", "hashes the spec to identify a change"),
+          Map.entry("HibernationRules", "computes the same hash at admission"),
+          Map.entry("StopWritesCheck", "compares fields with status.appliedSpec"));
 
   static ArchRule specJsonIsReadOnlyByListedClasses(Layout layout) {
     return noClasses()
