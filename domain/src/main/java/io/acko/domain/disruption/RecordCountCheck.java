@@ -1,5 +1,6 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
@@ -11,10 +12,16 @@ import java.util.SortedMap;
 
 /**
  * Compares record counts before and after a scale-down. On Community Edition, no other statistic
- * shows data loss.
+ * reliably shows data loss.
+ *
+ * <p>Deletes, expirations, evictions and truncations also lower the count, and the servers'
+ * counters cannot correct it (server 8.1.2): those of the removed node are gone, expirations and
+ * evictions include replicas and are added only after a cycle, and truncated records are not
+ * counted. In such a namespace, a lower count is a loss only if all replicas of a record may be
+ * gone.
  */
 public final class RecordCountCheck {
-  /** Allows for deletions and expirations. Losing two nodes loses at least 3.6% of the records. */
+  /** Allows for inexact counts. Losing two nodes loses at least 3.6% of the records. */
   private static final double TOLERATED_FRACTION = 0.01;
 
   private static final long TOLERATED_COUNT = 10;
@@ -30,19 +37,40 @@ public final class RecordCountCheck {
       ObservedCluster observed,
       PersistedOperatorState state,
       Instant now) {
-    SortedMap<String, Long> after =
-        NamespaceHealthChecks.recordCounts(SafetyContext.withoutTarget(observed, state, now));
+    SafetyContext context = SafetyContext.withoutTarget(observed, state, now);
+    SortedMap<String, Long> after = NamespaceHealthChecks.recordCounts(context);
     DataLossOverride override = DataLossOverride.of(observed.resource());
     List<String> missing = new ArrayList<>();
     for (Map.Entry<String, Long> namespace : before.entrySet()) {
       long had = namespace.getValue();
       long has = after.getOrDefault(namespace.getKey(), 0L);
       if (had - has > Math.max(TOLERATED_COUNT, had * TOLERATED_FRACTION)
-          && !override.covers(namespace.getKey())) {
+          && !override.covers(namespace.getKey())
+          && (!removesRecords(context, namespace.getKey())
+              || mayHaveLostAllReplicas(context, namespace.getKey()))) {
         missing.add(
             "namespace " + namespace.getKey() + " had " + had + " records and now has " + has);
       }
     }
     return missing.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", missing));
+  }
+
+  private static boolean removesRecords(SafetyContext context, String name) {
+    return NamespaceHealthChecks.values(
+            context, name, one -> new Reading.Known<>(one.hasDeletes() || one.hasExpirations()))
+        .anyMatch(Boolean::booleanValue);
+  }
+
+  /** An ignored pod may hold the only replica that the removed pod did not have. */
+  private static boolean mayHaveLostAllReplicas(SafetyContext context, String name) {
+    return !context.ignored().isEmpty()
+        || context
+            .operatorState()
+            .possibleDataLoss()
+            .filter(loss -> loss.namespaces().contains(name))
+            .isPresent()
+        || NamespaceHealthChecks.values(
+                context, name, one -> new Reading.Known<>(one.partitions().fresh().is(0L)))
+            .anyMatch(none -> !none);
   }
 }

@@ -83,7 +83,8 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
             count("unavailable_partitions"),
             count("dead_partitions"),
             count("migrate_fresh_partitions")),
-        hasTruncatedSet || DELETES.stream().anyMatch(this::isPositive));
+        hasTruncatedSet || DELETES.stream().anyMatch(this::isPositive),
+        isPositive("expired_objects"));
   }
 
   private ObservedStorageUsage storage(List<String> fullSets) {

@@ -12,6 +12,7 @@ import io.acko.domain.failure.Reading;
  * @param masterObjects the master records; their sum over all nodes is the record count
  * @param clockSkewStopWrites whether writes are stopped because of clock skew
  * @param hasDeletes whether the node reports a delete, truncation or eviction since its start
+ * @param hasExpirations whether the node reports an expired record since its start
  */
 public record ObservedNamespace(
     Reading<Integer> clusterSize,
@@ -23,7 +24,8 @@ public record ObservedNamespace(
     Reading<Boolean> stopWrites,
     Reading<Boolean> clockSkewStopWrites,
     ObservedPartitions partitions,
-    boolean hasDeletes) {
+    boolean hasDeletes,
+    boolean hasExpirations) {
 
   /** Returns whether the node rejects writes. Free blocks can run out before stop-writes begins. */
   public boolean isFull() {

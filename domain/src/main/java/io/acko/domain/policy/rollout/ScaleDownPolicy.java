@@ -71,8 +71,9 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
             rollback.statefulSet()
                 + " keeps "
                 + rollback.replicas()
-                + " pods until the spec changes, because records were missing after the scale-down: "
-                + rollback.missing(),
+                + " pods, because records were missing after the scale-down: "
+                + rollback.missing()
+                + ". Check the data, then revert the scale-down in the spec and request it again",
             Optional.empty()));
   }
 }

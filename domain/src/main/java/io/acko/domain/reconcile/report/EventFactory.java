@@ -259,7 +259,9 @@ public final class EventFactory {
                         "ScaleDownRolledBack",
                         rollback.statefulSet()
                             + " is scaled up again, because records are missing: "
-                            + rollback.missing(),
+                            + rollback.missing()
+                            + ". A pod that returns with its PVC can bring back deleted records;"
+                            + " delete them again, then run acko restart --refill",
                         "undone/" + rollback.generation() + "/" + rollback.replicas())));
     return events;
   }

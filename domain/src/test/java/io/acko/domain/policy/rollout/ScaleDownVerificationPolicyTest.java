@@ -19,6 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ScaleDownVerificationPolicyTest {
 
@@ -69,7 +71,11 @@ class ScaleDownVerificationPolicyTest {
     assertThat(back).isNotNull();
     assertThat(back.replicas()).isEqualTo(5);
     assertThat(back.disrupts()).isFalse();
-    assertThat(events).extracting(ClusterEvent::reason).contains("ScaleDownRolledBack");
+    assertThat(events)
+        .filteredOn(event -> event.reason().equals("ScaleDownRolledBack"))
+        .singleElement()
+        .asString()
+        .contains("can bring back deleted records");
     assertThat(cluster.operatorState().disruption().scaleDownRollback().orElseThrow().missing())
         .contains("namespace test");
 
@@ -79,6 +85,8 @@ class ScaleDownVerificationPolicyTest {
     assertThat(next(cluster, Duration.ofHours(2))).as("not tried again").isEmpty();
     assertThat(cluster.status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow().reason())
         .isEqualTo("ScaleDownRolledBack");
+    assertThat(cluster.status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow().message())
+        .contains("revert the scale-down in the spec");
 
     cluster.withSpec(TestCluster.spec(4));
     assertThat(rescale(cluster).replicas()).as("a spec change allows a retry").isEqualTo(4);
@@ -91,6 +99,50 @@ class ScaleDownVerificationPolicyTest {
     cluster.pod("demo-0-0").responses().set("namespace/test/master_objects", "325");
     assertThat(next(cluster, Duration.ofMinutes(1)))
         .allMatch(WriteStep.SendInfoCommands.class::isInstance);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "namespace/test/client_delete_success, 1",
+    "namespace/test/expired_objects, 1",
+    "namespace/test/evicted_objects, 1",
+    "namespace/test/truncate_lut, 536000000000",
+    "sets/test, ns=test:set=a:truncate_lut=536000000000;"
+  })
+  void recordsThatTheServersRemovedAreNotMissing(String statistic, String value) {
+    TestCluster cluster = scalingDown(4, 3);
+    completeRemoval(cluster, rescale(cluster), "A1");
+    cluster.pod("demo-0-0").responses().set("namespace/test/master_objects", "0");
+    cluster.pod("demo-0-1").responses().set(statistic, value);
+    assertThat(next(cluster, Duration.ofMinutes(1)))
+        .singleElement()
+        .isInstanceOf(WriteStep.SendInfoCommands.class);
+  }
+
+  @Test
+  void deletesDoNotHideTheLossOfASecondNode() {
+    TestCluster cluster = scalingDown(4, 3);
+    completeRemoval(cluster, rescale(cluster), "A1");
+    cluster.without("demo-0-1");
+    cluster.addPod("demo-0-1", 0, "0");
+    cluster.joined("A2");
+    assertRollsBackDespiteDeletes(cluster);
+  }
+
+  @Test
+  void deletesDoNotHidePartitionsWithoutAReplica() {
+    TestCluster cluster = scalingDown(4, 3);
+    completeRemoval(cluster, rescale(cluster), "A1");
+    cluster.pod("demo-0-1").responses().set("namespace/test/migrate_fresh_partitions", "680");
+    assertRollsBackDespiteDeletes(cluster);
+  }
+
+  private static void assertRollsBackDespiteDeletes(TestCluster cluster) {
+    cluster.pod("demo-0-0").responses().set("namespace/test/master_objects", "0");
+    cluster.pod("demo-0-0").responses().set("namespace/test/client_delete_success", "5000");
+    assertThat(next(cluster, Duration.ofMinutes(1)))
+        .singleElement()
+        .matches(step -> step instanceof WriteStep.Scale back && back.replicas() == 4);
   }
 
   @Test

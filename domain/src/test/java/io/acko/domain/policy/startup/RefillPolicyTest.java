@@ -13,6 +13,7 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.state.topology.PodRevisionComparison;
@@ -92,6 +93,23 @@ class RefillPolicyTest {
         .singleElement()
         .asString()
         .contains(PEER + " has stopped or restarted", "Deleted records may return");
+  }
+
+  @Test
+  void secondChangeWaitsForALongRefillAndRefillsAgain() {
+    restart();
+    cluster.addPod(POD, 0, "C0C");
+    cluster.joined("C0C").later(Duration.ofHours(1)).pod(POD).server(ServerContainerState.JOINING);
+    cluster.withSpec(with(REFILL, "{\"image\": \"aerospike:ce-8.1.2.1\"}"));
+    cluster.pod(PEER).responses().set("statistics/migrate_partitions_remaining", "900");
+
+    assertThat(ScaleDowns.next(cluster, Duration.ofHours(1))).noneMatch(WriteStep::removesPod);
+
+    cluster.pod(PEER).responses().set("statistics/migrate_partitions_remaining", "0");
+    assertThat(ScaleDowns.next(cluster, Duration.ofMinutes(1)))
+        .singleElement()
+        .matches(step -> step.removesPod() && step.target().name().equals(POD));
+    assertThat(cluster.operatorState().disruption().current().orElseThrow().refill()).isPresent();
   }
 
   @Test

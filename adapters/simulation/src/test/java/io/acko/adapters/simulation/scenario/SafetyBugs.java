@@ -139,7 +139,8 @@ final class SafetyBugs {
                     one.stopWrites(),
                     one.clockSkewStopWrites(),
                     one.partitions(),
-                    one.hasDeletes())));
+                    one.hasDeletes(),
+                    one.hasExpirations())));
     return all;
   }
 
