@@ -8,6 +8,7 @@ import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ public final class SimulatedOperator {
   private InjectedBug injectedBug = InjectedBug.NONE;
   private final Duration downtime = Duration.ofSeconds(3);
   private KubernetesPorts.Connector connector = this::inMemoryPorts;
+  private ReconcileDelays delays = ReconcileDelays.DEFAULT;
   private OperatorWiring wiring = OperatorWiring.DIRECT;
   private AerospikeInfoReader infoReader;
   private Supplier<Duration> slowness = () -> Duration.ZERO;
@@ -74,10 +76,15 @@ public final class SimulatedOperator {
     return instance.isPresent();
   }
 
+  /** Sets the poll interval from the next start of the operator on. */
+  public void setPollInterval(Duration interval) {
+    delays = new ReconcileDelays(delays.stabilityWindow(), delays.scaleDownDelay(), interval);
+  }
+
   public void start() {
     if (instance.isEmpty()) {
       world.addTrace("operator", "started", "");
-      ReconcilePlanner reconciliation = new ReconcilePlanner(version, CircuitBreakerConfig.DEFAULT);
+      ReconcilePlanner reconciliation = new ReconcilePlanner(version, CircuitBreakerConfig.DEFAULT, delays);
       instance = Optional.of(new OperatorInstance(this, reconciliation, wiring));
     }
   }

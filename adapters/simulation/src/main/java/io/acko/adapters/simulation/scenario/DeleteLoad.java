@@ -27,7 +27,6 @@ final class DeleteLoad {
   private final List<String> toDelete = new ArrayList<>();
   private final List<String> toTruncate = new ArrayList<>();
   private long keys;
-  private boolean over;
 
   DeleteLoad(SimulationEnvironment env, ResurrectionOracle oracle) {
     this.env = env;
@@ -43,14 +42,7 @@ final class DeleteLoad {
     repeat();
   }
 
-  void end() {
-    over = true;
-  }
-
   private void repeat() {
-    if (over) {
-      return;
-    }
     if (random.happens(TRUNCATION_RATE)) {
       truncate();
     } else {

@@ -17,11 +17,15 @@ import java.util.Optional;
  * truncate.
  *
  * <p>In half of the runs, one node fails at a time and no write may be lost. In the others, any
- * fault can occur at any time, also while a pod waits for its wipe.
+ * fault can occur at any time, also while a pod waits for its wipe. The faults begin when the
+ * operator has recorded the first refill.
  */
 final class DeletesWorkload {
   private static final Duration CREATION = Duration.ofMinutes(20);
-  private static final Duration LENGTH = Duration.ofMinutes(4);
+
+  /** Covers the refill of one pod and most of the next. */
+  private static final Duration LENGTH = Duration.ofSeconds(80);
+  private static final Duration SLOW_POLL_INTERVAL = Duration.ofSeconds(8);
   private static final Duration MAX_RECOVERY_TIME = Duration.ofMinutes(6);
 
   private final SimulationEnvironment env;
@@ -72,10 +76,10 @@ final class DeletesWorkload {
     deletes.begin();
 
     apply(restart);
-    scheduler.plan("restarts", random.nextInt(3), this::drawn, this::execute);
-    specChanges.plan(concurrent ? 0 : random.nextInt(3), LENGTH);
+    world.runUntil(this::isRestarting, CREATION);
+    scheduler.plan("restarts", random.happens(0.25) ? 1 : 0, this::drawn, this::execute);
+    specChanges.plan(!concurrent && random.happens(0.4) ? 1 : 0, LENGTH);
     runWithFaults(specChanges);
-    deletes.end();
     return writes;
   }
 
@@ -86,13 +90,17 @@ final class DeletesWorkload {
         .spec()
         .pvcs(true)
         .refill(!keep)
-        .size(scheduler.number("cluster", "size", 2 + random.nextInt(2), 2))
+        .size(scheduler.number("cluster", "size", random.happens(0.35) ? 3 : 2, 2))
         .racks(scheduler.number("cluster", "racks", random.happens(0.2) ? 2 : 0, 0))
         .podManagement(
             scheduler.flag("cluster", "ordered", random.happens(0.3))
                 ? "OrderedReady"
                 : "Parallel");
     env.kubernetes().setPodBehavior(new DurabilityWorkload.BadImageCrashes());
+    // Most reconciles during a restart are polls, so a longer interval makes a run much cheaper.
+    if (scheduler.flag("operator", "slow polls", random.happens(0.9))) {
+      env.operator().setPollInterval(SLOW_POLL_INTERVAL);
+    }
     env.operator().start();
     env.user().applySpec();
     world.runUntil(
@@ -105,6 +113,13 @@ final class DeletesWorkload {
     return keep ? Change.REFILL_OPERATION : Change.CHANGE_LABELS;
   }
 
+  private boolean isRestarting() {
+    return env.user()
+        .cluster()
+        .flatMap(cluster -> cluster.clusterStatus().operatorState().disruption().current())
+        .isPresent();
+  }
+
   private void runWithFaults(RandomSpecChanges specChanges) {
     SwarmFaults apiFaults = new SwarmFaults(world.seed(), scheduler);
     env.kubernetes().api().add(apiFaults);
@@ -112,17 +127,20 @@ final class DeletesWorkload {
       apiFaults.stop();
     }
     WatchLag.applyRandom(env, random, Duration.ofSeconds(3));
-    double rate = random.happens(0.5) ? random.logUniform(0.01, 0.2) : 0;
+    double rate = random.happens(0.4) ? random.logUniform(0.02, 0.2) : 0;
     env.operator().setCrashPlan(OperatorCrashes.random(env, rate, () -> faultsEnabled));
     EnvironmentFaults environmentFaults = new EnvironmentFaults(env, 1);
     boolean allTypes = random.happens(0.5) || scheduler.isReplaying();
-    environmentFaults.begin(
-        concurrent && allTypes ? List.of(FaultType.values()) : DurabilityWorkload.HARMLESS);
+    // Many of these faults make the operator abandon a refill, which exempts its deleted records.
+    if (random.happens(0.4) || scheduler.isReplaying()) {
+      environmentFaults.begin(
+          concurrent && allTypes ? List.of(FaultType.values()) : DurabilityWorkload.HARMLESS);
+    }
     PodFaults podFaults = new PodFaults(env);
     if (concurrent) {
-      podFaults.planConcurrent(1 + random.nextInt(3), LENGTH);
+      podFaults.planConcurrent(1 + random.nextInt(2), LENGTH);
     } else {
-      podFaults.plan(random.nextInt(3), LENGTH);
+      podFaults.plan(random.nextInt(2), LENGTH);
     }
     world.run(scheduler.time("workload", "length", LENGTH, LENGTH));
 

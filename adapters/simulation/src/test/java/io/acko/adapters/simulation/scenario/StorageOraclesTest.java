@@ -3,6 +3,8 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.engine.decision.ChoiceScript;
+import io.acko.adapters.simulation.engine.decision.FiredChoice;
+import io.acko.adapters.simulation.engine.decision.RandomChoice.Setting;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.NodeCapacity;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
@@ -78,7 +80,8 @@ class StorageOraclesTest {
                       env.aerospike().kill(pod.key());
                       env.user().delete(Kinds.POD, pod.key().name());
                     });
-    Scenario scenario = REFILL.with(crashAfterRefills);
+    FiredChoice longer = new FiredChoice(Duration.ZERO, new Setting("workload", "length", "PT4M"));
+    Scenario scenario = REFILL.withChoices(ChoiceScript.of(List.of(longer))).with(crashAfterRefills);
 
     assertThat(Simulation.run(scenario).violations()).isEmpty();
     assertThat(oracles(Simulation.run(scenario.with(RefillBugs.wipesAfterCrash()))))
