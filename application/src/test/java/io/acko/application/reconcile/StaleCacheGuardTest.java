@@ -14,6 +14,7 @@ import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonParser;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedResourceVersions;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.Test;
 class StaleCacheGuardTest {
   private static final ObjectRef SET = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
 
-  private final TestCluster world = TestCluster.stable(3);
+  private TestCluster world = TestCluster.stable(3);
   private final ReconcilePlanner reconciliation =
       new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
   private final List<IoRequest> asked = new ArrayList<>();
@@ -82,6 +83,41 @@ class StaleCacheGuardTest {
     assertThat(taken()).isFalse();
     assertThat(asked).noneMatch(IoRequest.UpdateStatus.class::isInstance);
     assertThat(remark).contains("the cached", "is outdated");
+  }
+
+  /** The response to the deletion was lost, and the cache still shows the pod as running. */
+  @Test
+  void cancelsRefillOnlyIfThePodWasNotDeleted() {
+    world =
+        TestCluster.stable(ClusterSpec.read(world.spec().document().overlaidBy(refillSettings())));
+    announced(Duration.ZERO);
+    world.reconcile();
+    assertThat(world.operatorState().disruption().current().orElseThrow().refill()).isPresent();
+    world.pod("demo-0-2").unreachable();
+    latest = _ -> new Read(ObservedResourceVersions.NONE);
+
+    reconcileRun(world.observed());
+    assertThat(asked).noneMatch(IoRequest.UpdateStatus.class::isInstance);
+
+    latest = view -> new Read(ObservedResourceVersions.of(view));
+    reconcileRun(world.observed());
+    assertThat(asked)
+        .filteredOn(IoRequest.UpdateStatus.class::isInstance)
+        .map(call -> ((IoRequest.UpdateStatus) call).status().operatorState().disruption())
+        .singleElement()
+        .satisfies(state -> assertThat(state.cancelled()).hasSize(1));
+  }
+
+  private static JsonObject refillSettings() {
+    String text =
+        """
+        {"lifecycle": {"onPlannedRestart": "Refill"},
+         "storage": {"volumes": [{"name": "data", "aerospike": {"path": "/data"},
+           "source": {"persistentVolume": {"size": "1Gi"}}}]},
+         "aerospikeConfig": {"namespaces": [{"name": "test", "replication-factor": 2,
+           "storage-engine": {"type": "device", "file": "/data/a", "filesize": "128M"}}]}}
+        """;
+    return JsonParser.parse(text.replaceAll("\\s", "")).orElseThrow().asMap();
   }
 
   @Test

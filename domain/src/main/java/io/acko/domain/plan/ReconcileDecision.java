@@ -36,4 +36,20 @@ public record ReconcileDecision(
     events = List.copyOf(events);
     warnings = List.copyOf(warnings);
   }
+
+  /**
+   * Returns whether this reconcile cancels a restart with refill. That is irreversible: if the pod
+   * was deleted already, by a request whose response was lost, it keeps its deleted records.
+   */
+  public boolean cancelsRefill() {
+    return observed
+        .resource()
+        .status()
+        .operatorState()
+        .disruption()
+        .current()
+        .filter(restart -> restart.refill().isPresent())
+        .filter(stateAlways.disruption().cancelled()::contains)
+        .isPresent();
+  }
 }

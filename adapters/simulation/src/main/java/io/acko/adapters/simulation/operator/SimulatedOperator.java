@@ -7,8 +7,8 @@ import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.disruption.ReconcileDelays;
+import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,7 +84,8 @@ public final class SimulatedOperator {
   public void start() {
     if (instance.isEmpty()) {
       world.addTrace("operator", "started", "");
-      ReconcilePlanner reconciliation = new ReconcilePlanner(version, CircuitBreakerConfig.DEFAULT, delays);
+      ReconcilePlanner reconciliation =
+          new ReconcilePlanner(version, CircuitBreakerConfig.DEFAULT, delays);
       instance = Optional.of(new OperatorInstance(this, reconciliation, wiring));
     }
   }

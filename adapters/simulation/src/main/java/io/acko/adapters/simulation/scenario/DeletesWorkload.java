@@ -25,6 +25,7 @@ final class DeletesWorkload {
 
   /** Covers the refill of one pod and most of the next. */
   private static final Duration LENGTH = Duration.ofSeconds(80);
+
   private static final Duration SLOW_POLL_INTERVAL = Duration.ofSeconds(8);
   private static final Duration MAX_RECOVERY_TIME = Duration.ofMinutes(6);
 

@@ -13,6 +13,7 @@ import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
 import io.acko.domain.observation.ObservedRefill;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the oracles for deletes, wipes and system metadata detect what they are for. */
@@ -81,11 +82,22 @@ class StorageOraclesTest {
                       env.user().delete(Kinds.POD, pod.key().name());
                     });
     FiredChoice longer = new FiredChoice(Duration.ZERO, new Setting("workload", "length", "PT4M"));
-    Scenario scenario = REFILL.withChoices(ChoiceScript.of(List.of(longer))).with(crashAfterRefills);
+    Scenario scenario =
+        REFILL.withChoices(ChoiceScript.of(List.of(longer))).with(crashAfterRefills);
 
     assertThat(Simulation.run(scenario).violations()).isEmpty();
     assertThat(oracles(Simulation.run(scenario.with(RefillBugs.wipesAfterCrash()))))
         .contains("WipeOracle");
+  }
+
+  @Test
+  void randomSeedsFindWipeAfterCrash() {
+    assertThat(
+            LongStream.range(1, 20)
+                .mapToObj(Scenario::deletes)
+                .map(scenario -> Simulation.run(scenario.with(RefillBugs.wipesAfterCrash())))
+                .anyMatch(result -> oracles(result).contains("WipeOracle")))
+        .isTrue();
   }
 
   @Test
