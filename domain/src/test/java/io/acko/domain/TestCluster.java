@@ -75,6 +75,7 @@ public final class TestCluster {
     private Optional<String> withAddresses = Optional.empty();
     private Optional<ObservedVolumeInit> volumes = Optional.empty();
     private Optional<ObservedRefill> refill = Optional.empty();
+    private Optional<Instant> creationTime = Optional.empty();
     private boolean gated;
     private boolean satisfied;
     private boolean gateOpen;
@@ -103,6 +104,7 @@ public final class TestCluster {
       copy.withAddresses = withAddresses;
       copy.volumes = volumes;
       copy.refill = refill;
+      copy.creationTime = creationTime;
       copy.gated = gated;
       copy.satisfied = satisfied;
       copy.machine = machine;
@@ -204,6 +206,11 @@ public final class TestCluster {
       return this;
     }
 
+    public Pod createdAt(Instant time) {
+      creationTime = Optional.of(time);
+      return this;
+    }
+
     public Pod terminating() {
       terminating = true;
       return this;
@@ -258,6 +265,7 @@ public final class TestCluster {
                   gateOpen))
           .volumes(volumes)
           .refill(refill)
+          .creationTime(creationTime)
           .build();
     }
 

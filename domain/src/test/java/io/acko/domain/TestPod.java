@@ -10,6 +10,7 @@ import io.acko.domain.observation.ObservedVolumeInit;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,6 +27,7 @@ public final class TestPod {
   private Readiness readiness;
   private Optional<ObservedVolumeInit> volumes;
   private Optional<ObservedRefill> refill;
+  private Optional<Instant> creationTime;
 
   private TestPod(ObservedPod pod) {
     name = pod.name();
@@ -39,6 +41,7 @@ public final class TestPod {
     readiness = pod.readiness();
     volumes = pod.volumes();
     refill = pod.refill();
+    creationTime = pod.creationTime();
   }
 
   /** Starts with a copy of a pod. */
@@ -61,6 +64,7 @@ public final class TestPod {
                 none, Optional.of("10.0.0.1"), Optional.of("192.168.0.1"), 3000, false, none),
             new Containers(ServerContainerState.READY, Optional.empty(), none, none),
             new Readiness(true, Optional.empty(), false, false, false),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty()));
   }
@@ -158,6 +162,11 @@ public final class TestPod {
     return this;
   }
 
+  public TestPod creationTime(Optional<Instant> value) {
+    creationTime = value;
+    return this;
+  }
+
   public ObservedPod build() {
     return new ObservedPod(
         name,
@@ -170,6 +179,7 @@ public final class TestPod {
         containers,
         readiness,
         volumes,
-        refill);
+        refill,
+        creationTime);
   }
 }

@@ -90,6 +90,7 @@ public final class ProjectedClusterState {
             new ObservedPod.Containers(ServerContainerState.READY, Optional.empty(), none, none),
             new ObservedPod.Readiness(/* ready= */ true, Optional.empty(), false, false, false),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty()));
     return cluster.withPreflightPods(pods);
   }

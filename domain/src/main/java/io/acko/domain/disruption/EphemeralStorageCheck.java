@@ -4,11 +4,13 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.StorageLocation;
 import io.acko.domain.state.topology.RackTopology;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +39,14 @@ final class EphemeralStorageCheck {
    * and each of its PVCs is known to have no volume yet.
    */
   static boolean hasNoPersistentData(ObservedCluster observed, RackTopology topology, String pod) {
+    return hasOnlyPvcs(
+        topology,
+        pod,
+        pvc -> observed.object(pvc).filter(EphemeralStorageCheck::isUnbound).isPresent());
+  }
+
+  /** Returns whether a pod has no hostPath volume, and each of its PVCs passes the test. */
+  static boolean hasOnlyPvcs(RackTopology topology, String pod, Predicate<ObjectRef> test) {
     return topology
         .forPod(pod)
         .map(set -> set.object().body().map("spec"))
@@ -48,16 +58,11 @@ final class EphemeralStorageCheck {
             spec ->
                 spec.list("volumeClaimTemplates").maps().stream()
                     .map(one -> ObjectNames.pvc(one.text("metadata", "name").orElse(""), pod))
-                    .allMatch(
-                        pvc ->
-                            observed
-                                .object(pvc)
-                                .filter(EphemeralStorageCheck::isUnbound)
-                                .isPresent()))
+                    .allMatch(test))
         .isPresent();
   }
 
-  private static boolean isUnbound(ObservedObject pvc) {
+  static boolean isUnbound(ObservedObject pvc) {
     return pvc.body().text("status", "phase").orElse("Pending").equals("Pending")
         && pvc.body().text("spec", "volumeName").orElse("").isEmpty();
   }

@@ -71,7 +71,15 @@ final class PodChecks {
                     .pod(name)
                     .filter(pod -> pod.server() != ServerContainerState.UNKNOWN)
                     .isEmpty())
-        .map(name -> "the state of the Aerospike container in " + name + " is unknown")
+        .map(
+            name ->
+                context.pod(name).isEmpty()
+                        && !context.targetsReturn()
+                        && context.isNewNonMember(name)
+                    ? name
+                        + " does not exist and its volumes may hold records; let the StatefulSet"
+                        + " create it, or delete its PVCs if it never ran"
+                    : "the state of the Aerospike container in " + name + " is unknown")
         .toList();
   }
 
@@ -96,7 +104,7 @@ final class PodChecks {
   }
 
   private static boolean hasUnusedVolumes(SafetyContext context, String name) {
-    return context.neverJoined(name)
+    return context.isNewNonMember(name)
         || context
             .pod(name)
             .filter(pod -> pod.server() == ServerContainerState.ABSENT && pod.awaitsNode())

@@ -155,7 +155,7 @@ record SafetyContext(
     // These pods hold no data, and cannot exist before an earlier pod is restarted.
     pods.values().stream()
         .flatMap(pod -> OrderedPodCreation.podsBlockedBy(observed, pod).stream())
-        .filter(pod -> !targets.contains(pod) && neverJoined(pod))
+        .filter(pod -> !targets.contains(pod) && isNewNonMember(pod))
         .forEach(ignorable::add);
     return ignorable;
   }
@@ -192,7 +192,8 @@ record SafetyContext(
    * it.
    */
   boolean holdsNoData(String name) {
-    return neverJoined(name)
+    return isExcessNode(name)
+        || (isNewNonMember(name) && !PodHistory.mayHaveStoredRecords(this, name))
         || (server(pods, name) == ServerContainerState.ABSENT
             && (operatorState.disruption().lastStable().isEmpty()
                 || operatorState.disruption().lostNodes().containsKey(name))
@@ -201,9 +202,9 @@ record SafetyContext(
 
   /**
    * Returns whether the pod never started and is not in the last stable snapshot, or runs an empty
-   * node that a full cluster does not admit.
+   * node that a full cluster does not admit. An earlier pod with this name may have joined.
    */
-  boolean neverJoined(String name) {
+  boolean isNewNonMember(String name) {
     if (isExcessNode(name)) {
       return true;
     }

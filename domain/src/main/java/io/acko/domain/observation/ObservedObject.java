@@ -4,6 +4,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -18,4 +19,10 @@ public record ObservedObject(
     ResourceVersion version,
     Optional<Uid> owner,
     boolean terminating,
-    JsonObject body) {}
+    JsonObject body) {
+
+  /** Returns {@code metadata.creationTimestamp}. */
+  public Optional<Instant> creationTime() {
+    return body.text("metadata", "creationTimestamp").map(Instant::parse);
+  }
+}

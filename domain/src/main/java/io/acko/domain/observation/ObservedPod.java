@@ -26,7 +26,8 @@ public record ObservedPod(
     Containers containers,
     Readiness readiness,
     Optional<ObservedVolumeInit> volumes,
-    Optional<ObservedRefill> refill) {
+    Optional<ObservedRefill> refill,
+    Optional<Instant> creationTime) {
 
   /**
    * What the pod was created from. The strings are compared with those of the desired revision; a
@@ -200,7 +201,8 @@ public record ObservedPod(
         updated,
         readiness,
         volumes,
-        refill);
+        refill,
+        creationTime);
   }
 
   /** Returns whether the server is ready but the readiness gate is not yet satisfied. */

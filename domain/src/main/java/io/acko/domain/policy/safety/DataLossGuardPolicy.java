@@ -13,6 +13,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.state.storage.RevertedStorage;
 import io.acko.domain.state.topology.RackTopology;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * Blocks a spec that would lose data: one that removes a non-empty namespace, moves its storage
- * during hibernation or with one replica, or lowers its replication factor to 1 during a
- * scale-down.
+ * during hibernation or with one replica, reverts larger or added files that a pod already uses, or
+ * lowers its replication factor to 1 during a scale-down.
  *
  * <p>The safety checks cover only pods that the operator stops. Once the ConfigMap has changed, any
  * pod recreated by a drain or a user starts with it, and nodes that resume together have no replica
@@ -50,7 +51,16 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
         .or(() -> unlessOverridden(context, moved(context), MOVED))
         .or(() -> unlessOverridden(context, movedWithOneReplica(context), ONLY_REPLICA_MOVED))
         .or(() -> unlessOverridden(context, reducedToOneReplica(context), SINGLE_REPLICA))
+        .or(() -> reverted(context))
         .orElseGet(PolicyResult.InSync::new);
+  }
+
+  /** Also with Refill: a pod that a drain or a user recreates keeps its files. */
+  private static Optional<PolicyResult> reverted(ReconcileContext context) {
+    return RevertedStorage.find(context.observed())
+        .flatMap(
+            one -> unlessOverridden(context, Stream.of(one.namespace()), one.problem()).stream())
+        .findFirst();
   }
 
   private static Optional<PolicyResult> unlessOverridden(

@@ -25,7 +25,6 @@ import io.acko.domain.state.storage.VolumeInitState;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -126,9 +125,8 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
   private static boolean isFirstPod(Pvc pvc, ObservedPod pod) {
     Duration margin = StartupFiles.OPERATOR_TIMEOUT.dividedBy(2);
     return pvc.object()
-        .body()
-        .text("metadata", "creationTimestamp")
-        .map(created -> Instant.parse(created).plus(margin))
+        .creationTime()
+        .map(created -> created.plus(margin))
         .flatMap(limit -> pod.volumes().flatMap(ObservedVolumeInit::podCreated).map(limit::isAfter))
         .orElse(false);
   }

@@ -3,17 +3,21 @@ package io.acko.domain.policy.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
+import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.SafetyResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.topology.RackTopology;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -88,6 +92,52 @@ class SurplusPodPolicyTest {
             "{volumes: [{name: data, source: {hostPath: {path: /data}}, aerospike: {path: /opt/aerospike/data}}]}");
     assertThat(scaledTo(withPendingMember(TestCluster.spec(4).document().with("storage", storage))))
         .isEmpty();
+  }
+
+  @Test
+  void keepsPendingPodsWhosePredecessorsMayHaveReceivedPartitions() {
+    TestCluster cluster = withRevertedScaleUp("ABC", Duration.ofMinutes(2), pvc -> pvc);
+    assertThat(scaledTo(cluster)).isEmpty();
+    assertThat(cluster.status().phaseReason()).contains("demo-0-4", "maxIgnorablePods");
+  }
+
+  @Test
+  @Tag("B181")
+  void removesPendingPodsWhosePvcsWereNeverUsed() {
+    Duration later = Duration.ofMinutes(2);
+    assertThat(scaledTo(withRevertedScaleUp(TestCluster.KEY, later, pvc -> pvc)))
+        .as("no node has joined")
+        .containsExactly(4);
+    assertThat(scaledTo(withRevertedScaleUp("ABC", Duration.ofSeconds(1), pvc -> pvc)))
+        .as("the first pods of their PVCs")
+        .containsExactly(4);
+    assertThat(scaledTo(withRevertedScaleUp("ABC", later, PvcFixtures::unbound)))
+        .as("no volumes")
+        .containsExactly(4);
+  }
+
+  /** Returns three nodes with this key, and two Pending pods created some time after their PVCs. */
+  private static TestCluster withRevertedScaleUp(
+      String key, Duration afterPvcs, UnaryOperator<ObservedObject> change) {
+    JsonObject spec =
+        TestCluster.spec(3).document().with("storage", PvcFixtures.storage("1Gi", false));
+    TestCluster cluster = TestCluster.stable(ClusterSpec.read(spec)).withPvcs();
+    cluster.reconcile();
+    cluster.replicas("demo-0", 5).joined(key);
+    ObservedObject set = RackTopology.of(cluster.observed()).statefulSets().getFirst().object();
+    JsonValue now = JsonValue.of(cluster.now().toString());
+    for (String pod : List.of("demo-0-3", "demo-0-4")) {
+      ObservedObject pvc = PvcFixtures.of(set, pod).getFirst();
+      JsonObject metadata = pvc.body().map("metadata").with("creationTimestamp", now);
+      cluster
+          .withObject(
+              change.apply(PvcFixtures.withBody(pvc, pvc.body().with("metadata", metadata))))
+          .addPod(pod, 0, "0")
+          .createdAt(cluster.now().plus(afterPvcs))
+          .server(ServerContainerState.ABSENT)
+          .unreachable();
+    }
+    return cluster.later(afterPvcs);
   }
 
   private static TestCluster withPendingMember(JsonObject spec) {

@@ -9,14 +9,19 @@ import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DataLossGuardPolicyTest {
   private static final String MEMORY = "{type: memory, data-size: 1073741824}";
   private static final String FILE = "{type: device, file: /data/a.dat, filesize: 4294967296}";
   private static final String OTHER = "{type: device, file: /data/b.dat, filesize: 4294967296}";
+  private static final String LARGER = "{type: device, file: /data/a.dat, filesize: 8589934592}";
+  private static final String ADDED =
+      "{type: device, file: [/data/a.dat, /data/b.dat], filesize: 4294967296}";
 
   @Test
   void blocksRemovalOfNonEmptyNamespaceUntilOverridden() {
@@ -65,6 +70,41 @@ class DataLossGuardPolicyTest {
     cluster.addPod("demo-0-2", 0, "A1");
 
     assertThat(isHeld(cluster.joined("A1").withUnappliedSpec(spec("test", FILE, true)))).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        LARGER + "|storage-engine.filesize|8589934592|filesize 4294967296",
+        ADDED + "|storage-engine.file[1]|/data/b.dat|lacks /b.dat on volume d"
+      })
+  void holdsRevertOfStorageThatAPodAlreadyUses(
+      String engine, String statistic, String value, String message) {
+    TestCluster cluster = running(FILE).withSpec(spec("test", engine, false));
+    ClusterSpec reverted = spec("test", FILE, false);
+    assertThat(isHeld(cluster.copy().withUnappliedSpec(reverted))).as("no pod ran it").isFalse();
+
+    TestCluster.Pod restarted = cluster.addPod("demo-0-2", 0, TestCluster.KEY);
+    restarted
+        .responses()
+        .set("namespace/test/storage-engine.file[0]", "/data/a.dat")
+        .set("namespace/test/storage-engine.filesize", "4294967296");
+    assertThat(isHeld(cluster.withUnappliedSpec(reverted))).as("reports the old files").isFalse();
+
+    restarted.responses().set("namespace/test/" + statistic, value);
+    assertThat(cluster.reconcile().plan().steps())
+        .noneMatch(step -> step.target().kind() == ObjectKind.CONFIG_MAP);
+    assertThat(cluster.status().phaseReason()).contains(message, "demo-0-2");
+    assertThat(isHeld(cluster.copy().allowDataLoss("test"))).isFalse();
+    assertThat(isHeld(cluster.copy().withUnappliedSpec(spec("test", engine, false)))).isFalse();
+    String renamed = FILE.replace("a.dat", "c.dat");
+    assertThat(isHeld(cluster.copy().withUnappliedSpec(spec("test", renamed, false)))).isFalse();
+
+    restarted.unreachable();
+    assertThat(isHeld(cluster)).as("unknown is not unchanged").isTrue();
+    restarted.down("CrashLoopBackOff");
+    assertThat(isHeld(cluster)).as("the revert may be the fix").isFalse();
   }
 
   private static TestCluster running(String engine) {

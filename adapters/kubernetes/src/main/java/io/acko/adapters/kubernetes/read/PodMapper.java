@@ -55,7 +55,8 @@ public final class PodMapper {
         containers(pod),
         readiness(pod),
         volumes(pod),
-        refill(pod));
+        refill(pod),
+        time(meta.getCreationTimestamp()));
   }
 
   private static ObservedPod.Revision revision(Pod pod) {

@@ -80,6 +80,7 @@ class PodMapperTest {
                     Optional.empty()),
                 new ObservedPod.Readiness(true, Optional.empty(), false, true, false),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty()));
   }
 

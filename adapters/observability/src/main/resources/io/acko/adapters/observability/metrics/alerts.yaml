@@ -175,6 +175,14 @@ spec:
           annotations:
             summary: Another node failure could lose data
             description: 'An Aerospike node of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has left and the cluster is not stable again. See the DataAtRisk condition.'
+        - alert: AerospikeStopWrites
+          expr: |-
+            max by (namespace, exported_namespace, name) (acko_cluster_condition{type="StopWrites"}) == 1
+          for: 1m
+          labels: {severity: critical}
+          annotations:
+            summary: A namespace rejects writes
+            description: 'A namespace of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} rejects writes. See the StopWrites condition for the cause and the fix.'
         - alert: AerospikeClusterPausedLong
           expr: |-
             time() - max by (namespace, exported_namespace, name) (acko_cluster_paused_timestamp_seconds > 0) > 86400

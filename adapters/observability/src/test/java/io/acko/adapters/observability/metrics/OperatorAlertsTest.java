@@ -108,6 +108,7 @@ class OperatorAlertsTest {
               Map.entry("AerospikeDisruptionOverdue", r -> condition(r, "DisruptionOverdue")),
               Map.entry("AerospikeConfigDegraded", r -> condition(r, "DynamicConfigDegraded")),
               Map.entry("AerospikeDataAtRisk", r -> condition(r, "DataAtRisk")),
+              Map.entry("AerospikeStopWrites", r -> condition(r, "StopWrites")),
               Map.entry(
                   "AerospikeClusterPausedLong",
                   r ->

@@ -80,7 +80,8 @@ final class StoredPodMapper {
                         state.volumesInitialized(),
                         Optional.of(pod.createdAt()))),
         RefillContainer.of(pod)
-            .map(container -> new ObservedRefill(container.command(), state.refillReport())));
+            .map(container -> new ObservedRefill(container.command(), state.refillReport())),
+        Optional.of(pod.createdAt()));
   }
 
   private static Optional<PodProblem> problem(StoredObject pod) {

@@ -1,0 +1,120 @@
+package io.acko.domain.state.storage;
+
+import io.acko.domain.aerospike.conffile.ConfBlock;
+import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.conffile.ConfParseResult;
+import io.acko.domain.aerospike.conffile.ConfParser;
+import io.acko.domain.aerospike.conffile.ConfSetting;
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.CapacitySetting;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.spec.Storage;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A namespace whose files the spec makes smaller or fewer than a pod already has them. Validation
+ * compares with the applied spec, so it accepts the revert of an unfinished rolling restart.
+ *
+ * @param problem the field, its values and the fix; completes a sentence about the namespace
+ */
+public record RevertedStorage(String namespace, String problem) {
+
+  /** Returns the namespaces for which a rack's ConfigMap must not change to the spec. */
+  public static Stream<RevertedStorage> find(ObservedCluster observed) {
+    ClusterSpec spec = observed.resource().spec();
+    ClusterSpec applied = observed.resource().appliedSpec().orElse(spec);
+    return spec.racks().stream().flatMap(rack -> inRack(observed, applied, rack));
+  }
+
+  private static Stream<RevertedStorage> inRack(
+      ObservedCluster observed, ClusterSpec applied, Rack rack) {
+    ClusterSpec spec = observed.resource().spec();
+    Rack before = applied.rack(rack.id()).orElse(rack);
+    List<String> validated =
+        List.of(ServerConfig.of(spec, rack).hash(), ServerConfig.of(applied, before).hash());
+    return observed.pods().stream()
+        .filter(pod -> pod.rack() == rack.id() && pod.server() != ServerContainerState.ABSENT)
+        .filter(pod -> !validated.contains(pod.runningHash()))
+        .flatMap(
+            pod ->
+                NamespaceStorage.of(spec, rack, observed.resource().names()).stream()
+                    .flatMap(
+                        desired ->
+                            inConfigMap(observed, rack, desired.name())
+                                .map(block -> storageOf(block, applied.storageOf(before)))
+                                .filter(written -> !written.filesReadBy(desired).isEmpty())
+                                .flatMap(
+                                    written -> problem(observed, pod, written, desired).stream())
+                                .map(problem -> new RevertedStorage(desired.name(), problem))));
+  }
+
+  private static Optional<String> problem(
+      ObservedCluster observed,
+      ObservedPod pod,
+      NamespaceStorage written,
+      NamespaceStorage desired) {
+    var node = observed.node(pod.name()).flatMap(AerospikeNodeInfo::namespaces).known();
+    var reported = node.map(all -> all.get(desired.name())).map(ObservedNamespace::storage);
+    // A node that does not respond may run the ConfigMap. If it fails, the revert may be the fix.
+    if (reported.isEmpty() && (node.isPresent() || pod.containers().problem().isPresent())) {
+      return Optional.empty();
+    }
+    long size =
+        reported
+            .map(usage -> usage.settings().get(CapacitySetting.FILE_SIZE))
+            .orElse(written.fileSize().orElseThrow().longValue());
+    if (written.isTruncatedBy(desired) && size > desired.fileSize().orElseThrow().longValue()) {
+      return Optional.of(
+          "has storage-engine.filesize %s, which would truncate the files of %s. Set it to %s again, give every file a new name"
+              .formatted(desired.fileSize().orElseThrow(), pod.name(), size));
+    }
+    int count = reported.map(usage -> usage.files() + usage.devices()).orElse(Integer.MAX_VALUE);
+    return written
+        .filesMissingFrom(desired.files())
+        .filter(_ -> count > written.filesReadBy(desired).size())
+        .findFirst()
+        .map(
+            file ->
+                "lacks %s in storage-engine, where %s stores records. Add it again, replace all files or devices"
+                    .formatted(file.text(), pod.name()));
+  }
+
+  private static Stream<ConfBlock> inConfigMap(ObservedCluster observed, Rack rack, String name) {
+    String text =
+        observed
+            .object(observed.resource().names().configMap(rack.id()))
+            .flatMap(map -> map.body().text("data", "aerospike.conf"))
+            .orElse("");
+    return ConfParser.parse(text) instanceof ConfParseResult.Parsed(ConfFile conf)
+        ? conf.blocks("namespace").stream().filter(block -> block.label().equals(List.of(name)))
+        : Stream.empty();
+  }
+
+  /** Reads only the files and their size. */
+  private static NamespaceStorage storageOf(ConfBlock namespace, Storage storage) {
+    List<StorageLocation> files =
+        namespace.block("storage-engine").stream()
+            .flatMap(engine -> engine.items().stream())
+            .flatMap(item -> item instanceof ConfSetting one ? Stream.of(one) : Stream.empty())
+            .filter(one -> Set.of("file", "device").contains(one.name()) && !one.values().isEmpty())
+            .map(one -> StorageLocation.of(one.values().getLast(), storage))
+            .toList();
+    return new NamespaceStorage(
+        String.join(" ", namespace.label()),
+        files,
+        Optional.of(BigInteger.valueOf(CapacitySetting.FILE_SIZE.in(namespace))),
+        /* startsEmpty= */ false,
+        /* deletedOnRestart= */ false,
+        Optional.empty());
+  }
+}
