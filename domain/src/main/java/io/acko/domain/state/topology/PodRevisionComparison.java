@@ -40,7 +40,9 @@ public record PodRevisionComparison(
       for (ObservedPod pod : observed.pods()) {
         if (set.pods().contains(pod.name())) {
           DesiredRevision revision = expected(observed, set, desired, pod);
-          if (!revision.hasPodSpecOf(pod) && hasImageOfSpec(observed.resource(), desired, pod)) {
+          if (!revision.hasPodSpecOf(pod)
+              && !revision.image().equals(pod.revision().image())
+              && hasImageOfSpec(observed.resource(), desired, pod)) {
             // Admission has rewritten the image, so it is not the reason for the restart.
             revision = revision.withImage(pod.revision().image());
           }

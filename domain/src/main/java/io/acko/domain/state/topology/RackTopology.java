@@ -31,8 +31,7 @@ public record RackTopology(List<RackStatefulSet> statefulSets) {
         observed.resource().status().operatorState().hibernation();
     List<RackStatefulSet> sets = new ArrayList<>();
     for (ObservedObject object : observed.objects().values()) {
-      boolean ours = observed.resource().manages(object);
-      if (ours && object.ref().kind() == ObjectKind.STATEFUL_SET) {
+      if (object.ref().kind() == ObjectKind.STATEFUL_SET && observed.resource().manages(object)) {
         names
             .rackOf(object.ref())
             .ifPresent(id -> sets.add(forRack(object, id, spec, hibernation)));

@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.engine.decision.FaultScheduler;
 import io.acko.adapters.simulation.engine.decision.FaultScheduler.PlannedAction;
 import io.acko.adapters.simulation.engine.decision.ScheduledAction;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.oracle.DurabilityOracle;
 import io.acko.adapters.simulation.scenario.EnvironmentFaults.FaultType;
 import io.acko.domain.status.ClusterPhase;
@@ -16,15 +17,15 @@ import java.util.Optional;
  * Refill restarts of a cluster on PVCs, under faults and with clients that write, delete and
  * truncate.
  *
- * <p>In half of the runs, one node fails at a time and no write may be lost. In the others, any
+ * <p>In 40 % of the runs, one node fails at a time and no write may be lost. In the others, any
  * fault can occur at any time, also while a pod waits for its wipe. The faults begin when the
  * operator has recorded the first refill.
  */
 final class DeletesWorkload {
   private static final Duration CREATION = Duration.ofMinutes(20);
 
-  /** Covers the refill of one pod and most of the next. */
-  private static final Duration LENGTH = Duration.ofSeconds(80);
+  /** About how long the refill of one pod takes. */
+  private static final Duration REFILL_TIME = Duration.ofSeconds(45);
 
   private static final Duration SLOW_POLL_INTERVAL = Duration.ofSeconds(8);
   private static final Duration MAX_RECOVERY_TIME = Duration.ofMinutes(6);
@@ -35,12 +36,15 @@ final class DeletesWorkload {
   private final OracleSet oracles;
   private final RandomStream random;
   private final boolean concurrent;
+  private final boolean onePod;
+  private final Duration length;
   private boolean faultsEnabled = true;
   private int turns;
 
   private enum Change {
     CHANGE_LABELS,
     REFILL_OPERATION,
+    REFILL_ONE_POD,
     GROW,
     SHRINK,
     HIBERNATE
@@ -52,7 +56,9 @@ final class DeletesWorkload {
     this.scheduler = env.faultScheduler();
     this.oracles = oracles;
     this.random = world.seed().stream("refills");
-    this.concurrent = scheduler.flag("pod faults", "concurrent", random.happens(0.5));
+    this.concurrent = scheduler.flag("pod faults", "concurrent", random.happens(0.6));
+    this.onePod = scheduler.flag("restarts", "one pod", random.happens(0.7));
+    this.length = REFILL_TIME.multipliedBy(onePod ? 1 : 2);
   }
 
   /** Returns the durability oracle if it applies to this run. */
@@ -78,8 +84,8 @@ final class DeletesWorkload {
 
     apply(restart);
     world.runUntil(this::isRestarting, CREATION);
-    scheduler.plan("restarts", random.happens(0.25) ? 1 : 0, this::drawn, this::execute);
-    specChanges.plan(!concurrent && random.happens(0.4) ? 1 : 0, LENGTH);
+    scheduler.plan("restarts", random.happens(0.15) ? 1 : 0, this::drawn, this::execute);
+    specChanges.plan(!concurrent && random.happens(0.3) ? 1 : 0, length);
     runWithFaults(specChanges);
     return writes;
   }
@@ -91,6 +97,7 @@ final class DeletesWorkload {
         .spec()
         .pvcs(true)
         .refill(!keep)
+        .preflight(scheduler.flag("cluster", "preflight", random.happens(0.2)))
         .size(scheduler.number("cluster", "size", random.happens(0.35) ? 3 : 2, 2))
         .racks(scheduler.number("cluster", "racks", random.happens(0.2) ? 2 : 0, 0))
         .podManagement(
@@ -111,6 +118,9 @@ final class DeletesWorkload {
                 .flatMap(cluster -> cluster.clusterStatus().phase())
                 .equals(Optional.of(ClusterPhase.COMPLETED)),
         CREATION);
+    if (onePod) {
+      return Change.REFILL_ONE_POD;
+    }
     return keep ? Change.REFILL_OPERATION : Change.CHANGE_LABELS;
   }
 
@@ -139,11 +149,11 @@ final class DeletesWorkload {
     }
     PodFaults podFaults = new PodFaults(env);
     if (concurrent) {
-      podFaults.planConcurrent(1 + random.nextInt(2), LENGTH);
+      podFaults.planConcurrent(1 + random.nextInt(2), length);
     } else {
-      podFaults.plan(random.nextInt(2), LENGTH);
+      podFaults.plan(random.nextInt(2), length);
     }
-    world.run(scheduler.time("workload", "length", LENGTH, LENGTH));
+    world.run(scheduler.time("workload", "length", length, length));
 
     faultsEnabled = false;
     podFaults.end();
@@ -153,18 +163,26 @@ final class DeletesWorkload {
     env.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
     env.operator().start();
     world.runUntil(
-        () -> podFaults.haveTakenEffect() && environmentFaults.haveTakenEffect(),
+        () -> !podFaults.isAnyUndetected() && environmentFaults.haveTakenEffect(),
         MAX_RECOVERY_TIME);
   }
 
   private PlannedAction drawn() {
     Change change = Change.values()[random.nextInt(Change.values().length)];
-    return new PlannedAction(change.name(), random.between(Duration.ZERO, LENGTH));
+    return new PlannedAction(change.name(), random.between(Duration.ZERO, length));
   }
 
   private void execute(ScheduledAction scheduled) {
     scheduled.markStarted();
     apply(Change.valueOf(scheduled.name()));
+  }
+
+  private String[] anyPod() {
+    List<StoredObject> pods = env.user().pods();
+    int index =
+        scheduler.number(
+            "restarts", "pod of change " + turns, random.nextInt(Math.max(1, pods.size())), 0);
+    return pods.stream().skip(index).limit(1).map(pod -> pod.key().name()).toArray(String[]::new);
   }
 
   private void apply(Change change) {
@@ -174,6 +192,7 @@ final class DeletesWorkload {
     switch (change) {
       case CHANGE_LABELS -> spec.label("restart", "r" + turns);
       case REFILL_OPERATION -> spec.refillOperation("refill-" + turns);
+      case REFILL_ONE_POD -> spec.refillOperation("refill-" + turns, anyPod());
       case GROW -> spec.size(spec.size() + 1);
       case SHRINK -> spec.size(Math.max(2, spec.size() - 1));
       case HIBERNATE -> spec.hibernated(true);

@@ -42,6 +42,7 @@ final class PodFaults {
   private boolean concurrent;
   private boolean unnoticed;
   private Instant recoveredAt = Instant.MIN;
+  private boolean hostLost;
 
   private enum Kind {
     POD_DELETED,
@@ -91,6 +92,11 @@ final class PodFaults {
     return !world.now().isBefore(recoveredAt);
   }
 
+  /** Whether a fault may still be invisible in Kubernetes, which detects a lost host late. */
+  boolean isAnyUndetected() {
+    return hostLost && !haveTakenEffect();
+  }
+
   private void inject(ScheduledAction scheduled) {
     if (over) {
       return;
@@ -130,6 +136,7 @@ final class PodFaults {
         env.kubernetes().crash(pod.key());
       }
       case HOST_LOST -> {
+        hostLost = true;
         env.aerospike().kill(pod.key());
         env.kubernetes().failNodeOf(pod.key());
       }

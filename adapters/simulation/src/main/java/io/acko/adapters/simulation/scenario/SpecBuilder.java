@@ -234,9 +234,9 @@ public final class SpecBuilder {
     return this;
   }
 
-  /** Replaces the operation with a restart that refills all pods. */
-  public SpecBuilder refillOperation(String id) {
-    operation("PodRestart", id);
+  /** Replaces the operation with a restart that refills these pods, or all if none is given. */
+  public SpecBuilder refillOperation(String id, String... pods) {
+    operation("PodRestart", id, pods);
     operations = JsonArray.of(operations.maps().getFirst().with("refill", JsonValue.of(true)));
     return this;
   }
