@@ -4,8 +4,10 @@ import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.DisruptionType;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +15,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Checks that a reconcile disrupts nothing while any Aerospike node's state is unknown. */
+/**
+ * Checks that a reconcile disrupts nothing while any Aerospike node's state is unknown. The only
+ * exception is the target of a repair, if all other nodes report a cluster without it.
+ */
 public final class NoDisruptionOnUnknownOracle implements Oracle {
   private final OracleViolations violations;
   private final Map<ClusterKey, SortedMap<String, Reading<AerospikeNodeInfo>>> answers =
@@ -33,9 +38,38 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
     if (response instanceof IoResponse.NodesRead(var nodes)) {
       answers.put(key, nodes);
     }
-    if (call instanceof IoRequest.Write(var _, WriteStep step) && step.disrupts()) {
-      evaluate(step, answers.getOrDefault(key, Collections.emptySortedMap()));
+    if (call instanceof IoRequest.Write(var owner, WriteStep step) && step.disrupts()) {
+      SortedMap<String, Reading<AerospikeNodeInfo>> nodes =
+          new TreeMap<>(answers.getOrDefault(key, Collections.emptySortedMap()));
+      if (step instanceof WriteStep.RestartPod restart
+          && isRepair(owner)
+          && hasLeft(restart.pod(), nodes)) {
+        nodes.remove(restart.pod());
+      }
+      evaluate(step, nodes);
     }
+  }
+
+  private static boolean isRepair(ClusterResource cluster) {
+    return cluster
+        .status()
+        .operatorState()
+        .disruption()
+        .current()
+        .filter(one -> one.type() instanceof DisruptionType.Repair)
+        .isPresent();
+  }
+
+  private static boolean hasLeft(String pod, SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {
+    return nodes.size() > 1
+        && nodes.entrySet().stream()
+            .filter(other -> !other.getKey().equals(pod))
+            .allMatch(
+                other ->
+                    other
+                        .getValue()
+                        .flatMap(node -> node.membership().size())
+                        .is(nodes.size() - 1));
   }
 
   private void evaluate(WriteStep step, SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {

@@ -127,12 +127,19 @@ final class RandomSpecChanges {
 
   private void restoreImage() {
     env.user().spec().image(image);
-    env.user().applySpec();
+    applyUnlessDeleted();
   }
 
   private void resume() {
     env.user().spec().paused(false);
-    env.user().applySpec();
+    applyUnlessDeleted();
+  }
+
+  /** A short run can end before a delayed revert, which must not create the cluster again. */
+  private void applyUnlessDeleted() {
+    if (env.user().cluster().filter(cluster -> !cluster.terminating()).isPresent()) {
+      env.user().applySpec();
+    }
   }
 
   private void loseLease(ScheduledAction scheduled) {
