@@ -110,7 +110,9 @@ final class DataLossDetector {
             .operatorState()
             .possibleDataLoss()
             .map(PossibleDataLoss::time)
-            .filter(stable.since()::isBefore)
+            // After the clock was set back, a new time in each reconcile would be a write loop.
+            .filter(
+                known -> stable.since().isBefore(known) || !stable.since().isBefore(context.now()))
             .orElse(context.now());
     return namespaces.isEmpty()
         ? Optional.empty()

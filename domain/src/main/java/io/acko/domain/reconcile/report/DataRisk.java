@@ -26,26 +26,30 @@ record DataRisk(Status status, String reason, String message) {
         .operatorState()
         .possibleDataLoss()
         .filter(_ -> foreignNode.isEmpty() || lostNodes.isPresent())
-        .map(loss -> new DataRisk(Status.TRUE, RECORDS_MAY_BE_LOST, describe(loss) + advice(input)))
+        .map(
+            loss ->
+                new DataRisk(
+                    Status.TRUE, RECORDS_MAY_BE_LOST, describe(loss) + advice(input, loss)))
         .or(() -> foreignNode)
         .or(() -> lostNodes);
   }
 
+  /** Has no time, which changes until the status is saved and would make each event a new one. */
   static String describe(PossibleDataLoss loss) {
     return "Records of namespace "
         + String.join(", ", loss.namespaces())
-        + " may be lost: at "
-        + loss.time().truncatedTo(ChronoUnit.SECONDS)
-        + ", "
+        + " may be lost: "
         + String.join(", ", loss.pods())
         + " had stopped without keeping the data, and the other nodes may have had no replica.";
   }
 
-  private static String advice(StatusInput input) {
+  private static String advice(StatusInput input, PossibleDataLoss loss) {
     return input.operatorState().disruption().lostNodes().isEmpty()
         ? " Check the records and restore missing ones from a backup; this report ends "
             + PossibleDataLoss.RETENTION.toHours()
-            + " hours after that time."
+            + " hours after the loss at "
+            + loss.time().truncatedTo(ChronoUnit.SECONDS)
+            + "."
         : " Do not delete a pod until the cluster is stable.";
   }
 

@@ -32,7 +32,9 @@ public final class NonPersistentNamespaces {
   /** Returns the namespaces whose records a pod does not find because the spec has changed. */
   public static SortedMap<String, String> changed(
       ClusterSpec before, ClusterSpec after, ObjectNames names) {
-    return compare(before, after, names, NamespaceStorage::lossOnChangeTo);
+    return before.equals(after)
+        ? Collections.emptySortedMap()
+        : compare(before, after, names, NamespaceStorage::lossOnChangeTo);
   }
 
   /**

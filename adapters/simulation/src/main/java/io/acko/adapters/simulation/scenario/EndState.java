@@ -3,6 +3,7 @@ package io.acko.adapters.simulation.scenario;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.spec.ObjectNames;
@@ -46,9 +47,15 @@ final class EndState {
     JsonObject metadata = object.map("metadata");
     JsonObject annotations = metadata.map("annotations");
     JsonObject rest =
-        annotations.without(ObjectNames.FENCED_VERSION).without(ObjectNames.REAPPLIED_GENERATION);
+        annotations
+            .without(ObjectNames.FENCED_VERSION)
+            .without(ObjectNames.REAPPLIED_GENERATION)
+            // The user's consent names one generation.
+            .without(DataLossOverride.ANNOTATION);
     return rest.equals(annotations)
         ? object
-        : object.with("metadata", metadata.with("annotations", rest));
+        : object.with(
+            "metadata",
+            rest.isEmpty() ? metadata.without("annotations") : metadata.with("annotations", rest));
   }
 }
