@@ -139,7 +139,8 @@ final class DataLossDetector {
         .filter(pod -> !pod.terminating() && !pod.server().isKnownToBeDown())
         .map(pod -> pod.containers().containerRunId())
         .map(now -> now.isPresent() && before.isPresent() && !now.equals(before))
-        .orElse(true);
+        // Without a StatefulSet, pods that are still running are not observed.
+        .orElse(!context.topology().statefulSets().isEmpty());
   }
 
   private static boolean hasLostPvc(

@@ -224,6 +224,7 @@ values:
   cluster.spec.image: {to: ["aerospike:ce-8.1.1.2"]}
   cluster.spec.k8sNodeBlockList: {to: [[host-a]]}
   cluster.spec.lifecycle.hibernated: {to: [true], scene: storage}
+  cluster.spec.lifecycle.onPlannedRestart: {to: [Refill], scene: storage}
   cluster.spec.lifecycle.preflight: {to: [false]}
   cluster.spec.maintenanceWindows[].days: {scene: windows, to: [[Mon]]}
   cluster.spec.maintenanceWindows[].duration: {scene: windows, to: [1m]}
@@ -239,6 +240,7 @@ values:
 
   cluster.spec.operations[].id: {scene: operating}
   cluster.spec.operations[].kind: {scene: operating, to: [WarmRestart], with: {"spec.operations[0].id": second}}
+  cluster.spec.operations[].refill: {scene: operating, with: {"spec.operations[0].id": second}}
   cluster.spec.operations[].podList: {scene: operating, to: [[demo-0-1]], with: {"spec.operations[0].id": second}}
   cluster.spec.podService.serviceType: {scene: served}
 
