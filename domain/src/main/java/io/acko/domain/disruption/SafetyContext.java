@@ -192,11 +192,14 @@ record SafetyContext(
    * it.
    */
   boolean holdsNoData(String name) {
+    boolean absent = server(pods, name) == ServerContainerState.ABSENT;
+    // A cluster that was created too large has no stable snapshot.
+    boolean isNew =
+        isNewNonMember(name) || (absent && operatorState.disruption().lastStable().isEmpty());
     return isExcessNode(name)
-        || (isNewNonMember(name) && !PodHistory.mayHaveStoredRecords(this, name))
-        || (server(pods, name) == ServerContainerState.ABSENT
-            && (operatorState.disruption().lastStable().isEmpty()
-                || operatorState.disruption().lostNodes().containsKey(name))
+        || (isNew && !PodHistory.mayHaveStoredRecords(this, name))
+        || (absent
+            && operatorState.disruption().lostNodes().containsKey(name)
             && EphemeralStorageCheck.hasNoPersistentData(observed, topology, name));
   }
 
