@@ -147,9 +147,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
   /** Omits a namespace whose records are lost in any restart: the change adds no risk for it. */
   private static Stream<String> movedWithOneReplica(ReconcileContext context) {
     ClusterSpec spec = context.spec();
-    return appliedSpec(context)
-        .filter(before -> !before.document().equals(spec.document()))
-        .stream()
+    return appliedSpec(context).filter(before -> !before.equals(spec)).stream()
         .flatMap(
             before ->
                 NonPersistentNamespaces.compare(
