@@ -139,7 +139,7 @@ public final class ChangeRiskAnalyzer {
         data,
         "drops to replication factor 1: "
             + (data.persistent()
-                ? "a pod's records are unavailable while it is down"
+                ? "a pod's records are unavailable while it is down, and lost if its PVC is lost"
                 : "a pod that restarts or fails permanently loses its records"));
   }
 

@@ -29,8 +29,8 @@ public final class DeletedRecordRisks {
               .map(NamespaceStorage::name)
               .distinct()
               .toList(),
-          "deleted, truncated or evicted records can return when the cluster resumes; to prevent"
-              + " it, stop deleting and run acko restart --refill before hibernating");
+          "deleted, truncated or evicted records can return when the cluster resumes; with two"
+              + " or more replicas, prevent it by running acko restart --refill after the last delete");
     }
     String consequence =
         "the restart can bring deleted records back; to prevent it, " + DeletedRecords.REMEDY;

@@ -63,7 +63,9 @@ final class HibernationRules {
     String remedy =
         generation(before).isPresent()
             ? override.hint(lost.keySet())
-            : "to accept the data loss, list them in the annotation " + DataLossOverride.ANNOTATION;
+            : "to accept the data loss, list them in the annotation "
+                + DataLossOverride.ANNOTATION
+                + " with the change ID that the cluster reports";
     return lost.isEmpty()
         ? Stream.empty()
         : Stream.of(RuleMatch.missing(HIBERNATED, causes, remedy));

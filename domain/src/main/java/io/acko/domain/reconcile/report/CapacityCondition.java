@@ -100,7 +100,10 @@ enum CapacityCondition {
           "a limit was reached at the server's last check. Search the server log for 'breached stop-writes limit'.";
       case CLOCK_SKEW ->
           "the clock skew between the nodes is too large. Synchronize the clocks of the Kubernetes nodes.";
-      case OUT_OF_BLOCKS -> "it is out of free blocks, and " + used + addRoom;
+      case OUT_OF_BLOCKS ->
+          "it is out of free blocks, and "
+              + used
+              + ". Raise data-size or filesize with onPlannedRestart: Keep, add nodes, or delete records.";
       case SET_QUOTA ->
           "set "
               + String.join(", ", status.fullSets())

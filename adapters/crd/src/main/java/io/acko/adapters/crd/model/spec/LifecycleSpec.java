@@ -26,7 +26,7 @@ record LifecycleSpec(
     @JsonPropertyDescription(
             "Stop all pods and keep the PVCs and Services. When set to false again, the "
                 + "cluster resumes with its data and previous size. Rejected if a namespace "
-                + "would lose data, unless the acko.io/allow-data-loss annotation lists it. "
+                + "would lose data, unless the acko.io/allow-data-loss annotation allows that for this change. "
                 + "Defaults to false.")
         @Nullable Boolean hibernated,
     @JsonPropertyDescription(
