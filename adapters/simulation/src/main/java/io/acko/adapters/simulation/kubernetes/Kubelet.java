@@ -211,6 +211,8 @@ final class Kubelet implements StoreChange.Listener {
     store
         .get(key)
         .filter(pod -> pod.pod().running() && !pod.terminating())
+        // The kubelet of a failed Kubernetes node restarts nothing.
+        .filter(pod -> !ending.contains(pod.uid().text()))
         .ifPresent(
             pod -> {
               update(

@@ -37,13 +37,16 @@ record PartitionVersions(List<@Nullable PartitionVersion> before) {
     throw new IllegalStateException("the master must be in its own family");
   }
 
-  /** Returns one node per other full family, and the subsets of families without a full replica. */
+  /**
+   * Returns one node per other full family, and the subsets of families without a full replica. A
+   * replica that was never filled counts too, because it has received writes.
+   */
   List<Integer> duplicates(int working) {
     List<Integer> found = new ArrayList<>();
     List<PartitionVersion> whole = new ArrayList<>();
     for (int n = 0; n < before.size(); n++) {
       PartitionVersion version = before.get(n);
-      if (version != null && version.isFull()) {
+      if (version != null && !version.subset()) {
         boolean known = n == working || isKinOf(whole, version) || isKinOfWorking(working, version);
         whole.add(version);
         if (!known) {
@@ -53,10 +56,8 @@ record PartitionVersions(List<@Nullable PartitionVersion> before) {
     }
     for (int n = 0; n < before.size(); n++) {
       PartitionVersion version = before.get(n);
-      if (n != working && version != null && version.subset() && !version.evade()) {
-        if (!isKinOf(whole, version)) {
-          found.add(n);
-        }
+      if (n != working && version != null && version.subset() && !isKinOf(whole, version)) {
+        found.add(n);
       }
     }
     return found;
@@ -64,7 +65,7 @@ record PartitionVersions(List<@Nullable PartitionVersion> before) {
 
   private boolean isKinOfWorking(int working, PartitionVersion version) {
     PartitionVersion its = before.get(working);
-    return its != null && its.isFull() && its.isKin(version);
+    return its != null && !its.subset() && its.isKin(version);
   }
 
   private static boolean isKinOf(List<PartitionVersion> some, PartitionVersion version) {

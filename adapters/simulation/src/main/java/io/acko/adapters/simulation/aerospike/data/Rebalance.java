@@ -91,7 +91,10 @@ final class Rebalance {
   private int familyOf(PartitionVersion old) {
     for (int family = 0; family < families.size(); family++) {
       if (families.get(family).isKin(old)) {
-        return Math.min(family, LAST_SHARED_FAMILY);
+        // Two subsets without a full parent can each have writes that the other lacks.
+        return families.get(family).subset()
+            ? PartitionVersion.UNIQUE
+            : Math.min(family, LAST_SHARED_FAMILY);
       }
     }
     return PartitionVersion.UNIQUE;
