@@ -254,7 +254,8 @@ public final class ReconcileRun {
   private void verifyVersions(ReconcileDecision decision) {
     List<WriteStep> remaining =
         decision.plan().steps().stream().filter(step -> !rejected.containsKey(step)).toList();
-    if (!guard.requiresLiveRead(decision.observed(), remaining) && !decision.cancelsRefill()) {
+    if (!guard.requiresLiveRead(decision.observed(), remaining)
+        && !decision.hasIrreversibleState()) {
       execute(decision);
       return;
     }

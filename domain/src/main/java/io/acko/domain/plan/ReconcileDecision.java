@@ -37,11 +37,22 @@ public record ReconcileDecision(
     warnings = List.copyOf(warnings);
   }
 
+  /** Returns whether the new state must not be derived from a stale cache. */
+  public boolean hasIrreversibleState() {
+    return cancelsRefill() || reportsNewDataLoss();
+  }
+
+  /** The report stays for a day, and a stale cache shows pods that were replaced long ago. */
+  private boolean reportsNewDataLoss() {
+    return stateAlways.possibleDataLoss().isPresent()
+        && observed.resource().status().operatorState().possibleDataLoss().isEmpty();
+  }
+
   /**
-   * Returns whether this reconcile cancels a restart with refill. That is irreversible: if the pod
-   * was deleted already, by a request whose response was lost, it keeps its deleted records.
+   * If the pod was deleted already, by a request whose response was lost, it keeps its deleted
+   * records.
    */
-  public boolean cancelsRefill() {
+  private boolean cancelsRefill() {
     return observed
         .resource()
         .status()

@@ -52,7 +52,7 @@ final class EndState {
             .without(ObjectNames.REAPPLIED_GENERATION)
             // The user's consent names one generation.
             .without(DataLossOverride.ANNOTATION);
-    return rest.equals(annotations)
+    return metadata.get("annotations").isEmpty()
         ? object
         : object.with(
             "metadata",
