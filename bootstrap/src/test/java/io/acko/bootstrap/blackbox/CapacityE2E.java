@@ -26,7 +26,7 @@ class CapacityE2E {
         .contains("Namespace test");
     cluster.awaitCondition("Ready", "False");
 
-    cluster.patch(SPEC.formatted(3L << 30));
+    cluster.patch(SPEC.formatted(1536L << 20));
     cluster.awaitCompleted();
 
     cluster.awaitCondition("Ready", "True");

@@ -23,7 +23,10 @@ class RefillE2E {
     }
 
     cluster.patch(
-        "{lifecycle: {onPlannedRestart: Refill}, aerospikeConfig: {service: {proto-fd-max: 16000}}}");
+        """
+        lifecycle: {onPlannedRestart: Refill}
+        aerospikeConfig: {service: {proto-fd-max: 16000}}
+        """);
     cluster.awaitCompleted();
 
     try (AerospikeClient client = cluster.records().connect()) {
