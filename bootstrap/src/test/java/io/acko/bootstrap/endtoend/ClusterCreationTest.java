@@ -57,13 +57,20 @@ class ClusterCreationTest {
       assertThat(rig.requests(begin).stream().dropWhile(entry -> !entry.dryRun()))
           .filteredOn(entry -> !entry.isWrite() && !entry.dryRun())
           .describedAs("reads after API discovery and the informers' initial lists")
-          .filteredOn(entry -> !entry.verb().equals("watch"))
+          .filteredOn(entry -> !entry.verb().equals("watch") && !explainsPendingPod(entry))
           .isEmpty();
 
       AuditLog.Mark quiet = controlPlane.auditLog().mark();
       IdleAssertions.advance(rig, 10);
       assertThat(rig.writes(quiet)).isEmpty();
+      assertThat(rig.requests(quiet)).noneMatch(ClusterCreationTest::explainsPendingPod);
     }
+  }
+
+  /** The operator sends these reads if a reconcile happens to run before a pod has started. */
+  private static boolean explainsPendingPod(AuditEntry entry) {
+    return (entry.verb().equals("list") && entry.resource().equals("events"))
+        || (entry.verb().equals("get") && entry.resource().equals("pods"));
   }
 
   private static void matchesAckoLayout(OperatorFixture rig) {
