@@ -150,16 +150,19 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
     return appliedSpec(context).filter(before -> !before.equals(spec)).stream()
         .flatMap(
             before ->
-                NonPersistentNamespaces.compare(
-                        before,
-                        spec,
-                        context.names(),
-                        (old, now) ->
-                            old.lossOnChangeTo(now).filter(_ -> old.lossOnRestart().isEmpty()))
-                    .keySet()
-                    .stream()
-                    .filter(name -> hasOneReplica(before, name) || hasOneReplica(spec, name)))
+                names(before).stream()
+                    .filter(name -> hasOneReplica(before, name) || hasOneReplica(spec, name))
+                    .filter(name -> lostByChange(context, before).contains(name)))
         .filter(name -> mayHaveRecords(context, name));
+  }
+
+  private static Set<String> lostByChange(ReconcileContext context, ClusterSpec before) {
+    return NonPersistentNamespaces.compare(
+            before,
+            context.spec(),
+            context.names(),
+            (old, now) -> old.lossOnChangeTo(now).filter(_ -> old.lossOnRestart().isEmpty()))
+        .keySet();
   }
 
   private static boolean hasOneReplica(ClusterSpec spec, String name) {
