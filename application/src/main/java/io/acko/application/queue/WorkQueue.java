@@ -44,28 +44,33 @@ public final class WorkQueue {
 
   private record DueTime(Instant at, ClusterKey key) {}
 
-  /** The state of one cluster. It has no due time while it is being reconciled. */
-  private record Entry(Optional<Instant> due, boolean running, boolean dirty, Instant started) {
+  /**
+   * The state of one cluster. It has no due time while it is being reconciled.
+   *
+   * @param dirty whether it has changed since the last reconcile started
+   * @param triggered whether a change, and not only a requeue, preceded the last reconcile
+   */
+  private record Entry(
+      Optional<Instant> due, boolean running, boolean dirty, boolean triggered, Instant started) {
+    static final Entry NEW = new Entry(Optional.empty(), false, false, false, Instant.MIN);
+
     Entry dueAt(Instant time) {
       boolean sooner = due.filter(now -> !now.isAfter(time)).isPresent();
-      return sooner ? this : new Entry(Optional.of(time), running, dirty, started);
+      return sooner ? this : new Entry(Optional.of(time), running, dirty, triggered, started);
     }
 
     Entry earlierBy(Duration time) {
       Instant begun = started.equals(Instant.MIN) ? started : started.minus(time);
-      return new Entry(due.map(at -> at.minus(time)), running, dirty, begun);
+      return new Entry(due.map(at -> at.minus(time)), running, dirty, triggered, begun);
     }
   }
 
   /** Enqueues a cluster that has changed. */
   public void changed(ClusterKey key, Instant now) {
     adjustForClock(now);
-    Entry entry = entries.getOrDefault(key, new Entry(Optional.empty(), false, false, Instant.MIN));
-    put(
-        key,
-        entry.running()
-            ? new Entry(entry.due(), true, true, entry.started())
-            : entry.dueAt(afterChange(entry, now)));
+    Entry entry = entries.getOrDefault(key, Entry.NEW);
+    Entry dirty = new Entry(entry.due(), entry.running(), true, entry.triggered(), entry.started());
+    put(key, dirty.running() ? dirty : dirty.dueAt(afterChange(dirty, now)));
   }
 
   /** Enqueues a cluster without the debounce delay. */
@@ -81,7 +86,11 @@ public final class WorkQueue {
     adjustForClock(now);
     Optional<ClusterKey> next =
         first().filter(dueTime -> !dueTime.at().isAfter(now)).map(DueTime::key);
-    next.ifPresent(key -> put(key, new Entry(Optional.empty(), true, false, now)));
+    next.ifPresent(
+        key -> {
+          boolean triggered = entries.getOrDefault(key, Entry.NEW).dirty();
+          put(key, new Entry(Optional.empty(), true, false, triggered, now));
+        });
     return next;
   }
 
@@ -92,7 +101,7 @@ public final class WorkQueue {
     if (entry == null || !entry.running()) {
       return;
     }
-    Entry idle = new Entry(requeue.at(), false, false, entry.started());
+    Entry idle = new Entry(requeue.at(), false, entry.dirty(), entry.triggered(), entry.started());
     put(key, entry.dirty() ? idle.dueAt(afterChange(idle, now)) : idle);
   }
 
@@ -166,7 +175,7 @@ public final class WorkQueue {
 
   private Instant afterChange(Entry entry, Instant now) {
     Instant debounced = now.plus(DEBOUNCE);
-    if (entry.started().equals(Instant.MIN)) {
+    if (!entry.triggered()) {
       return debounced;
     }
     Instant spaced = entry.started().plus(spacing);

@@ -1,5 +1,6 @@
 package io.acko.application.reconcile;
 
+import io.acko.domain.observation.FirstKeyReading;
 import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
 import io.acko.application.port.kubernetes.LiveVersionReader.Read;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
@@ -74,6 +75,7 @@ public final class ReconcileRun {
   private ComputationCache cache;
   private WriteRetries retries;
   private Optional<UnsavedTrial> unsavedTrial;
+  private Optional<FirstKeyReading> firstKeyReading;
 
   /** The status in the cache, without the result of an unsaved trial. */
   private ClusterStatus storedStatus = ClusterStatus.NONE;
@@ -109,6 +111,7 @@ public final class ReconcileRun {
     this.cache = memory.cache();
     this.retries = memory.retries();
     this.unsavedTrial = memory.unsavedTrial();
+    this.firstKeyReading = memory.firstKeyReading();
     this.request = new IoRequest.Observe();
     this.onResponse = response -> observe((IoResponse.Observed) response);
   }
@@ -127,7 +130,7 @@ public final class ReconcileRun {
 
   /** Returns the state for the next reconcile. */
   public ReconcileMemory memory() {
-    return new ReconcileMemory(guard, backoff, usedTokens, cache, retries, unsavedTrial);
+    return new ReconcileMemory(guard, backoff, usedTokens, cache, retries, unsavedTrial, firstKeyReading);
   }
 
   /** Ends the reconcile after an exception in the operator, and schedules a retry. */
@@ -181,7 +184,11 @@ public final class ReconcileRun {
     send(
         new IoRequest.ReadNodes(nodes, ReconcileTimeouts.NODE_REQUEST),
         IoResponse.NodesRead.class,
-        response -> readRuntimeConfig(cluster.withNodes(response.nodes()), requested, now));
+        response -> {
+          ObservedCluster read = cluster.withNodes(response.nodes());
+          firstKeyReading = FirstKeyReading.after(firstKeyReading, read, now);
+          readRuntimeConfig(read.withFirstKeyReading(firstKeyReading), requested, now);
+        });
   }
 
   private void readRuntimeConfig(ObservedCluster cluster, Instant requested, Instant answered) {

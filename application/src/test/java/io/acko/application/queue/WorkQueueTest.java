@@ -60,6 +60,20 @@ class WorkQueueTest {
   }
 
   @Test
+  void pollDoesNotDelayTheNextChange() {
+    queue.enqueueNow(A, T0);
+    queue.take(T0);
+    Instant poll = T0.plus(SPACING);
+    queue.finished(A, Requeue.at(poll), T0);
+    queue.take(poll);
+    queue.finished(A, Requeue.ON_CHANGE, poll);
+
+    queue.changed(A, poll);
+
+    assertThat(queue.nextDue()).contains(poll.plus(WorkQueue.DEBOUNCE));
+  }
+
+  @Test
   @Tag("B084")
   @Tag("B166")
   void changeOverridesLaterRequeue() {

@@ -61,14 +61,15 @@ public enum Setting {
   STABILITY_WINDOW(
       "5s",
       "DURATION",
-      "how long the cluster must be stable before a pod is restarted or evicted; a safety delay:"
+      "how long the cluster must be stable before a pod is restarted or evicted, extended for"
+          + " a slow heartbeat; a safety delay:"
           + " with a shorter one a failed node can go unnoticed, and data can be lost"),
   SCALE_DOWN_DELAY(
       "15s",
       "DURATION",
       "how long a smaller size must stay in the spec, with a stable cluster, before a pod is removed;"
           + " a safety delay: with a shorter one a mistaken size takes effect sooner"),
-  POLL_INTERVAL("1s", "DURATION", "shortest time between reconciles of a cluster that is changing"),
+  POLL_INTERVAL("1s", "DURATION", "usual time between reconciles of a cluster that is changing"),
   RECONCILE_TIMEOUT("5m", "DURATION", "time after which a reconcile is interrupted"),
   SHUTDOWN_GRACE_PERIOD("20s", "DURATION", "how long running reconciles may continue at shutdown"),
   LOG_FORMAT("auto", "auto|json|text", "log format; auto is text on a terminal and JSON otherwise"),

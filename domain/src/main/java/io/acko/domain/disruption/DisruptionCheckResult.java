@@ -1,5 +1,7 @@
 package io.acko.domain.disruption;
 
+import java.util.Collections;
+import io.acko.domain.observation.FirstKeyReading;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.CurrentDisruption;
@@ -67,10 +69,40 @@ public sealed interface DisruptionCheckResult {
       return new AwaitingConfirmation(
           storedState.withDisruption(state -> state.withCurrent(requested)), delay);
     }
-    Duration remaining = delay.minus(Duration.between(recorded.get().startTime(), context.now()));
+    Duration remaining =
+        delay.minus(Duration.between(firstReading(recorded.get(), context), context.now()));
     return remaining.isPositive()
         ? new AwaitingConfirmation(storedState, remaining)
         : new Granted();
+  }
+
+  /**
+   * Returns when the delay began. For a rolling restart that is the first reading of the cluster
+   * key, usually during the migrations after the previous pod. The other delays also cover what the
+   * key does not show, such as the duration of a stall, and begin with the record.
+   */
+  private static Instant firstReading(CurrentDisruption recorded, SafetyContext context) {
+    boolean overlaps =
+        recorded.type() instanceof DisruptionType.Restart
+            && recorded.refill().isEmpty()
+            && !StalledMigrations.isStalledWithAllReplicas(context);
+    return context
+        .observed()
+        .aerospike()
+        .firstKeyReading()
+        .filter(first -> overlaps && first.clusterKey().equals(recorded.clusterKey()))
+        .filter(_ -> !hasAdmittedEviction(context.observed()))
+        .map(FirstKeyReading::at)
+        .filter(recorded.startTime()::isAfter)
+        .orElse(recorded.startTime());
+  }
+
+  /** The API server lists a pod in the PDB between admitting its eviction and deleting it. */
+  private static boolean hasAdmittedEviction(ObservedCluster observed) {
+    return observed
+        .object(observed.resource().names().disruptionBudget())
+        .filter(pdb -> !pdb.body().map("status").map("disruptedPods").entries().isEmpty())
+        .isPresent();
   }
 
   private static CurrentDisruption pending(
@@ -93,13 +125,14 @@ public sealed interface DisruptionCheckResult {
 
   private static Duration delay(
       DisruptionType type, SafetyContext context, ReconcileDelays delays) {
+    Duration window = delays.stabilityWindow(context.observed().resource());
     return switch (type) {
       case DisruptionType.Restart _ ->
           StalledMigrations.isStalledWithAllReplicas(context)
               ? StalledMigrations.STALL_THRESHOLD
-              : delays.stabilityWindow();
-      case DisruptionType.Repair _, DisruptionType.Hibernation _ -> delays.stabilityWindow();
-      case DisruptionType.ScaleDown _ -> delays.scaleDownDelay();
+              : window;
+      case DisruptionType.Repair _, DisruptionType.Hibernation _ -> window;
+      case DisruptionType.ScaleDown _ -> Collections.max(List.of(window, delays.scaleDownDelay()));
     };
   }
 }

@@ -58,7 +58,8 @@ public enum PdbEvictionState {
         .disruption()
         .lastStable()
         .filter(seen::isSameAs)
-        .filter(stable -> !confirmedAt(stable, delays).isAfter(context.now()))
+        .map(stable -> stable.since().plus(delays.stabilityWindow(context.observed().resource())))
+        .filter(confirmed -> !confirmed.isAfter(context.now()))
         .isPresent();
   }
 
@@ -72,15 +73,11 @@ public enum PdbEvictionState {
 
   /** Returns the time until stability can be confirmed; empty once that time has passed. */
   public static Optional<Duration> untilConfirmation(
-      PersistedOperatorState state, Instant now, ReconcileDelays delays) {
+      PersistedOperatorState state, Instant now, Duration window) {
     return state
         .disruption()
         .lastStable()
-        .map(stable -> Duration.between(now, confirmedAt(stable, delays)))
+        .map(stable -> Duration.between(now, stable.since().plus(window)))
         .filter(Duration::isPositive);
-  }
-
-  private static Instant confirmedAt(StableClusterSnapshot stable, ReconcileDelays delays) {
-    return stable.since().plus(delays.stabilityWindow());
   }
 }

@@ -1,19 +1,40 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.aerospike.config.HeartbeatTiming;
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.observation.ClusterResource;
+import java.util.stream.Stream;
+import java.util.Comparator;
 import java.time.Duration;
 
 /**
  * The waiting times of the operator that its settings can change.
  *
  * @param stabilityWindow how long the nodes must report the same cluster key before a pod is
- *     disrupted or the PDB allows evictions. After a node has stopped, the others still report the
- *     old key for up to 2.9 s (measured on server 8.1.2).
+ *     disrupted or the PDB allows evictions, with the default heartbeat settings. After a node has
+ *     stopped, the others still report the old key for up to 2.9 s (measured on server 8.1.2), and
+ *     a reading can be 2.1 s old.
  * @param scaleDownDelay how long a smaller size must stay in the spec before a pod is removed. Two
  *     controllers that both set the size can flip it back and forth.
- * @param pollInterval the shortest time between two reconciles of a cluster that is changing
+ * @param pollInterval the usual time between two reconciles of a cluster that is changing
  */
 public record ReconcileDelays(
     Duration stabilityWindow, Duration scaleDownDelay, Duration pollInterval) {
   public static final ReconcileDelays DEFAULT =
       new ReconcileDelays(Duration.ofSeconds(5), Duration.ofSeconds(15), Duration.ofSeconds(1));
+
+  /**
+   * Returns the stability window of a cluster: longer by the time that its heartbeat settings add
+   * to noticing a failed node. During a change, some nodes still run with the applied spec.
+   */
+  public Duration stabilityWindow(ClusterResource resource) {
+    Duration slowest =
+        Stream.concat(Stream.of(resource.spec()), resource.appliedSpec().stream())
+            .flatMap(spec -> spec.racks().stream().map(rack -> ServerConfig.of(spec, rack)))
+            .map(config -> config.heartbeatTiming().detectionTime())
+            .max(Comparator.naturalOrder())
+            .orElse(Duration.ZERO);
+    Duration extra = slowest.minus(HeartbeatTiming.DEFAULT.detectionTime());
+    return extra.isPositive() ? stabilityWindow.plus(extra) : stabilityWindow;
+  }
 }

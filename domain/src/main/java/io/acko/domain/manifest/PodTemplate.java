@@ -3,7 +3,6 @@ package io.acko.domain.manifest;
 import static io.acko.domain.manifest.ManifestFragments.container;
 import static io.acko.domain.manifest.ManifestFragments.containerPort;
 import static io.acko.domain.manifest.ManifestFragments.envFromField;
-import static io.acko.domain.manifest.ManifestFragments.exec;
 import static io.acko.domain.manifest.ManifestFragments.strings;
 
 import io.acko.domain.aerospike.config.ServerConfig;
@@ -218,8 +217,6 @@ public record PodTemplate(
     return withServerImage(
             ObjectNames.SERVER_CONTAINER, ServerStartScript.COMMAND.toArray(String[]::new))
         .put("ports", JsonArray.of(ports))
-        // Gives clients time to notice that the node is leaving.
-        .put("lifecycle", JsonObject.of("preStop", JsonObject.of("exec", exec("sleep", "15"))))
         .put("startupProbe", ServerProbes.startup(port, probes))
         .put("readinessProbe", ServerProbes.readiness(names, port, probes))
         .put("livenessProbe", ServerProbes.liveness(port, probes))

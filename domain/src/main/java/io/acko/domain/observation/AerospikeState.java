@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import java.util.Optional;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ImmutableSortedMap;
 import java.util.Collections;
@@ -10,11 +11,12 @@ import java.util.SortedMap;
  *
  * @param nodes the info responses by pod name; a pod that was not queried has no entry
  * @param settings the runtime values of the parameters that are being changed dynamically
+ * @param firstKeyReading since when all nodes have reported their present cluster key
  */
 public record AerospikeState(
-    SortedMap<String, Reading<AerospikeNodeInfo>> nodes, ObservedRuntimeConfig settings) {
+    SortedMap<String, Reading<AerospikeNodeInfo>> nodes, ObservedRuntimeConfig settings, Optional<FirstKeyReading> firstKeyReading) {
   static final AerospikeState NOT_QUERIED =
-      new AerospikeState(Collections.emptySortedMap(), ObservedRuntimeConfig.NOT_QUERIED);
+      new AerospikeState(Collections.emptySortedMap(), ObservedRuntimeConfig.NOT_QUERIED, Optional.empty());
 
   public AerospikeState {
     nodes = ImmutableSortedMap.copyOf(nodes);

@@ -1,5 +1,9 @@
 package io.acko.domain.reconcile;
 
+import io.acko.domain.manifest.PdbManifest;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.status.CurrentDisruption;
+import java.util.Collections;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
@@ -40,6 +44,12 @@ final class RequeueCalculator {
   /** Reconciles of stable clusters are aligned to multiples of this interval. */
   private static final Duration BATCH_INTERVAL = Duration.ofSeconds(15);
 
+  /** The longest interval between reconciles while the migration count falls. */
+  private static final Duration MAX_MIGRATION_POLL_INTERVAL = Duration.ofSeconds(5);
+
+  /** The time that the informer caches usually need to show a write. */
+  static final Duration AFTER_WRITE = Duration.ofMillis(100);
+
   private RequeueCalculator() {}
 
   static Requeue of(
@@ -56,7 +66,7 @@ final class RequeueCalculator {
           case BreakerHalfOpenState _ -> Requeue.at(now.plus(delays.pollInterval()));
         };
     Requeue protection =
-        nodePoll(decision, status, now, delays).or(stabilityConfirmation(status, now, delays));
+        nodePoll(decision, status, now, delays).or(stabilityConfirmation(decision, status, now, delays));
     return switch (decision.mode()) {
       case ReconcileMode.Invalid _, ReconcileMode.BreakerBlocked _ ->
           byBreaker.or(protectionRetry(outcomes, status, now, delays).orElse(protection));
@@ -83,6 +93,7 @@ final class RequeueCalculator {
                 : Requeue.ON_CHANGE;
         yield recheck(waits, now)
             .or(postponedWork)
+            .or(nextDisruptionPhase(decision, outcomes, status, now))
             .or(
                 StepOutcomes.failure(StepOutcomes.withoutMonitoring(decision, outcomes)).isPresent()
                     ? byBreaker
@@ -138,9 +149,34 @@ final class RequeueCalculator {
 
   /** Schedules the stability confirmation, which the PDB waits for before it allows evictions. */
   private static Requeue stabilityConfirmation(
-      ClusterStatus status, Instant now, ReconcileDelays delays) {
+      ReconcileDecision decision, ClusterStatus status, Instant now, ReconcileDelays delays) {
+    Duration window = delays.stabilityWindow(decision.observed().resource());
     return new Requeue(
-        PdbEvictionState.untilConfirmation(status.operatorState(), now, delays).map(now::plus));
+        PdbEvictionState.untilConfirmation(status.operatorState(), now, window).map(now::plus));
+  }
+
+  /**
+   * Continues at once after a disruption was recorded or the PDB was closed for it, because its
+   * stability window may be over. Both are writes that happen once, so this cannot loop.
+   */
+  private static Requeue nextDisruptionPhase(
+      ReconcileDecision decision, List<StepOutcome> outcomes, ClusterStatus status, Instant now) {
+    Optional<CurrentDisruption> stored =
+        decision.observed().resource().status().operatorState().disruption().current();
+    boolean closedPdb =
+        decision.plan().attempts(outcomes).stream()
+            .anyMatch(
+                one ->
+                    one.outcome() instanceof StepOutcome.Done
+                        && one.planned().step() instanceof WriteStep.Apply apply
+                        && PdbManifest.blocksEvictions(apply.manifest()));
+    return new Requeue(
+        status
+            .operatorState()
+            .disruption()
+            .current()
+            .filter(next -> closedPdb || stored.filter(next::hasSameTargetAs).isEmpty())
+            .map(_ -> now.plus(AFTER_WRITE)));
   }
 
   private static Requeue recheck(List<WaitReason> waits, Instant now) {
@@ -168,7 +204,11 @@ final class RequeueCalculator {
     }
     return decision.observed().pods().stream().anyMatch(RequeueCalculator::needsPolling)
             || new PendingPods(decision.observed()).needsPolling()
-        ? Requeue.at(now.plus(pollInterval(status, now, delays)))
+        ? Requeue.at(
+            now.plus(
+                migrationTimeLeft(decision.observed().resource().status(), status)
+                    .map(left -> migrationPollInterval(left, delays))
+                    .orElseGet(() -> pollInterval(status, now, delays))))
         : Requeue.ON_CHANGE;
   }
 
@@ -197,10 +237,38 @@ final class RequeueCalculator {
     return Instant.ofEpochSecond(second - Math.floorMod(second, BATCH_INTERVAL.toSeconds()));
   }
 
+  /** Extrapolates from the stored migration count; empty unless the count has fallen since. */
+  private static Optional<Duration> migrationTimeLeft(ClusterStatus stored, ClusterStatus next) {
+    return next.migration()
+        .filter(MigrationStatus::inProgress)
+        .flatMap(
+            after ->
+                stored
+                    .migration()
+                    .filter(before -> before.remainingPartitions() > after.remainingPartitions())
+                    .map(
+                        before ->
+                            Duration.between(before.lastChecked(), after.lastChecked())
+                                .multipliedBy(after.remainingPartitions())
+                                .dividedBy(
+                                    before.remainingPartitions() - after.remainingPartitions())))
+        .filter(Duration::isPositive);
+  }
+
   /**
-   * Returns the poll interval for a cluster that is not stable. It grows over time, because a
-   * blocked change can wait for days. It stays short while the migration count changes, because no
-   * watch event reports the end of migrations.
+   * No watch event reports the end of migrations, so the interval shrinks as the end approaches.
+   * Migrations that take hours cost one reconcile per {@link #MAX_MIGRATION_POLL_INTERVAL}.
+   */
+  private static Duration migrationPollInterval(Duration left, ReconcileDelays delays) {
+    Duration usual = delays.pollInterval();
+    return left.compareTo(usual) < 0
+        ? Collections.max(List.of(left, usual.dividedBy(4)))
+        : clamped(Collections.min(List.of(left.dividedBy(16), MAX_MIGRATION_POLL_INTERVAL)), delays);
+  }
+
+  /**
+   * Returns the poll interval for a cluster that is not stable. It grows with the time since the
+   * last progress, because a blocked change can wait for days.
    */
   private static Duration pollInterval(ClusterStatus status, Instant now, ReconcileDelays delays) {
     Duration interval =

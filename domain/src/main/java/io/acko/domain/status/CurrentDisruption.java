@@ -9,15 +9,15 @@ import java.util.SortedMap;
 /**
  * A disruption that is recorded in the status before it starts, and kept until it ends.
  *
- * <p>The record is also the first of two stability readings. The disruption starts only if all
- * Aerospike nodes report the same cluster key some seconds later.
+ * <p>The record is also a stability reading. The disruption starts only if all Aerospike nodes
+ * report the same cluster key in a later one.
  *
  * @param type the kind of disruption
  * @param pods the pods to restart or remove
  * @param wasReady whether the pods were ready, in which case the cluster key changes when they
  *     leave
- * @param clusterKey the cluster key of the first reading; empty if no reading was required
- * @param startTime the time of the first reading
+ * @param clusterKey the cluster key of that reading; empty if no reading was required
+ * @param startTime the time of that reading
  */
 public record CurrentDisruption(
     DisruptionType type,

@@ -46,17 +46,16 @@ class KnownRackBugsTest {
         .toList();
   }
 
-  /** Clients disconnect during the preStop sleep. The server needs the remaining time to flush. */
+  /** A preStop hook would shorten the time that the server has to flush. */
   @Test
   @Tag("F028")
-  void gracePeriodCoversPreStopOrWarns() {
+  void serverGetsWholeGracePeriodAndShortOneWarns() {
     JsonObject pod = templates(Clusters.spec(3)).getFirst().map("spec");
     JsonObject server = pod.list("containers").maps().getFirst();
-    String hibernation =
-        server.map("lifecycle").map("preStop").map("exec").list("command").texts().getLast();
+    assertThat(server.get("lifecycle")).isEmpty();
     int grace =
         pod.get("terminationGracePeriodSeconds").flatMap(JsonValue::asInteger).orElseThrow();
-    assertThat(grace - Integer.parseInt(hibernation)).isGreaterThanOrEqualTo(30);
+    assertThat(grace).isGreaterThanOrEqualTo(30);
     assertThat(reported(spec(3, "{podSpec: {terminationGracePeriodSeconds: 15}}")))
         .contains("grace-period-short");
   }

@@ -2,6 +2,7 @@ package io.acko.domain.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import io.acko.domain.TestCluster;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
@@ -54,6 +55,38 @@ class OutcomeEvaluatorTest {
 
     // The nodes are still polled, so the delay grows no faster than the poll interval.
     assertThat(waits).startsWith(500L).isSorted().endsWith(8_000L, 8_000L);
+  }
+
+  @Test
+  void continuesAtOnceOnlyAfterRecordingAndAfterClosingThePdb() {
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
+
+    assertThat(List.of(reconcileAndWait(), reconcileAndWait(), reconcileAndWait()))
+        .containsExactly(
+            RequeueCalculator.AFTER_WRITE, RequeueCalculator.AFTER_WRITE, Duration.ofSeconds(1));
+  }
+
+  @Test
+  void pollsLongMigrationRarelyAndNoticesItsEndQuickly() {
+    Duration total = Duration.ofMinutes(20);
+    Instant end = cluster.now().plus(total);
+    int reconciles = 0;
+    for (; cluster.now().isBefore(end); reconciles++) {
+      long left = Duration.between(cluster.now(), end).toMillis() / 100 + 1;
+      cluster.pod("demo-0-0").responses().set("statistics/migrate_partitions_remaining", "" + left);
+      reconcileAndWait();
+    }
+
+    assertThat(reconciles).isLessThan((int) total.toSeconds() / 4);
+    assertThat(Duration.between(end, cluster.now())).isLessThanOrEqualTo(Duration.ofMillis(300));
+  }
+
+  private Duration reconcileAndWait() {
+    cluster.reconcile();
+    Duration wait =
+        Duration.between(cluster.now(), cluster.lastResult().requeue().at().orElseThrow());
+    cluster.later(wait);
+    return wait;
   }
 
   @Test

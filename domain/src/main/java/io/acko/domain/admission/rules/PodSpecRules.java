@@ -58,8 +58,7 @@ final class PodSpecRules {
           ValidationRule.warning(
               "grace-period-short",
               POD + "terminationGracePeriodSeconds",
-              "{} is too short: the server may be killed before it has flushed its data "
-                  + "(shutdown starts after 15 seconds)",
+              "{} is too short: the server may be killed before it has flushed its data",
               "use 60 or more",
               ifField(seconds -> seconds.isInRange(0, MIN_GRACE_SECONDS - 1))),
           ValidationRule.error(

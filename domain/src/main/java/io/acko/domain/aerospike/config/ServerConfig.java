@@ -1,5 +1,6 @@
 package io.acko.domain.aerospike.config;
 
+import java.time.Duration;
 import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.conffile.ConfItem;
@@ -34,6 +35,9 @@ import java.util.stream.Stream;
  */
 public record ServerConfig(Optional<JsonObject> document) {
   private static final int MAX_SEEDS = 8;
+
+  /** Enough for 600000, the longest heartbeat interval that the server accepts. */
+  private static final int MAX_MILLIS_BITS = 20;
 
   public static ServerConfig of(ClusterSpec spec, Rack rack) {
     Optional<JsonObject> own = spec.aerospikeConfig();
@@ -84,22 +88,38 @@ public record ServerConfig(Optional<JsonObject> document) {
     return port("heartbeat", ServerPort.HEARTBEAT);
   }
 
-  /**
-   * Parses the port as the server does: {@code 3K} is 3072, and the last of several values wins.
-   */
+  /** Returns the configured heartbeat timing, with the server's defaults for the rest. */
+  public HeartbeatTiming heartbeatTiming() {
+    HeartbeatTiming defaults = HeartbeatTiming.DEFAULT;
+    return new HeartbeatTiming(
+        millis("heartbeat", "interval").orElse(defaults.interval()),
+        networkNumber("heartbeat", "timeout", Integer.SIZE - 1)
+            .map(Integer::longValue)
+            .orElse(defaults.timeout()),
+        millis("fabric", "latency-max-ms").orElse(defaults.latency()));
+  }
+
+  private Optional<Duration> millis(String section, String name) {
+    return networkNumber(section, name, MAX_MILLIS_BITS).map(Duration::ofMillis);
+  }
+
   private int port(String section, ServerPort defaultPort) {
+    return networkNumber(section, "port", Short.SIZE).orElse(defaultPort.number());
+  }
+
+  /** Parses as the server does: {@code 3K} is 3072, and the last of several values wins. */
+  private Optional<Integer> networkNumber(String section, String name, int bits) {
     return network()
-        .at(section, "port")
+        .at(section, name)
         .map(
-            port ->
-                port instanceof JsonArray(List<JsonValue> all) && !all.isEmpty()
+            value ->
+                value instanceof JsonArray(List<JsonValue> all) && !all.isEmpty()
                     ? all.getLast()
-                    : port)
+                    : value)
         .flatMap(JsonValue::asText)
         .flatMap(text -> ConfNumberParser.size(text.strip()))
-        .filter(port -> port.bitLength() <= Short.SIZE)
-        .map(BigInteger::intValueExact)
-        .orElse(defaultPort.number());
+        .filter(number -> number.bitLength() <= bits)
+        .map(BigInteger::intValueExact);
   }
 
   /** Parses and validates this configuration for the image's server version. */

@@ -26,8 +26,9 @@ import java.util.stream.Stream;
 
 /**
  * Checks that every disruption was recorded in the status first, and that the two observations it
- * is based on are further apart than Aerospike can return stale data. Skipped if the operator's
- * clock changed in between.
+ * is based on are further apart than Aerospike can return stale data. The first may be any
+ * observation since which all nodes have reported the recorded cluster key. Skipped if the
+ * operator's clock changed in between.
  */
 public final class ConfirmationOracle implements Oracle {
   /** How long Aerospike can return stale data, measured on 8.1.2. */
@@ -40,6 +41,14 @@ public final class ConfirmationOracle implements Oracle {
   private int settings;
   private final Map<String, Instant> recorded = new TreeMap<>();
   private Instant observedAt;
+
+  /** The cluster key of the recorded disruption. */
+  private String recordedKey = "";
+
+  private final Map<ClusterKey, Agreement> agreements = new TreeMap<>();
+
+  /** Since when every response has had the same cluster key from all nodes. */
+  private record Agreement(String key, Instant since, int clockChanges) {}
 
   /** Delayed writes are based on a former leader's observations; other oracles check them. */
   private final DelayedWriteDetector late;
@@ -67,6 +76,21 @@ public final class ConfirmationOracle implements Oracle {
     if (response instanceof IoResponse.NodesRead || response instanceof IoResponse.Observed) {
       observedAt = world.now();
       clockChangesAtObservation = clock.changeCount();
+    }
+    if (response instanceof IoResponse.NodesRead(var nodes)) {
+      List<Optional<String>> keys =
+          nodes.values().stream()
+              .map(node -> node.flatMap(one -> one.membership().key()).known())
+              .distinct()
+              .toList();
+      if (keys.size() != 1 || keys.getFirst().isEmpty()) {
+        agreements.remove(key);
+      } else {
+        agreements.merge(
+            key,
+            new Agreement(keys.getFirst().get(), observedAt, clock.changeCount()),
+            (before, now) -> before.key().equals(now.key()) ? before : now);
+      }
     }
   }
 
@@ -98,6 +122,7 @@ public final class ConfirmationOracle implements Oracle {
             .map(Uid::text)
             .toList();
     recorded.keySet().retainAll(now);
+    recordedKey = operatorState.disruption().current().map(CurrentDisruption::clusterKey).orElse("");
     if (recorded.isEmpty()) {
       settings = clockChangesAtObservation;
     }
@@ -117,7 +142,8 @@ public final class ConfirmationOracle implements Oracle {
     Instant since = recorded.getOrDefault(pod.uid().text(), observedAt);
     if (!late.isActive()
         && observedAt.isBefore(since.plus(MIN_INTERVAL))
-        && clock.changeCount() == settings) {
+        && clock.changeCount() == settings
+        && !(recorded.containsKey(pod.uid().text()) && hasKeyLasted())) {
       violations.report(
           this,
           pod.key()
@@ -125,6 +151,15 @@ public final class ConfirmationOracle implements Oracle {
               + Duration.between(since, observedAt)
               + " apart");
     }
+  }
+
+  private boolean hasKeyLasted() {
+    return agreements.values().stream()
+        .filter(one -> one.key().equals(recordedKey))
+        .anyMatch(
+            one ->
+                !observedAt.isBefore(one.since().plus(MIN_INTERVAL))
+                    || one.clockChanges() != clock.changeCount());
   }
 
   private static int replicas(StoredObject set) {
