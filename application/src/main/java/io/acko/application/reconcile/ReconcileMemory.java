@@ -1,7 +1,7 @@
 package io.acko.application.reconcile;
 
-import io.acko.domain.observation.FirstKeyReading;
 import io.acko.domain.breaker.ForceRetryAnnotation;
+import io.acko.domain.observation.FirstKeyReading;
 import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.policy.ComputationCache;
 import java.util.List;
@@ -21,7 +21,8 @@ public record ReconcileMemory(
     List<ForceRetryAnnotation> usedTokens,
     ComputationCache cache,
     WriteRetries retries,
-    Optional<UnsavedTrial> unsavedTrial, Optional<FirstKeyReading> firstKeyReading) {
+    Optional<UnsavedTrial> unsavedTrial,
+    Optional<FirstKeyReading> firstKeyReading) {
   /** The state before the first reconcile. */
   public static final ReconcileMemory EMPTY =
       new ReconcileMemory(
@@ -30,7 +31,8 @@ public record ReconcileMemory(
           List.of(),
           new ComputationCache(),
           WriteRetries.NONE,
-          Optional.empty(), Optional.empty());
+          Optional.empty(),
+          Optional.empty());
 
   public ReconcileMemory {
     usedTokens = List.copyOf(usedTokens);

@@ -1,6 +1,5 @@
 package io.acko.application.reconcile;
 
-import io.acko.domain.observation.FirstKeyReading;
 import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
 import io.acko.application.port.kubernetes.LiveVersionReader.Read;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
@@ -13,6 +12,7 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.FirstKeyReading;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedResourceVersions;
 import io.acko.domain.plan.ClusterEvent;
@@ -130,7 +130,8 @@ public final class ReconcileRun {
 
   /** Returns the state for the next reconcile. */
   public ReconcileMemory memory() {
-    return new ReconcileMemory(guard, backoff, usedTokens, cache, retries, unsavedTrial, firstKeyReading);
+    return new ReconcileMemory(
+        guard, backoff, usedTokens, cache, retries, unsavedTrial, firstKeyReading);
   }
 
   /** Ends the reconcile after an exception in the operator, and schedules a retry. */

@@ -274,7 +274,8 @@ class ReconcileRunTest {
         memory.usedTokens(),
         memory.cache(),
         memory.retries(),
-        memory.unsavedTrial(), memory.firstKeyReading());
+        memory.unsavedTrial(),
+        memory.firstKeyReading());
   }
 
   private static StepOutcome superseded() {
@@ -345,7 +346,8 @@ class ReconcileRunTest {
             List.of(new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true")),
             memory.cache(),
             memory.retries(),
-            memory.unsavedTrial(), memory.firstKeyReading());
+            memory.unsavedTrial(),
+            memory.firstKeyReading());
 
     run(forced, ReconcileRunTest::rejectingRemoval);
 

@@ -1,6 +1,5 @@
 package io.acko.domain.disruption;
 
-import java.util.Collections;
 import io.acko.domain.observation.FirstKeyReading;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.Uid;
@@ -10,6 +9,7 @@ import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

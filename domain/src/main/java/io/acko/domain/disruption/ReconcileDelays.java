@@ -3,9 +3,9 @@ package io.acko.domain.disruption;
 import io.acko.domain.aerospike.config.HeartbeatTiming;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.observation.ClusterResource;
-import java.util.stream.Stream;
-import java.util.Comparator;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.stream.Stream;
 
 /**
  * The waiting times of the operator that its settings can change.

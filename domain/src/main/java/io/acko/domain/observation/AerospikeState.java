@@ -1,9 +1,9 @@
 package io.acko.domain.observation;
 
-import java.util.Optional;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ImmutableSortedMap;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -14,9 +14,12 @@ import java.util.SortedMap;
  * @param firstKeyReading since when all nodes have reported their present cluster key
  */
 public record AerospikeState(
-    SortedMap<String, Reading<AerospikeNodeInfo>> nodes, ObservedRuntimeConfig settings, Optional<FirstKeyReading> firstKeyReading) {
+    SortedMap<String, Reading<AerospikeNodeInfo>> nodes,
+    ObservedRuntimeConfig settings,
+    Optional<FirstKeyReading> firstKeyReading) {
   static final AerospikeState NOT_QUERIED =
-      new AerospikeState(Collections.emptySortedMap(), ObservedRuntimeConfig.NOT_QUERIED, Optional.empty());
+      new AerospikeState(
+          Collections.emptySortedMap(), ObservedRuntimeConfig.NOT_QUERIED, Optional.empty());
 
   public AerospikeState {
     nodes = ImmutableSortedMap.copyOf(nodes);

@@ -20,7 +20,9 @@ public record FirstKeyReading(String clusterKey, List<Uid> pods, Instant at) {
     pods = List.copyOf(pods);
   }
 
-  /** Returns the previous reading if the observation repeats it, and otherwise a new one or none. */
+  /**
+   * Returns the previous reading if the observation repeats it, and otherwise a new one or none.
+   */
   public static Optional<FirstKeyReading> after(
       Optional<FirstKeyReading> previous, ObservedCluster observed, Instant now) {
     List<Optional<String>> keys =

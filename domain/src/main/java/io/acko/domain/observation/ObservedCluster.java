@@ -140,7 +140,9 @@ public record ObservedCluster(
             .map(pod -> pod.withPartitionMap(hasPartitionMap(responses, pod.name())))
             .toList();
     return new ObservedCluster(
-        resource, kubernetes.withPods(pods), new AerospikeState(responses, aerospike.settings(), Optional.empty()));
+        resource,
+        kubernetes.withPods(pods),
+        new AerospikeState(responses, aerospike.settings(), Optional.empty()));
   }
 
   private static boolean hasPartitionMap(
@@ -154,10 +156,14 @@ public record ObservedCluster(
 
   public ObservedCluster withSettings(ObservedRuntimeConfig settings) {
     return new ObservedCluster(
-        resource, kubernetes, new AerospikeState(aerospike.nodes(), settings, aerospike.firstKeyReading()));
+        resource,
+        kubernetes,
+        new AerospikeState(aerospike.nodes(), settings, aerospike.firstKeyReading()));
   }
 
-  /** Adds since when the nodes have reported their cluster key. Call it after {@link #withNodes}. */
+  /**
+   * Adds since when the nodes have reported their cluster key. Call it after {@link #withNodes}.
+   */
   public ObservedCluster withFirstKeyReading(Optional<FirstKeyReading> reading) {
     return new ObservedCluster(
         resource, kubernetes, new AerospikeState(aerospike.nodes(), aerospike.settings(), reading));

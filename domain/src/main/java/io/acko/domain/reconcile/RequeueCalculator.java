@@ -1,15 +1,12 @@
 package io.acko.domain.reconcile;
 
-import io.acko.domain.manifest.PdbManifest;
-import io.acko.domain.plan.WriteStep;
-import io.acko.domain.status.CurrentDisruption;
-import java.util.Collections;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.disruption.PdbEvictionState;
 import io.acko.domain.disruption.ReconcileDelays;
+import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.PlannedStep;
 import io.acko.domain.plan.ReconcileDecision;
@@ -19,14 +16,17 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.plan.WriteRetry;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.MigrationStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -66,7 +66,8 @@ final class RequeueCalculator {
           case BreakerHalfOpenState _ -> Requeue.at(now.plus(delays.pollInterval()));
         };
     Requeue protection =
-        nodePoll(decision, status, now, delays).or(stabilityConfirmation(decision, status, now, delays));
+        nodePoll(decision, status, now, delays)
+            .or(stabilityConfirmation(decision, status, now, delays));
     return switch (decision.mode()) {
       case ReconcileMode.Invalid _, ReconcileMode.BreakerBlocked _ ->
           byBreaker.or(protectionRetry(outcomes, status, now, delays).orElse(protection));
@@ -263,7 +264,8 @@ final class RequeueCalculator {
     Duration usual = delays.pollInterval();
     return left.compareTo(usual) < 0
         ? Collections.max(List.of(left, usual.dividedBy(4)))
-        : clamped(Collections.min(List.of(left.dividedBy(16), MAX_MIGRATION_POLL_INTERVAL)), delays);
+        : clamped(
+            Collections.min(List.of(left.dividedBy(16), MAX_MIGRATION_POLL_INTERVAL)), delays);
   }
 
   /**

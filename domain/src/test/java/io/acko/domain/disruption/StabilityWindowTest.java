@@ -2,13 +2,13 @@ package io.acko.domain.disruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.observation.PodProblem;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.FirstKeyReading;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.PodProblem;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
@@ -104,7 +104,8 @@ class StabilityWindowTest {
     JsonObject config = cluster.spec().aerospikeConfig().orElseThrow();
     JsonObject heartbeat =
         JsonObject.of("interval", JsonValue.of(interval)).with("timeout", JsonValue.of(timeout));
-    JsonObject slower = config.overlaidBy(JsonObject.of("network", JsonObject.of("heartbeat", heartbeat)));
+    JsonObject slower =
+        config.overlaidBy(JsonObject.of("network", JsonObject.of("heartbeat", heartbeat)));
     cluster.withSpec(ClusterSpec.read(cluster.spec().document().with("aerospikeConfig", slower)));
 
     assertThat(remaining()).isEqualTo(Duration.ofMillis(millis));

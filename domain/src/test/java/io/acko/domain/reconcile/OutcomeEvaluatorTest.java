@@ -2,7 +2,6 @@ package io.acko.domain.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import io.acko.domain.TestCluster;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
@@ -11,6 +10,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

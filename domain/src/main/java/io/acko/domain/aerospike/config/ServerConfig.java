@@ -1,6 +1,5 @@
 package io.acko.domain.aerospike.config;
 
-import java.time.Duration;
 import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.conffile.ConfItem;
@@ -22,6 +21,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -25,6 +25,9 @@ final class Kubelet implements StoreChange.Listener {
   private static final Duration INIT_POLL_INTERVAL = Duration.ofSeconds(2);
   private static final int DEFAULT_GRACE = 30;
 
+  /** Without a preStop hook, a server with little data has stopped after this time (measured). */
+  private static final Duration FASTEST_END = Duration.ofMillis(400);
+
   private final SimulationEngine world;
   private final ObjectStore store;
   private final RandomStream random;
@@ -276,7 +279,7 @@ final class Kubelet implements StoreChange.Listener {
       Duration most =
           pod.pod().running() ? Duration.ofSeconds(Math.max(1, grace)) : Duration.ofSeconds(1);
       Duration least =
-          most.compareTo(Duration.ofSeconds(1)) > 0 ? Duration.ofSeconds(1) : Duration.ofMillis(50);
+          most.compareTo(Duration.ofSeconds(1)) > 0 ? FASTEST_END : Duration.ofMillis(50);
       update(pod, state -> state.probed(false, isGated(pod), world.now()));
       world.after(
           random.between(least, most),

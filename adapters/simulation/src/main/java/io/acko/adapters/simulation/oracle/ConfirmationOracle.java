@@ -122,7 +122,8 @@ public final class ConfirmationOracle implements Oracle {
             .map(Uid::text)
             .toList();
     recorded.keySet().retainAll(now);
-    recordedKey = operatorState.disruption().current().map(CurrentDisruption::clusterKey).orElse("");
+    recordedKey =
+        operatorState.disruption().current().map(CurrentDisruption::clusterKey).orElse("");
     if (recorded.isEmpty()) {
       settings = clockChangesAtObservation;
     }
