@@ -67,8 +67,9 @@ public enum Setting {
   SCALE_DOWN_DELAY(
       "15s",
       "DURATION",
-      "how long a smaller size must stay in the spec, with a stable cluster, before a pod is removed;"
-          + " a safety delay: with a shorter one a mistaken size takes effect sooner"),
+      "how long a smaller size must stay in the spec, with a stable cluster, if the size was raised"
+          + " in the last 10 minutes; a safety delay: with a shorter one two controllers that set the"
+          + " size can cause repeated scale-downs"),
   POLL_INTERVAL("1s", "DURATION", "usual time between reconciles of a cluster that is changing"),
   RECONCILE_TIMEOUT("5m", "DURATION", "time after which a reconcile is interrupted"),
   SHUTDOWN_GRACE_PERIOD("20s", "DURATION", "how long running reconciles may continue at shutdown"),

@@ -77,15 +77,19 @@ public sealed interface DisruptionCheckResult {
   }
 
   /**
-   * Returns when the delay began. For a rolling restart that is the first reading of the cluster
-   * key, usually during the migrations after the previous pod. The other delays also cover what the
-   * key does not show, such as the duration of a stall, and begin with the record.
+   * Returns when the delay began. Usually that is the first reading of the cluster key, during the
+   * migrations after the previous pod. The other delays also cover what the key does not show, such
+   * as the duration of a stall, and begin with the record.
    */
   private static Instant firstReading(CurrentDisruption recorded, SafetyContext context) {
     boolean overlaps =
-        recorded.type() instanceof DisruptionType.Restart
-            && recorded.refill().isEmpty()
-            && !StalledMigrations.isStalledWithAllReplicas(context);
+        switch (recorded.type()) {
+          case DisruptionType.Restart _ ->
+              recorded.refill().isEmpty() && !StalledMigrations.isStalledWithAllReplicas(context);
+          case DisruptionType.ScaleDown _ -> !SizeFlapping.isPossible(context);
+          case DisruptionType.Hibernation _ -> true;
+          case DisruptionType.Repair _ -> false;
+        };
     return context
         .observed()
         .aerospike()
@@ -132,7 +136,10 @@ public sealed interface DisruptionCheckResult {
               ? StalledMigrations.STALL_THRESHOLD
               : window;
       case DisruptionType.Repair _, DisruptionType.Hibernation _ -> window;
-      case DisruptionType.ScaleDown _ -> Collections.max(List.of(window, delays.scaleDownDelay()));
+      case DisruptionType.ScaleDown _ ->
+          SizeFlapping.isPossible(context)
+              ? Collections.max(List.of(window, delays.scaleDownDelay()))
+              : window;
     };
   }
 }

@@ -36,7 +36,9 @@ public final class DisruptionStateTracker {
                         state.cancelled().stream()
                             .filter(one -> mayYetHappen(one, observed))
                             .toList()));
-    return updated.withPossibleDataLoss(DataLossDetector.track(context, updated.disruption()));
+    return updated
+        .withPossibleDataLoss(DataLossDetector.track(context, updated.disruption()))
+        .withSizeIncreaseTime(SizeFlapping.track(context, updated));
   }
 
   private static DisruptionState trackMembership(DisruptionState state, SafetyContext context) {

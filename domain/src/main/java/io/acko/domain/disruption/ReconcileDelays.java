@@ -14,8 +14,9 @@ import java.util.stream.Stream;
  *     disrupted or the PDB allows evictions, with the default heartbeat settings. After a node has
  *     stopped, the others still report the old key for up to 2.9 s (measured on server 8.1.2), and
  *     a reading can be 2.1 s old.
- * @param scaleDownDelay how long a smaller size must stay in the spec before a pod is removed. Two
- *     controllers that both set the size can flip it back and forth.
+ * @param scaleDownDelay how long a smaller size must stay in the spec before a pod is removed, if
+ *     the size was raised shortly before. Two controllers that both set the size can flip it back
+ *     and forth.
  * @param pollInterval the usual time between two reconciles of a cluster that is changing
  */
 public record ReconcileDelays(

@@ -36,6 +36,17 @@ final class StopWritesCheck {
       return namespace.storage();
     }
 
+    /**
+     * The server updates {@code stop_writes} every 10 s, so the flag may not yet show what the last
+     * migrations added to memory. {@link CapacityChecks} covers the storage limits.
+     */
+    boolean isFull() {
+      int limit = storage().systemMemoryPercentLimit().known().orElse(0);
+      return namespace.isFull()
+          || storage().indexesPercent() >= 100
+          || info.host().freeMemoryPercent().map(free -> limit > 0 && 100 - free > limit).is(true);
+    }
+
     boolean isOutOfBlocks() {
       return storage().hasAtMostWritableBlocks(0);
     }
@@ -49,9 +60,7 @@ final class StopWritesCheck {
     // The last nodes of a namespace or a rack that is being removed may fill up.
     List<Node> full =
         nodes.stream()
-            .filter(
-                node ->
-                    node.namespace().isFull() && NamespacePresence.isInSpec(context, node.name()))
+            .filter(node -> node.isFull() && NamespacePresence.isInSpec(context, node.name()))
             .toList();
     if (!full.isEmpty()
         && !addsRoom(context, nodes)

@@ -18,14 +18,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The stability window of a rolling restart begins with the first reading of the cluster key. */
+/** The stability window begins with the first reading of the cluster key. */
 class StabilityWindowTest {
   private static final Duration WINDOW = ReconcileDelays.DEFAULT.stabilityWindow();
   private static final String REMAINING = "statistics/migrate_partitions_remaining";
   private static final DisruptionRequest RESTART =
       DisruptionRequest.restart(List.of("demo-0-2"), RestartReason.values()[0]);
+  private static final DisruptionRequest SCALE_DOWN =
+      DisruptionRequest.scaleDown("demo-0", 3, "demo-0-2");
 
   private final TestCluster cluster = TestCluster.stable(3);
+  private DisruptionRequest request = RESTART;
   private Optional<FirstKeyReading> first = Optional.empty();
 
   @Test
@@ -39,6 +42,34 @@ class StabilityWindowTest {
 
     assertThat(check()).isInstanceOf(DisruptionCheckResult.AwaitingConfirmation.class);
     assertThat(check()).isInstanceOf(DisruptionCheckResult.Granted.class);
+  }
+
+  @Test
+  void scaleDownOverlapsWithMigrationsButStillRecordsFirst() {
+    request = SCALE_DOWN;
+    overlapsWithMigrationsButStillRecordsFirst();
+  }
+
+  @Test
+  void silentNodeBlocksAScaleDownAfterTheWindow() {
+    request = SCALE_DOWN;
+    read();
+    cluster.later(WINDOW);
+    assertThat(check()).isInstanceOf(DisruptionCheckResult.AwaitingConfirmation.class);
+
+    cluster.pod("demo-0-0").unreachable();
+
+    assertThat(check()).isInstanceOf(DisruptionCheckResult.Denied.class);
+  }
+
+  @Test
+  void scaleDownDelayAfterAScaleUpBeginsWithTheRecord() {
+    request = SCALE_DOWN;
+    cluster.operatorState(cluster.operatorState().withSizeIncreaseTime(Optional.of(cluster.now())));
+    read();
+    cluster.later(Duration.ofMinutes(1));
+
+    assertThat(remaining()).isEqualTo(ReconcileDelays.DEFAULT.scaleDownDelay());
   }
 
   @Test
@@ -125,7 +156,7 @@ class StabilityWindowTest {
   private DisruptionCheckResult check() {
     DisruptionCheckResult result =
         DisruptionCheckResult.of(
-            read(), cluster.operatorState(), RESTART, cluster.now(), ReconcileDelays.DEFAULT);
+            read(), cluster.operatorState(), request, cluster.now(), ReconcileDelays.DEFAULT);
     if (result instanceof DisruptionCheckResult.AwaitingConfirmation waiting) {
       cluster.operatorState(waiting.state());
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
+import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.MigrationStatus;
 import io.acko.domain.status.RestartReason;
@@ -64,6 +65,22 @@ class StopWritesCheckTest {
   void stopWritesBlocksOnlyARestartThatAddsNoRoom(String runningSetting, boolean blocked) {
     assertThat(blockers(running("{}", "stop_writes=true " + runningSetting)))
         .isEqualTo(blocked ? List.of(SafetyCheck.NO_STOP_WRITES) : List.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "statistics/system_free_mem_pct, 10, false",
+    "statistics/system_free_mem_pct, 9, true",
+    "namespace/test/indexes_memory_used_pct, 99, false",
+    "namespace/test/indexes_memory_used_pct, 100, true"
+  })
+  void exceededMemoryLimitBlocksARemovalBeforeStopWritesIsReported(
+      String statistic, String value, boolean blocked) {
+    TestCluster cluster = ScaleDowns.scalingDown(4, 3);
+    cluster.pod(TARGET).responses().set(statistic, value);
+
+    assertThat(ScaleDowns.next(cluster, Duration.ofMinutes(1))).hasSize(blocked ? 0 : 1);
+    assertThat(cluster.status().phaseReason().contains("is in stop-writes")).isEqualTo(blocked);
   }
 
   @Test

@@ -316,9 +316,9 @@ class KnownBugsTest {
   @Test
   @Tag("B149")
   void flappingSizeRemovesNoPod() {
-    TestCluster cluster = TestCluster.stable(5);
-    for (int i = 0; i < 20; i++) {
-      cluster.withSpec(TestCluster.spec(i % 2 == 0 ? 3 : 5));
+    TestCluster cluster = ScaleDowns.scaledUp(3, 5);
+    for (int i = 0; i < 80; i++) {
+      ScaleDowns.resize(cluster, i % 2 == 0 ? 3 : 5);
       assertThat(cluster.reconcile().plan().steps().stream().filter(WriteStep::disrupts)).isEmpty();
       cluster.later(Duration.ofSeconds(5));
       assertThat(cluster.reconcile().plan().steps().stream().filter(WriteStep::disrupts)).isEmpty();

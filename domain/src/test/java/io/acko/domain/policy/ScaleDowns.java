@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.TestCluster;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.util.List;
 
@@ -14,6 +15,20 @@ public final class ScaleDowns {
   /** Returns a stable cluster whose desired size was reduced. */
   public static TestCluster scalingDown(int from, int to) {
     return TestCluster.stable(from).withSpec(TestCluster.spec(to));
+  }
+
+  /** Returns a stable cluster whose desired size has just been raised. */
+  public static TestCluster scaledUp(int from, int to) {
+    TestCluster cluster = TestCluster.stable(to);
+    cluster.status(cluster.status().withAppliedSpec(TestCluster.spec(from).document()));
+    return resize(cluster, to);
+  }
+
+  /** Changes the desired size, and runs the reconcile that observes the new generation. */
+  public static TestCluster resize(TestCluster cluster, int size) {
+    ClusterStatus before = cluster.status();
+    cluster.withSpec(TestCluster.spec(size)).status(before).reconcile();
+    return cluster;
   }
 
   /** Reconciles until a plan has steps other than plain applies, or the time is up. */

@@ -8,7 +8,6 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.topology.RackTopology;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,7 +16,6 @@ import java.util.stream.Stream;
  * still has a replica of every record. In the usual order, half of the records would be lost.
  */
 public final class SingleNodeScaleDownPolicy implements ReconcilePolicy {
-  private static final Duration RECHECK = Duration.ofSeconds(5);
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
@@ -42,7 +40,7 @@ public final class SingleNodeScaleDownPolicy implements ReconcilePolicy {
                     new WaitReason(
                         SafetyCheck.REMOVED_PODS_GONE.reason(),
                         "The replication factor is lowered after " + pod.name() + " has terminated",
-                        Optional.of(RECHECK))))
+                        Optional.empty())))
         .orElseGet(PolicyResult.InSync::new);
   }
 

@@ -3,11 +3,14 @@ package io.acko.domain.policy.rollout;
 import static io.acko.domain.policy.ScaleDowns.completeRemoval;
 import static io.acko.domain.policy.ScaleDowns.next;
 import static io.acko.domain.policy.ScaleDowns.rescale;
+import static io.acko.domain.policy.ScaleDowns.resize;
+import static io.acko.domain.policy.ScaleDowns.scaledUp;
 import static io.acko.domain.policy.ScaleDowns.scalingDown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -72,8 +75,34 @@ class ScaleDownPolicyTest {
   }
 
   @Test
-  void waitsForScaleDownDelay() {
-    TestCluster cluster = scalingDown(4, 3);
+  void removalWaitsOnlyForTheStabilityWindow() {
+    assertRemovesAfterStabilityWindow(resize(TestCluster.stable(4), 3));
+  }
+
+  @Test
+  void removalLongAfterAScaleUpIsNotDelayed() {
+    assertRemovesAfterStabilityWindow(resize(scaledUp(3, 4).later(Duration.ofMinutes(10)), 3));
+  }
+
+  @Test
+  void onlyTheFirstRemovalAfterAScaleUpIsDelayed() {
+    TestCluster cluster = resize(scaledUp(3, 5), 3);
+    completeRemoval(cluster, rescale(cluster), "A1");
+    assertThat(next(cluster, Duration.ofMinutes(1))).hasSize(1);
+    assertRemovesAfterStabilityWindow(cluster);
+  }
+
+  private static void assertRemovesAfterStabilityWindow(TestCluster cluster) {
+    assertThat(cluster.reconcile().plan().steps()).noneMatch(WriteStep::disrupts);
+    cluster.later(Duration.ofSeconds(1)).reconcile();
+    cluster.later(ReconcileDelays.DEFAULT.stabilityWindow());
+    assertThat(cluster.reconcile().plan().steps()).anyMatch(WriteStep::disrupts);
+  }
+
+  @Test
+  @Tag("B149")
+  void removalSoonAfterAScaleUpWaitsForScaleDownDelay() {
+    TestCluster cluster = resize(scaledUp(3, 4), 3);
     assertThat(cluster.reconcile().plan().steps()).isEmpty();
     cluster.later(Duration.ofSeconds(1)).reconcile();
     cluster.later(Duration.ofSeconds(13));

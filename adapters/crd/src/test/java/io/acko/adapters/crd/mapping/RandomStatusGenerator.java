@@ -149,7 +149,8 @@ final class RandomStatusGenerator {
             () ->
                 new HibernationState(
                     new TreeMap<>(Map.of("demo-" + count(), count())), uids(), time())),
-        maybe(() -> new PossibleDataLoss(List.of(text()), List.of(text()), time())));
+        maybe(() -> new PossibleDataLoss(List.of(text()), List.of(text()), time())),
+        maybe(this::time));
   }
 
   private StorageSnapshot storage() {

@@ -3,6 +3,7 @@ package io.acko.adapters.crd.model.status;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.PersistedOperatorState;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +42,10 @@ record DisruptionStatus(
     @JsonPropertyDescription("The refill that is in progress or ended last.")
         Optional<RefillStatus> refill,
     @JsonPropertyDescription("The most recent possible loss of records, kept for 24 hours.")
-        Optional<PossibleDataLossStatus> possibleDataLoss) {
+        Optional<PossibleDataLossStatus> possibleDataLoss,
+    @JsonPropertyDescription(
+            "Time at which spec.size was last raised. A scale-down soon after it is delayed.")
+        Optional<Instant> sizeIncreaseTime) {
 
   /** Returns nothing if there is nothing to store. */
   static Optional<DisruptionStatus> of(PersistedOperatorState stored) {
@@ -61,7 +65,8 @@ record DisruptionStatus(
             state.cancelled().stream().map(CurrentDisruptionStatus::of).toList(),
             state.ineffectiveRestarts(),
             state.refill().map(RefillStatus::of),
-            stored.possibleDataLoss().map(PossibleDataLossStatus::of)));
+            stored.possibleDataLoss().map(PossibleDataLossStatus::of),
+            stored.sizeIncreaseTime()));
   }
 
   PersistedOperatorState toDomain() {
@@ -79,6 +84,7 @@ record DisruptionStatus(
         .withDisruption(_ -> state)
         .withDynamicConfig(dynamicConfig.flatMap(DynamicConfigRolloutStatus::toDomain))
         .withPossibleDataLoss(possibleDataLoss.map(PossibleDataLossStatus::toDomain))
+        .withSizeIncreaseTime(sizeIncreaseTime)
         .withHibernation(hibernation.map(HibernationStatus::toDomain));
   }
 }
