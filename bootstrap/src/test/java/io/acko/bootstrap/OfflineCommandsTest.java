@@ -149,6 +149,48 @@ class OfflineCommandsTest {
   }
 
   @Test
+  void simulatedRestartWarnsThatDeletedRecordsCanReturn() throws IOException {
+    String current = fileSampleWithoutRefill();
+
+    assertThat(plan(current, current.replaceFirst("ce-[0-9.]+", "ce-8.2.0.2")))
+        .contains("COULD BRING DELETED RECORDS BACK");
+    assertThat(plan(current, current.replace("  size: 3", "  size: 4")))
+        .doesNotContain("DELETED RECORDS");
+  }
+
+  @Test
+  void planNamesEachWaitOnceAndOnePodInTheSingular() throws IOException {
+    String two = fileSampleWithoutRefill().replace("  size: 3", "  size: 2");
+    String one = two.replace("  size: 2", "  size: 1").replace("factor: 2", "factor: 1");
+
+    assertThat(plan(two, one)).containsOnlyOnce("[GenerationNotObserved]");
+    assertThat(plan(one, one)).contains("1 pod, 1 ready; 1 of 1 Aerospike node responded");
+  }
+
+  @Test
+  void simulatedHibernationAndResumeComplete() throws IOException {
+    String running = Files.readString(Path.of("samples/file-3.yaml"));
+    String hibernated = Files.readString(Path.of(GIVEN + "file-3-hibernated.yaml"));
+
+    assertThat(plan(running, hibernated)).endsWith("the rollout completed\n");
+    assertThat(plan(hibernated, running)).endsWith("the rollout completed\n");
+  }
+
+  private static String fileSampleWithoutRefill() throws IOException {
+    return Files.readString(Path.of("samples/file-3.yaml"))
+        .replaceFirst("(?m)^  lifecycle:.*\n(    .*\n)*", "");
+  }
+
+  private static String plan(String current, String desired) {
+    CliRunner.Result result =
+        new CliRunner()
+            .withStdin(current + "\n---\n" + desired)
+            .run("plan", "--simulate", "-f", "-");
+    assertThat(result.code()).as(result.err()).isZero();
+    return result.out();
+  }
+
+  @Test
   void planIsDeterministic() {
     String[] words = {
       "plan", "--from", "samples/memory-3.yaml", "-f", GIVEN + "memory-3-live.yaml"

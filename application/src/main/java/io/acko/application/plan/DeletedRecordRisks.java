@@ -18,9 +18,13 @@ public final class DeletedRecordRisks {
    * are a risk too.
    *
    * @param cluster the observed cluster with the proposed spec
+   * @param simulated whether the statistics come from a simulation, which has had no deletes
    */
   public static Stream<ChangeRisk> of(
-      ObservedCluster cluster, List<PodImpact> pods, Optional<OperationState> operation) {
+      ObservedCluster cluster,
+      List<PodImpact> pods,
+      Optional<OperationState> operation,
+      boolean simulated) {
     ClusterResource resource = cluster.resource();
     if (has(pods, PodImpact.Action.HIBERNATE)) {
       return risks(
@@ -34,16 +38,21 @@ public final class DeletedRecordRisks {
     }
     String consequence =
         "the restart can bring deleted records back; to prevent it, " + DeletedRecords.REMEDY;
-    return has(pods, PodImpact.Action.RESTART)
-        ? Stream.concat(
+    if (!has(pods, PodImpact.Action.RESTART)) {
+      return Stream.empty();
+    }
+    return simulated
+        ? risks(
+            DeletedRecords.possible(cluster, operation),
+            "if it has had deletes, truncations or evictions, " + consequence)
+        : Stream.concat(
             risks(
                 DeletedRecords.reported(cluster, operation),
                 "has had deletes, truncations or evictions, so " + consequence),
             risks(
                 DeletedRecords.unknown(cluster, operation),
                 "not every Aerospike node reported its statistics. If there were deletes, "
-                    + consequence))
-        : Stream.empty();
+                    + consequence));
   }
 
   private static boolean has(List<PodImpact> pods, PodImpact.Action action) {

@@ -64,12 +64,21 @@ public final class PlanCluster {
 
   /** Returns what would happen if this spec replaced the stored one. */
   public PreviewResult plan(ClusterKey key, ClusterSpec desiredSpec) {
+    return plan(key, desiredSpec, /* simulated= */ false);
+  }
+
+  /** Previews a change on a simulated cluster, whose statistics say nothing about the real one. */
+  public PreviewResult planSimulated(ClusterKey key, ClusterSpec desiredSpec) {
+    return plan(key, desiredSpec, /* simulated= */ true);
+  }
+
+  private PreviewResult plan(ClusterKey key, ClusterSpec desiredSpec, boolean simulated) {
     return switch (clusters.observe(key)) {
       case ReadResult.Unknown(String why) -> new PreviewResult.Unavailable(why);
       case ReadResult.NotFound<ObservedCluster> _ ->
           new PreviewResult.Available(creation(key, desiredSpec));
       case ReadResult.Found(ObservedCluster observed) ->
-          new PreviewResult.Available(change(observed, desiredSpec));
+          new PreviewResult.Available(change(observed, desiredSpec, simulated));
     };
   }
 
@@ -93,7 +102,7 @@ public final class PlanCluster {
         List.of());
   }
 
-  private ChangePreview change(ObservedCluster cluster, ClusterSpec given) {
+  private ChangePreview change(ObservedCluster cluster, ClusterSpec given, boolean simulated) {
     Instant now = time.now();
     ClusterResource stored = cluster.resource();
     ClusterResource desired = clusters.resolve(with(stored, given));
@@ -125,7 +134,8 @@ public final class PlanCluster {
         Stream.concat(
                 new ChangeRiskAnalyzer(stored.spec(), desiredSpec, stored.names())
                     .of(pods, configuration).stream(),
-                DeletedRecordRisks.of(withNodeInfo, pods, next.stateAlways().operation()))
+                DeletedRecordRisks.of(
+                    withNodeInfo, pods, next.stateAlways().operation(), simulated))
             .toList());
   }
 

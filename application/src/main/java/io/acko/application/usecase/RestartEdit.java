@@ -69,7 +69,7 @@ public record RestartEdit(String id, List<String> pods, boolean refill) implemen
             + (started
                 ? ", "
                     + progress.list("completedPods").items().size()
-                    + " pods completed, "
+                    + " completed, "
                     + progress.map("pods").entries().size()
                     + " pending"
                 : ", not started"),
@@ -85,7 +85,7 @@ public record RestartEdit(String id, List<String> pods, boolean refill) implemen
         + (refill ? " with empty storage, to be refilled from the other replicas" : "")
         + ", one at a time, when the safety checks pass (operation "
         + id
-        + "); follow the progress with acko status"
+        + ")"
         + (PauseEdit.isPaused(stored)
             ? "; the cluster is paused, so nothing happens until it is resumed"
             : "");

@@ -62,7 +62,7 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
             ports.infoReader(),
             ports.commander(),
             ports.time())
-        .plan(key, desired);
+        .planSimulated(key, desired);
   }
 
   @Override

@@ -229,7 +229,8 @@ final class PipelineEvaluation {
   }
 
   List<WaitReason> waits() {
-    return waits.stream().map(PolicyResult.Wait::reason).toList();
+    // Two policies can request the same disruption.
+    return waits.stream().map(PolicyResult.Wait::reason).distinct().toList();
   }
 
   Optional<Failure> failure() {

@@ -26,6 +26,7 @@ import java.util.SortedMap;
  * @param seedsEndpoint the seed address for clients outside the Kubernetes cluster
  * @param restarts the most recent restarts, newest first
  * @param namespaces the usage of each Aerospike namespace
+ * @param progress present while pods are restarted, added or removed, or partitions migrate
  */
 public record ClusterStatus(
     Optional<ClusterPhase> phase,
@@ -51,7 +52,8 @@ public record ClusterStatus(
     Optional<TemplateSnapshot> templateSnapshot,
     Optional<String> seedsEndpoint,
     List<PodRestart> restarts,
-    SortedMap<String, NamespaceStatus> namespaces) {
+    SortedMap<String, NamespaceStatus> namespaces,
+    Optional<ChangeProgress> progress) {
 
   /** The status before the first write. */
   public static final ClusterStatus NONE = builder().build();
@@ -131,7 +133,8 @@ public record ClusterStatus(
         .templateSnapshot(templateSnapshot)
         .seedsEndpoint(seedsEndpoint)
         .restarts(restarts)
-        .namespaces(namespaces);
+        .namespaces(namespaces)
+        .progress(progress);
   }
 
   /** Builds a {@link ClusterStatus}. Each setter is named after its record component. */
@@ -160,6 +163,7 @@ public record ClusterStatus(
     private Optional<String> seedsEndpoint = Optional.empty();
     private List<PodRestart> restarts = List.of();
     private SortedMap<String, NamespaceStatus> namespaces = Collections.emptySortedMap();
+    private Optional<ChangeProgress> progress = Optional.empty();
 
     private Builder() {}
 
@@ -283,6 +287,11 @@ public record ClusterStatus(
       return this;
     }
 
+    public Builder progress(Optional<ChangeProgress> value) {
+      progress = value;
+      return this;
+    }
+
     public ClusterStatus build() {
       return new ClusterStatus(
           phase,
@@ -308,7 +317,8 @@ public record ClusterStatus(
           templateSnapshot,
           seedsEndpoint,
           restarts,
-          namespaces);
+          namespaces,
+          progress);
     }
   }
 }

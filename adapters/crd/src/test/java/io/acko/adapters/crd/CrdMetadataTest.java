@@ -58,7 +58,7 @@ class CrdMetadataTest {
   }
 
   @Test
-  void clusterPrinterColumnsMatchAcko() {
+  void clusterPrinterColumnsAreAckosAndProgress() {
     assertThat(columns(CLUSTERS))
         .containsExactly(
             "RackSize integer .spec.size 0",
@@ -66,6 +66,7 @@ class CrdMetadataTest {
             "Phase string .status.phase 0",
             "Age date .metadata.creationTimestamp 0",
             "Available string .status.conditions[?(@.type=='Available')].status 0",
+            "Progress string .status.progress.summary 0",
             "Image string .spec.image 1",
             "ObservedGen integer .status.observedGeneration 1",
             "PhaseReason string .status.phaseReason 1",

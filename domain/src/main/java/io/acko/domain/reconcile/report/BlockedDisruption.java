@@ -32,6 +32,8 @@ record BlockedDisruption(String reason, String message) {
   /** After this time a wait is reported as overdue. No safety check is skipped. */
   static final Duration OVERDUE_AFTER = Duration.ofMinutes(30);
 
+  static final String RESTART_FAILED = "RestartFailed";
+
   /** Waits that are part of normal progress and are not reported as blocked. */
   private static final Set<String> NORMAL_PROGRESS =
       Set.of(
@@ -70,7 +72,7 @@ record BlockedDisruption(String reason, String message) {
         ? Optional.empty()
         : Optional.of(
             new BlockedDisruption(
-                "RestartFailed", "No other pod is restarted until this is fixed: " + problems));
+                RESTART_FAILED, "No other pod is restarted until this is fixed: " + problems));
   }
 
   private static Optional<String> problem(ObservedPod pod) {

@@ -24,7 +24,7 @@ final class RolloutEvents {
           SafetyCheck.UPDATED_PODS_READY.reason(),
           "GenerationNotObserved",
           SafetyCheck.STATEFULSETS_OBSERVED.reason(),
-          "RestartFailed");
+          BlockedDisruption.RESTART_FAILED);
 
   private RolloutEvents() {}
 

@@ -30,6 +30,9 @@ public final class StatusCalculator {
   /** The longest delay of a minor status change. Several such changes then share one write. */
   static final Duration DEBOUNCE_DELAY = Duration.ofSeconds(15);
 
+  /** The delay of a new migration count during a change of pods, which users watch. */
+  private static final Duration PROGRESS_DELAY = Duration.ofSeconds(5);
+
   private final String operatorVersion;
 
   public StatusCalculator(String operatorVersion) {
@@ -49,6 +52,7 @@ public final class StatusCalculator {
     Optional<JsonObject> applied = completed ? current : before.appliedSpec();
     Optional<JsonObject> valid =
         input.specAccepted() || completed ? current : before.acceptedSpec();
+    Optional<MigrationStatus> migration = migration(input, health, before);
     ClusterStatus next =
         ClusterStatus.builder()
             .phase(Optional.of(phase.phase()))
@@ -66,7 +70,8 @@ public final class StatusCalculator {
             .operatorVersion(operatorVersion)
             .lastReconcileTime(before.lastReconcileTime())
             .aerospikeClusterSize(health.size())
-            .migration(migration(input, health, before))
+            .migration(migration)
+            .progress(ProgressCalculator.of(input, health, phase.phase(), migration))
             .failedReconcileCount(input.breaker().state().failures())
             .lastReconcileError(TextTruncation.truncate(lastError(input), ERROR_BYTES))
             .breaker(input.breaker())
@@ -92,6 +97,7 @@ public final class StatusCalculator {
                 before.toBuilder()
                     .phase(Optional.of(ClusterPhase.DELETING))
                     .phaseReason(first.message())
+                    .progress(Optional.empty())
                     .build())
         .filter(next -> !next.equals(before))
         .map(next -> next.withLastReconcileTime(Optional.of(now.truncatedTo(ChronoUnit.SECONDS))));
@@ -105,14 +111,19 @@ public final class StatusCalculator {
     if (!significantFields(before).equals(significantFields(next))) {
       return Duration.ZERO;
     }
+    Duration delay = hasNewProgress(before, next) ? PROGRESS_DELAY : DEBOUNCE_DELAY;
     Duration age =
         before
             .lastReconcileTime()
             .map(time -> Duration.between(time, input.now()))
             .orElse(DEBOUNCE_DELAY);
-    return age.isNegative() || age.compareTo(DEBOUNCE_DELAY) >= 0
-        ? Duration.ZERO
-        : DEBOUNCE_DELAY.minus(age);
+    return age.isNegative() || age.compareTo(delay) >= 0 ? Duration.ZERO : delay.minus(age);
+  }
+
+  private static boolean hasNewProgress(ClusterStatus before, ClusterStatus next) {
+    return next.progress().filter(progress -> progress.totalPods() > 0).isPresent()
+        && next.migration().filter(MigrationStatus::inProgress).isPresent()
+        && !next.migration().equals(before.migration());
   }
 
   /** Returns the fields that users, tools, events or the operator itself depend on. */

@@ -45,6 +45,11 @@ public final class DeletedRecords {
                 && observed.pods().stream().anyMatch(pod -> !isKnown(observed, pod.name(), name)));
   }
 
+  /** Returns every namespace that is at risk if it has had deletes. */
+  public static List<String> possible(ObservedCluster observed, Optional<OperationState> run) {
+    return atRisk(observed, run, _ -> true);
+  }
+
   private static boolean isKnown(ObservedCluster observed, String pod, String namespace) {
     return observed.node(pod).flatMap(node -> node.masterObjects(namespace)).known().isPresent();
   }

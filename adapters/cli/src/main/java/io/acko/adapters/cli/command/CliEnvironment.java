@@ -1,6 +1,7 @@
 package io.acko.adapters.cli.command;
 
 import io.acko.application.port.runtime.TimeSource;
+import java.io.Console;
 import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,12 @@ public record CliEnvironment(
 
   public CliEnvironment {
     environment = Map.copyOf(environment);
+  }
+
+  /** Returns whether the output goes to a terminal that can redraw a line. */
+  boolean isTerminal() {
+    return !environment.getOrDefault("TERM", "dumb").equals("dumb")
+        && Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
   }
 
   /** Returns the terminal width in characters. */

@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "explain",
     description = {
-      "Describe a field, Aerospike parameter, validation rule, condition or reason.",
+      "Describe a field, parameter, annotation, validation rule, condition or reason.",
       "Examples: spec.rackConfig.racks.id, namespaces.default-ttl, proto-fd-max."
     },
     mixinStandardHelpOptions = true)
@@ -25,7 +25,8 @@ public final class ExplainCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "FIELD",
-      description = "A field path or its last segments, a rule ID, a condition type or a reason.")
+      description =
+          "A field path or its last segments, an annotation, a rule ID, a condition type or a reason.")
   private String field = "";
 
   public ExplainCommand(CliEnvironment env) {

@@ -1,9 +1,15 @@
 package io.acko.adapters.cli.command;
 
+import io.acko.adapters.cli.output.ProgressPrinter;
+import io.acko.adapters.ui.file.UsageException;
 import io.acko.application.usecase.RestartEdit;
+import io.acko.domain.spec.CircuitBreakerOverrides;
+import io.acko.domain.spec.ClusterKey;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,9 +23,17 @@ import picocli.CommandLine.Spec;
     name = "restart",
     description = {
       "Restart a cluster's pods one at a time, with safety checks.",
-      "Use acko status to follow the progress. Fails if another operation is in " + "progress."
+      "Use --wait or acko status --watch to follow the progress. Fails if another operation is in progress."
     },
-    mixinStandardHelpOptions = true)
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = "Exit codes:%n",
+    exitCodeList = {
+      "0:requested; with --wait, the pods are restarted and the cluster is stable",
+      "1:rejected, failed or cancelled, or the cluster was deleted or cannot be read",
+      "2:invalid option",
+      "4:blocked by a safety check, a pause or the circuit breaker; still requested",
+      "5:not finished within --timeout; still requested"
+    })
 public final class RestartCommand implements Callable<Integer> {
   /** With its prefix, an ID uses 19 of the 20 allowed characters. */
   private static final DateTimeFormatter ID =
@@ -44,6 +58,15 @@ public final class RestartCommand implements Callable<Integer> {
           "Empty each pod's storage and refill it from the other replicas, so that the restart brings no deleted records back.")
   private boolean refill;
 
+  @Option(names = "--wait", description = "Show the progress and wait for the result.")
+  private boolean wait;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "DURATION",
+      description = "Longest time to wait, such as 90s or 1h30m (default: none). Implies --wait.")
+  private Optional<String> timeout = Optional.empty();
+
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
   public RestartCommand(CliEnvironment env) {
@@ -53,7 +76,29 @@ public final class RestartCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     String id = "cli-" + ID.format(env.time().now());
+    Optional<Duration> limit = timeout.map(RestartCommand::duration);
     return new EditRunner(env, connection, spec.commandLine())
-        .run(name, new RestartEdit(id, pods, refill));
+        .run(
+            name,
+            new RestartEdit(id, pods, refill),
+            (services, key) -> wait || limit.isPresent() ? await(services, key, id, limit) : 0);
+  }
+
+  private int await(CliServices services, ClusterKey key, String id, Optional<Duration> limit) {
+    ClusterWatcher.Result result =
+        new RestartWaiter(id, new ProgressPrinter(spec.commandLine().getOut(), env.isTerminal()))
+            .await(new ClusterWatcher(() -> services.reader().stored(key), env.time()), limit);
+    result.print(key, spec.commandLine(), env.columns());
+    return result.exitCode();
+  }
+
+  private static Duration duration(String text) {
+    return CircuitBreakerOverrides.duration(text)
+        .orElseThrow(
+            () ->
+                new UsageException(
+                    "--timeout "
+                        + text
+                        + " is not a positive duration; use a value such as 90s or 1h30m"));
   }
 }

@@ -1,18 +1,24 @@
 package io.acko.adapters.cli.command;
 
+import io.acko.adapters.cli.output.ProgressPrinter;
 import io.acko.adapters.cli.output.StatusDocument;
 import io.acko.adapters.cli.output.StatusPrinter;
+import io.acko.adapters.crd.mapping.StatusMapping;
 import io.acko.adapters.crd.yaml.PrettyJson;
+import io.acko.adapters.ui.file.UsageException;
 import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.port.kubernetes.ClusterReader.Event;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterKey;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -29,6 +35,11 @@ public final class StatusCommand implements Callable<Integer> {
   @Parameters(paramLabel = "NAME", description = "Name of the AerospikeCluster.")
   private String name = "";
 
+  @Option(
+      names = {"-w", "--watch"},
+      description = "After the status, show the progress until you interrupt the command.")
+  private boolean watch;
+
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
   @Mixin private OutputOption output = new OutputOption();
 
@@ -38,11 +49,37 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (watch && output.isJson()) {
+      throw new UsageException(
+          "--watch prints only text; for JSON, use kubectl get asc -w -o json");
+    }
     return new StoredClusterLoader(env, connection, spec.commandLine())
-        .read(name, (services, key, object) -> print(object, services.reader().events(key)));
+        .read(
+            name,
+            (services, key, object) -> {
+              print(object, services.reader().events(key));
+              return watch ? watch(services, key) : 0;
+            });
   }
 
-  private int print(JsonObject object, Reading<List<Event>> events) {
+  private int watch(CliServices services, ClusterKey key) {
+    spec.commandLine().getOut().println();
+    ProgressPrinter printer = new ProgressPrinter(spec.commandLine().getOut(), env.isTerminal());
+    ClusterWatcher.Result result =
+        new ClusterWatcher(() -> services.reader().stored(key), env.time())
+            .watch(
+                (object, elapsed) -> {
+                  printer.show(elapsed, StatusMapping.read(object.map("status")));
+                  return Optional.empty();
+                },
+                printer,
+                Optional.empty())
+            .orElseThrow();
+    result.print(key, spec.commandLine(), env.columns());
+    return result.exitCode();
+  }
+
+  private void print(JsonObject object, Reading<List<Event>> events) {
     PrintWriter out = spec.commandLine().getOut();
     if (output.isJson()) {
       out.println(PrettyJson.write(StatusDocument.of(object, events)));
@@ -50,6 +87,5 @@ public final class StatusCommand implements Callable<Integer> {
     } else {
       new StatusPrinter(object, events, env.time().now()).print(new TextWriter(out, env.columns()));
     }
-    return 0;
   }
 }

@@ -13,7 +13,7 @@ import java.util.SortedSet;
 
 /**
  * Looks a name up for {@code acko explain}: first among CRD fields, then Aerospike parameters,
- * validation rules, and status conditions and reasons.
+ * validation rules, status conditions and reasons, and annotations.
  */
 public final class Explanation {
   private static final String CONFIG = "aerospikeConfig.";
@@ -37,7 +37,8 @@ public final class Explanation {
         || printParameters(writer)
         || RulePrinter.print(name, writer)
         || StatusTermPrinter.print(name, writer)
-        || printFields(writer, "spec." + name);
+        || printFields(writer, "spec." + name)
+        || AnnotationPrinter.print(name, writer);
   }
 
   private boolean printFields(TextWriter writer, String path) {
@@ -63,6 +64,7 @@ public final class Explanation {
       similar.addAll(clusters.similar("spec." + name));
     }
     similar.addAll(StatusTermPrinter.similar(name));
+    similar.addAll(AnnotationPrinter.similar(name));
     return similar.stream().distinct().limit(8).toList();
   }
 

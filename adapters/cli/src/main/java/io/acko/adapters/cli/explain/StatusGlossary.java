@@ -33,15 +33,22 @@ final class StatusGlossary {
 
   /** Loads a file. {@code kind} applies to the terms that no enum defines. */
   private void read(String name, String kind) {
-    try (InputStream file =
-        Objects.requireNonNull(StatusGlossary.class.getResourceAsStream(name))) {
-      meanings.load(new InputStreamReader(file, StandardCharsets.UTF_8));
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    meanings.putAll(load(name));
     meanings
         .stringPropertyNames()
         .forEach(key -> kinds.putIfAbsent(key.substring(0, key.indexOf('.')), kind));
+  }
+
+  /** Loads a properties file of this package. */
+  static Properties load(String name) {
+    try (InputStream file =
+        Objects.requireNonNull(StatusGlossary.class.getResourceAsStream(name))) {
+      Properties properties = new Properties();
+      properties.load(new InputStreamReader(file, StandardCharsets.UTF_8));
+      return properties;
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
   }
 
   /** Returns the category of every term. */

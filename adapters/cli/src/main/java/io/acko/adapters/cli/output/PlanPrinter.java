@@ -78,7 +78,10 @@ public final class PlanPrinter {
     String servers =
         cluster.aerospike().nodes().isEmpty()
             ? "no Aerospike node was queried"
-            : answered + " of " + cluster.aerospike().nodes().size() + " Aerospike nodes responded";
+            : answered
+                + " of "
+                + ValidationPrinter.counted(cluster.aerospike().nodes().size(), "Aerospike node")
+                + " responded";
     List<String> unreachable = new ArrayList<>();
     cluster
         .aerospike()
@@ -89,8 +92,8 @@ public final class PlanPrinter {
                 unreachable.add(pod + ": " + why);
               }
             });
-    return cluster.pods().size()
-        + " pods, "
+    return ValidationPrinter.counted(cluster.pods().size(), "pod")
+        + ", "
         + ready
         + " ready; "
         + servers

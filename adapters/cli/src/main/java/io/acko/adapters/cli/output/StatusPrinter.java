@@ -58,13 +58,14 @@ public final class StatusPrinter {
   public void print(TextWriter out) {
     header(out);
     breaker(out);
+    status.progress().ifPresent(progress -> entry(out, "progress", progress.summary()));
     status
         .condition(ConditionType.RECONCILING)
         .filter(condition -> condition.status() == Status.TRUE)
         .ifPresent(
             c ->
                 entry(
-                    out, "progress", c.message() + " (since " + age(c.lastTransitionTime()) + ")"));
+                    out, "activity", c.message() + " (since " + age(c.lastTransitionTime()) + ")"));
     if (!stored.isEmpty()) {
       entry(out, "aerospike", nodes() + status.migration().map(this::migration).orElse(""));
     }
@@ -144,7 +145,8 @@ public final class StatusPrinter {
 
   private String migration(MigrationStatus migration) {
     long remaining = migration.remainingPartitions();
-    String partitions = remaining == 0 ? "no partitions" : remaining + " partitions";
+    String partitions =
+        remaining == 0 ? "no partitions" : ValidationPrinter.counted(remaining, "partition");
     return "; " + partitions + " to migrate, as of " + age(migration.lastChecked());
   }
 

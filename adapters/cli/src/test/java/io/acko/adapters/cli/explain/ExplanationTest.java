@@ -15,6 +15,7 @@ import io.acko.domain.aerospike.parameter.RemovedParameter;
 import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.disruption.SafetyCheck;
+import io.acko.domain.spec.AccessAddressType;
 import io.acko.domain.status.ConditionType;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -22,7 +23,10 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -138,6 +142,25 @@ class ExplanationTest {
     }
   }
 
+  /** A new annotation or label needs an entry in annotations.properties. */
+  @Test
+  void explainsEveryAnnotationAndLabelOfTheDomain() throws IOException {
+    Pattern literal = Pattern.compile("\"(acko\\.io/[a-z-]+)\"");
+    SortedSet<String> names = new TreeSet<>();
+    try (Stream<Path> files = Files.walk(Path.of("../../domain/src/main/java"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        literal.matcher(Files.readString(file)).results().forEach(one -> names.add(one.group(1)));
+      }
+    }
+    Stream.of(AccessAddressType.values()).forEach(type -> names.add(type.nodeAnnotation()));
+
+    assertThat(names)
+        .contains("acko.io/allow-data-loss")
+        .allSatisfy(name -> assertThat(explanation(name)).startsWith(name + "\n"));
+    assertThat(explanation("force-reconcile")).startsWith("acko.io/force-reconcile\n");
+    assertThat(explanation("preflight.acko.io/aerospike.conf")).contains("preflight pod");
+  }
+
   @Test
   void distinguishesServerVersions() {
     assertThat(explanation("apply-ttl-reductions"))
@@ -150,6 +173,7 @@ class ExplanationTest {
     "spec.pausd, spec.paused",
     "namespaces.defualt-ttl, default-ttl",
     "pausd, spec.paused",
+    "acko.io/allow-dataloss, acko.io/allow-data-loss",
     "config-admin-enforcd, config-admin-enforced"
   })
   void suggestsSimilarNames(String written, String meant) {

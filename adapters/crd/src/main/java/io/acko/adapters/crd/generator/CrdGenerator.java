@@ -32,6 +32,7 @@ final class CrdGenerator {
           "Phase",
           "Age",
           "Available",
+          "Progress",
           "Image",
           "ObservedGen",
           "PhaseReason",

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 @AdditionalPrinterColumn(
     name = "Available",
     jsonPath = ".status.conditions[?(@.type=='Available')].status")
+@AdditionalPrinterColumn(name = "Progress", jsonPath = ".status.progress.summary")
 @AdditionalPrinterColumn(name = "Image", jsonPath = ".spec.image", priority = 1)
 @AdditionalPrinterColumn(
     name = "ObservedGen",

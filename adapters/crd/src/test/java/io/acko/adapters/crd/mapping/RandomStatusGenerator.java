@@ -17,6 +17,7 @@ import io.acko.domain.spec.OperationKind;
 import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.CapacityProblem;
+import io.acko.domain.status.ChangeProgress;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
@@ -46,6 +47,7 @@ import io.acko.domain.status.StableClusterSnapshot;
 import io.acko.domain.status.StorageSnapshot;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -101,7 +103,20 @@ final class RandomStatusGenerator {
                     maybe(() -> one(CapacityProblem.values())),
                     some(this::text).toList(),
                     some(this::text).toList(),
-                    maybe(() -> one(CapacityProblem.values()))))));
+                    maybe(() -> one(CapacityProblem.values()))))),
+        maybe(this::progress));
+  }
+
+  private ChangeProgress progress() {
+    return new ChangeProgress(
+        count(),
+        count(),
+        count(),
+        maybe(() -> (long) count()),
+        maybe(() -> Duration.ofSeconds(count())),
+        maybe(this::time),
+        maybe(() -> Duration.ofSeconds(count())),
+        maybe(() -> new ChangeProgress.Sample(time(), count())));
   }
 
   /** Uses only fields that are valid in a template. */

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * If it names none, or one that does not help, the cluster does not converge.
  */
 final class StatusFollower {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration READ_INTERVAL = Duration.ofMinutes(2);
   private static final Pattern STALE_PVC =
       Pattern.compile("PVC (\\S+) holds stale data[^.]*\\. Delete the PVC");
   private static final Pattern IGNORABLE =
@@ -48,7 +48,7 @@ final class StatusFollower {
                 follow(text);
               }
               previous = text;
-              env.engine().after(PATIENCE, this::start);
+              env.engine().after(READ_INTERVAL, this::start);
             });
   }
 

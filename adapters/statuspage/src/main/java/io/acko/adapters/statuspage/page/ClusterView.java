@@ -146,6 +146,9 @@ final class ClusterView {
     } else if (status.observedGeneration() != resource.generation()) {
       highlights.add(new Highlight("new", "the operator has not observed the latest spec yet", ""));
     }
+    status
+        .progress()
+        .ifPresent(one -> highlights.add(new Highlight("progress", one.summary(), "")));
     for (Map.Entry<ConditionType, String> entry : HIGHLIGHTED) {
       ifTrue(entry.getKey())
           .filter(condition -> !isRedundant(condition))

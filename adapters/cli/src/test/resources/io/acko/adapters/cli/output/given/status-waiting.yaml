@@ -9,6 +9,7 @@ status:
   observedGeneration: 3
   aerospikeClusterSize: 3
   migrationStatus: {inProgress: true, remainingPartitions: 120, lastChecked: "2026-06-01T11:59:50Z"}
+  progress: {completedPods: 0, currentPod: 1, totalPods: 3, remainingPartitions: 120, secondsLeft: 540}
   pendingRestartPods: [demo-0-1, demo-0-2]
   operationStatus: {id: cli-20260601-115000, kind: PodRestart, phase: InProgress, completedPods: [demo-0-0], pods: {demo-0-1: uid-1, demo-0-2: uid-2}}
   circuitBreaker: {state: Closed, consecutiveFailures: 2, nextRetryTime: "2026-06-01T12:00:03Z", message: "the API server does not answer: connection refused"}

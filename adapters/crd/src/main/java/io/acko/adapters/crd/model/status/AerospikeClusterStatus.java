@@ -62,6 +62,9 @@ public record AerospikeClusterStatus(
         Optional<Integer> aerospikeClusterSize,
     @JsonPropertyDescription("Progress of partition migrations.")
         Optional<MigrationStatusEntry> migrationStatus,
+    @JsonPropertyDescription(
+            "Progress of a restart, a scaling or a migration. Absent while the cluster is idle.")
+        Optional<ProgressStatus> progress,
     @JsonPropertyDescription("Names of the pods that still need a restart.")
         List<String> pendingRestartPods,
     @JsonPropertyDescription("Progress of the on-demand operation in spec.operations.")
@@ -107,6 +110,7 @@ public record AerospikeClusterStatus(
         status.lastReconcileTime(),
         status.aerospikeClusterSize(),
         status.migration().map(MigrationStatusEntry::of),
+        status.progress().map(ProgressStatus::of),
         status.pendingRestartPods(),
         status.operatorState().operation().map(OperationStatusEntry::of),
         status.templateSnapshot().map(TemplateSnapshotStatus::of),
@@ -142,6 +146,7 @@ public record AerospikeClusterStatus(
         .lastReconcileTime(lastReconcileTime)
         .aerospikeClusterSize(aerospikeClusterSize)
         .migration(migrationStatus.flatMap(MigrationStatusEntry::toDomain))
+        .progress(progress.map(ProgressStatus::toDomain))
         .failedReconcileCount(failedReconcileCount)
         .lastReconcileError(lastReconcileError)
         .breaker(circuitBreaker.toDomain())

@@ -101,10 +101,13 @@ public final class PlanSimulation {
     return stored().map(StoredObject::clusterStatus).orElse(ClusterStatus.NONE);
   }
 
-  /** Whether the current generation has reached the Completed phase. */
+  /** Whether the current generation has reached the phase Completed or Hibernated. */
   public boolean isComplete() {
     ClusterStatus status = status();
-    return status.phase().equals(Optional.of(ClusterPhase.COMPLETED))
+    return status
+            .phase()
+            .filter(phase -> phase == ClusterPhase.COMPLETED || phase == ClusterPhase.HIBERNATED)
+            .isPresent()
         && status.observedGeneration() == stored().map(StoredObject::generation).orElse(-1L);
   }
 

@@ -1,0 +1,126 @@
+package io.acko.adapters.cli.command;
+
+import io.acko.adapters.cli.command.ClusterWatcher.Result;
+import io.acko.adapters.cli.output.ProgressPrinter;
+import io.acko.adapters.crd.mapping.StatusMapping;
+import io.acko.adapters.ui.text.RelativeTime;
+import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.disruption.SafetyCheck;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.MigrationStatus;
+import io.acko.domain.status.OperationState;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Shows the progress of a restart operation and determines its result. */
+final class RestartWaiter {
+  private static final int FAILED = 1;
+  private static final int BLOCKED = 4;
+  private static final int TIMED_OUT = 5;
+
+  /** Safety checks fail for some seconds in every restart, so only a lasting block is a result. */
+  private static final Duration BLOCKED_AFTER = Duration.ofMinutes(1);
+
+  private static final String STILL_REQUESTED =
+      " The restart is still requested; remove spec.operations to cancel it.";
+
+  private final String id;
+  private final ProgressPrinter printer;
+  private Duration lastUnblocked = Duration.ZERO;
+  private String state = "the cluster could not be read";
+
+  /**
+   * @param id the ID of the operation
+   */
+  RestartWaiter(String id, ProgressPrinter printer) {
+    this.id = id;
+    this.printer = printer;
+  }
+
+  /** Waits until the restart has ended or cannot continue. */
+  Result await(ClusterWatcher watcher, Optional<Duration> timeout) {
+    return watcher
+        .watch(this::onRead, printer, timeout)
+        .orElseGet(() -> unfinished(TIMED_OUT, "was not restarted within --timeout", state));
+  }
+
+  private Optional<Result> onRead(JsonObject object, Duration elapsed) {
+    if (object.text("metadata", "deletionTimestamp").isPresent()) {
+      return Optional.of(new Result(FAILED, "is being deleted"));
+    }
+    ClusterSpec spec = ClusterSpec.read(object.map("spec"));
+    ClusterStatus status = StatusMapping.read(object.map("status"));
+    Optional<OperationState> run =
+        status.operatorState().operation().filter(one -> one.id().equals(id));
+    Optional<Result> ended = run.flatMap(one -> ended(one, status, elapsed));
+    if (ended.isPresent()) {
+      return ended;
+    }
+    if (spec.operation().filter(one -> one.id().equals(id)).isEmpty()) {
+      return Optional.of(
+          new Result(FAILED, "no longer has operation " + id + ", so the restart is cancelled"));
+    }
+    if (spec.paused()) {
+      return Optional.of(unfinished(BLOCKED, "is paused", "run acko resume"));
+    }
+    // An older status can show a breaker or a block that the new generation resets.
+    if (!object
+        .text("metadata", "generation")
+        .equals(Optional.of(String.valueOf(status.observedGeneration())))) {
+      state = "the operator has not observed the request yet";
+      lastUnblocked = elapsed;
+      printer.show(elapsed, state);
+      return Optional.empty();
+    }
+    state = status.progress().map(one -> one.summary() + "; ").orElse("") + status.phaseReason();
+    printer.show(elapsed, status);
+    return status.breaker().state() instanceof BreakerOpenState open
+        ? Optional.of(unfinished(BLOCKED, "has an open circuit breaker", open.message()))
+        : blocked(status, elapsed);
+  }
+
+  /** An operation is complete when its last pod is ready, which can be before migrations end. */
+  private static Optional<Result> ended(
+      OperationState run, ClusterStatus status, Duration elapsed) {
+    DisruptionState disruption = status.operatorState().disruption();
+    return switch (run.stage()) {
+      case IN_PROGRESS -> Optional.empty();
+      case ERROR -> Optional.of(new Result(FAILED, "failed to restart: " + run.message()));
+      case COMPLETED ->
+          disruption.current().isEmpty() && disruption.lostNodes().isEmpty()
+              ? Optional.of(
+                  new Result(
+                      0,
+                      "is stable after the restart of "
+                          + String.join(", ", run.completed())
+                          + ", which took "
+                          + RelativeTime.length(elapsed)))
+              : Optional.empty();
+    };
+  }
+
+  /** Running migrations and a closed maintenance window end without the user's help. */
+  private Optional<Result> blocked(ClusterStatus status, Duration elapsed) {
+    Optional<Condition> blocked =
+        status
+            .trueCondition(ConditionType.DISRUPTION_BLOCKED)
+            .filter(one -> !one.reason().equals(SafetyCheck.IN_MAINTENANCE_WINDOW.reason()))
+            .filter(_ -> status.migration().filter(MigrationStatus::inProgress).isEmpty());
+    if (blocked.isEmpty()) {
+      lastUnblocked = elapsed;
+    }
+    return blocked
+        .filter(_ -> elapsed.minus(lastUnblocked).compareTo(BLOCKED_AFTER) >= 0)
+        .map(one -> unfinished(BLOCKED, "is blocked (" + one.reason() + ")", one.message()));
+  }
+
+  private static Result unfinished(int exitCode, String what, String why) {
+    return new Result(
+        exitCode, what + ": " + why + (why.endsWith(".") ? "" : ".") + STILL_REQUESTED);
+  }
+}

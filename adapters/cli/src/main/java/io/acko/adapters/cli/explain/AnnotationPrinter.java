@@ -1,0 +1,49 @@
+package io.acko.adapters.cli.explain;
+
+import io.acko.adapters.ui.text.SpellingSuggestions;
+import io.acko.adapters.ui.text.TextWriter;
+import java.util.List;
+import java.util.Properties;
+
+/** Prints the description of an annotation, a label or a finalizer of the operator. */
+final class AnnotationPrinter {
+  private static final String PREFIX = "acko.io/";
+  private static final String PREFLIGHT_PREFIX = "preflight." + PREFIX;
+  private static final int COLUMN = 9;
+
+  private AnnotationPrinter() {}
+
+  /** Prints the description. The prefix may be omitted. Returns false if the name is unknown. */
+  static boolean print(String name, TextWriter writer) {
+    String key = name.startsWith(PREFLIGHT_PREFIX) ? PREFLIGHT_PREFIX + "FILE" : qualified(name);
+    String[] entry = entries().getProperty(key, "").split(" \\| ", 2);
+    if (entry.length < 2) {
+      return false;
+    }
+    writer.line(key);
+    writer.line("  " + entry[0]);
+    writer.blank();
+    writer.entry("  ", "meaning", COLUMN, entry[1]);
+    return true;
+  }
+
+  static List<String> similar(String name) {
+    List<String> names =
+        entries().stringPropertyNames().stream()
+            .filter(key -> key.startsWith(PREFIX))
+            .map(key -> key.substring(PREFIX.length()))
+            .sorted()
+            .toList();
+    return SpellingSuggestions.closest(name.replace(PREFIX, ""), names).stream()
+        .map(AnnotationPrinter::qualified)
+        .toList();
+  }
+
+  private static String qualified(String name) {
+    return name.contains("/") ? name : PREFIX + name;
+  }
+
+  private static Properties entries() {
+    return StatusGlossary.load("annotations.properties");
+  }
+}

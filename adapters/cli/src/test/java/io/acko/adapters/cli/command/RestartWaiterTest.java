@@ -1,0 +1,183 @@
+package io.acko.adapters.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.cli.command.ClusterWatcher.Result;
+import io.acko.adapters.cli.output.ProgressPrinter;
+import io.acko.adapters.crd.mapping.StatusMapping;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Runs {@code acko restart --wait} against the operator on a simulated cluster. */
+class RestartWaiterTest {
+  private static final String ID = "cli-1";
+  private static final Duration SOON = Duration.ofSeconds(20);
+
+  private final SimulationEnvironment env =
+      new SimulationEnvironment(new Seed(1), 100, MeshSettings.loaded());
+  private final StringWriter out = new StringWriter();
+  private boolean terminal;
+  private boolean unreadable;
+  private Duration timeout = Duration.ofHours(1);
+
+  @Test
+  void printsPlainLinesAndSucceedsOnceTheClusterIsStable() {
+    Result result = restart();
+
+    assertThat(result.exitCode()).isZero();
+    assertThat(result.message()).contains("demo-0-0, demo-0-1, demo-0-2");
+    assertThat(status().phase()).contains(ClusterPhase.COMPLETED);
+    assertThat(out.toString())
+        .containsSubsequence("pod 1 of 3", "partitions, about", "pod 2 of 3", "pod 3 of 3")
+        .doesNotContain("\r", "\033", "[-");
+  }
+
+  @Test
+  void redrawsOneBarOnATerminal() {
+    terminal = true;
+
+    assertThat(restart().exitCode()).isZero();
+    assertThat(out.toString())
+        .containsSubsequence("[--------------------] pod 1 of 3", "[#############-------] pod 3")
+        .doesNotContain("\n")
+        .endsWith("\r\033[K");
+  }
+
+  @Test
+  void reportsFailedOperation() {
+    assertResult(restart("demo-0-7"), 1, "demo-0-7 is not a pod of this cluster");
+  }
+
+  @Test
+  void reportsRestartThatWouldLoseTheLastReplica() {
+    env.user().spec().replicationFactor(1).pvcs(false);
+
+    assertResult(restart(), 4, "is blocked (LastReplica)");
+  }
+
+  @Test
+  void reportsOpenCircuitBreaker() {
+    create();
+    env.user().spec().enterprise(true);
+
+    assertResult(request(), 4, "has an open circuit breaker");
+  }
+
+  @Test
+  void reportsPausedCluster() {
+    create();
+    env.user().spec().paused(true);
+
+    assertResult(request(), 4, "is paused");
+  }
+
+  @Test
+  void timeoutNamesThePodInProgress() {
+    timeout = SOON;
+
+    assertResult(restart(), 5, "pod 1 of 3");
+  }
+
+  @Test
+  void timeoutNamesAnOperatorThatDoesNotRun() {
+    create();
+    env.operator().stop();
+    timeout = SOON;
+
+    assertResult(request(), 5, "has not observed the request");
+  }
+
+  @Test
+  void reportsDeletedCluster() {
+    create();
+    env.engine().after(SOON, env.user()::deleteCluster);
+
+    assertResult(request(), 1, "deleted");
+  }
+
+  @Test
+  void reportsCancelledOperation() {
+    create();
+    env.engine()
+        .after(
+            SOON,
+            () -> {
+              env.user().spec().withoutOperation();
+              env.user().applySpec();
+            });
+
+    assertResult(request(), 1, "cancelled");
+  }
+
+  @Test
+  void outlastsAShortOutageOfTheApiServer() {
+    create();
+    unreadable = true;
+    env.engine().after(SOON, () -> unreadable = false);
+
+    assertResult(request(), 0, "is stable");
+  }
+
+  @Test
+  void givesUpIfTheClusterStaysUnreadable() {
+    unreadable = true;
+
+    assertResult(restart(), 1, "cannot be read: connection refused");
+  }
+
+  private static void assertResult(Result result, int exitCode, String text) {
+    assertThat(result.message()).contains(text);
+    assertThat(result.exitCode()).isEqualTo(exitCode);
+  }
+
+  private Result restart(String... pods) {
+    create();
+    return request(pods);
+  }
+
+  private void create() {
+    env.user().spec().size(3);
+    env.operator().start();
+    env.user().applySpec();
+    assertThat(
+            env.engine()
+                .runUntil(
+                    () -> status().phase().equals(Optional.of(ClusterPhase.COMPLETED)),
+                    Duration.ofMinutes(10)))
+        .isTrue();
+  }
+
+  private Result request(String... pods) {
+    env.user().spec().operation("PodRestart", ID, pods);
+    env.user().applySpec();
+    return new RestartWaiter(ID, new ProgressPrinter(new PrintWriter(out), terminal))
+        .await(
+            new ClusterWatcher(this::read, env.engine()::now, env.engine()::run),
+            Optional.of(timeout));
+  }
+
+  private ClusterStatus status() {
+    return env.user().cluster().orElseThrow().clusterStatus();
+  }
+
+  private ReadResult<JsonObject> read() {
+    if (unreadable) {
+      return new ReadResult.Unknown<>("connection refused");
+    }
+    return env.user()
+        .cluster()
+        .<ReadResult<JsonObject>>map(
+            one -> new ReadResult.Found<>(one.body().with("status", StatusMapping.write(status()))))
+        .orElseGet(ReadResult.NotFound::new);
+  }
+}

@@ -1,0 +1,223 @@
+package io.acko.adapters.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.acko.adapters.simulation.aerospike.data.MigrationRate;
+import io.acko.adapters.simulation.aerospike.server.ClusteringTimings;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.domain.status.ChangeProgress;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Compares {@code status.progress} with what happens afterwards. */
+@Tag("slow")
+class ProgressTest {
+  private static final Duration TIMEOUT = Duration.ofHours(1);
+  private static final String IMAGE = "aerospike:ce-8.1.2.0";
+
+  /** Migrations take about a minute for each pod. */
+  private static final MeshSettings SERVERS =
+      new MeshSettings(128, new ClusteringTimings(true), new MigrationRate(1_000_000, 0));
+
+  /** The limit of the median error, as a share of the change, if each pod takes about as long. */
+  private static final double SIMILAR_PODS = 0.15;
+
+  /** The same without a comparable pod. Each removal moves more data than the one before. */
+  private static final double DIFFERENT_PODS = 0.35;
+
+  private record Written(Instant time, ChangeProgress progress) {}
+
+  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(1), 100, SERVERS);
+  private final List<Written> written = new ArrayList<>();
+
+  private static Stream<Arguments> changes() {
+    return Stream.of(
+        change(
+            "rolling restart", spec -> spec.image(IMAGE), SIMILAR_PODS, "1/4", "2/4", "3/4", "4/4"),
+        change(
+            "refill", spec -> spec.refillOperation("a"), SIMILAR_PODS, "1/4", "2/4", "3/4", "4/4"),
+        change(
+            "one pod",
+            spec -> spec.operation("PodRestart", "a", "demo-0-1"),
+            DIFFERENT_PODS,
+            "1/1"),
+        change("scale-down", spec -> spec.size(2), DIFFERENT_PODS, "1/2", "2/2"),
+        change("scale-up", spec -> spec.size(6), DIFFERENT_PODS, "2/2"),
+        change(
+            "new rack", spec -> spec.racks(2), DIFFERENT_PODS, "4/8", "5/8", "6/8", "7/8", "8/8"));
+  }
+
+  private static Arguments change(
+      String name, Consumer<SpecBuilder> edit, double medianError, String... pods) {
+    return arguments(name, edit, medianError, List.of(pods));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("changes")
+  void countsThePodsAndEstimatesTheEnd(
+      String name, Consumer<SpecBuilder> edit, double medianError, List<String> pods) {
+    start(edit);
+    Instant begin = env.engine().now();
+    awaitCompleted();
+    Duration total = Duration.between(begin, env.engine().now());
+    List<Double> errors = errors(total);
+
+    System.out.println(
+        name
+            + ": "
+            + total
+            + ", "
+            + written.size()
+            + " writes, median error "
+            + errors.get(errors.size() / 2)
+            + ", largest "
+            + errors.getLast());
+    assertThat(counts()).endsWith(pods.toArray(String[]::new));
+    assertThat(errors).hasSizeGreaterThan(2);
+    assertThat(errors.get(errors.size() / 2)).as("median error").isLessThan(medianError);
+    assertThat(errors.getLast()).as("largest error").isLessThan(0.5);
+    assertThat(written).hasSizeLessThan((int) total.toSeconds() / 5 + 8 * pods.size());
+    assertThat(status().progress()).isEmpty();
+    assertNoWrites();
+  }
+
+  @Test
+  void newOperatorProcessContinuesTheCountAndTheEstimate() {
+    start(spec -> spec.image(IMAGE));
+    await(() -> progress().filter(one -> one.currentPod() == 3).isPresent());
+    env.operator().stop();
+    written.clear();
+    env.operator().start();
+    awaitCompleted();
+
+    assertThat(counts()).containsExactly("3/4", "4/4");
+    assertThat(written.getFirst().progress().timeLeft()).isPresent();
+  }
+
+  @Test
+  void firstPodHasNoEstimateBeforeItsMigration() {
+    start(spec -> spec.image(IMAGE));
+    await(() -> progress().flatMap(ChangeProgress::migrationStart).isPresent());
+
+    assertThat(written).isNotEmpty().allMatch(one -> one.progress().timeLeft().isEmpty());
+  }
+
+  @Test
+  void pausedChangeHasNoEstimateAndItsPauseIsNotMeasured() {
+    start(spec -> spec.image(IMAGE));
+    await(() -> progress().filter(one -> one.currentPod() == 2).isPresent());
+    Duration perPod = progress().flatMap(ChangeProgress::podDuration).orElseThrow();
+    env.user().spec().paused(true);
+    env.user().applySpec();
+    assertNoWrites();
+    assertThat(progress().orElseThrow().timeLeft()).isEmpty();
+
+    env.user().spec().paused(false);
+    env.user().applySpec();
+    awaitCompleted();
+
+    assertThat(counts()).containsExactly("1/4", "2/4", "3/4", "4/4");
+    assertThat(written.stream().flatMap(one -> one.progress().podDuration().stream()))
+        .allMatch(one -> one.compareTo(perPod.multipliedBy(2)) < 0);
+  }
+
+  @Test
+  void stalledMigrationLosesItsEstimateAndCostsNoWrites() {
+    start(spec -> spec.image(IMAGE));
+    await(
+        () ->
+            progress()
+                .filter(one -> one.currentPod() == 2 && one.migrationStart().isPresent())
+                .isPresent());
+    env.user()
+        .pods()
+        .forEach(
+            pod -> env.aerospike().info(pod.key(), "set-config:context=service;migrate-threads=0"));
+
+    assertNoWrites();
+    assertThat(progress().orElseThrow().summary()).matches("pod 2 of 4, \\d+ partitions");
+  }
+
+  /** Returns the errors of all estimates as shares of the whole change, in ascending order. */
+  private List<Double> errors(Duration total) {
+    Instant end = env.engine().now();
+    return written.stream()
+        .flatMap(one -> one.progress().timeLeft().map(one.time()::plus).stream())
+        .map(expected -> Duration.between(expected, end).abs())
+        .map(error -> Math.round(100.0 * error.toMillis() / total.toMillis()) / 100.0)
+        .sorted()
+        .toList();
+  }
+
+  /** Returns "k/n" for each write that changed it. */
+  private List<String> counts() {
+    List<String> counts = new ArrayList<>();
+    for (Written one : written) {
+      String count = one.progress().currentPod() + "/" + one.progress().totalPods();
+      if (counts.isEmpty() || !counts.getLast().equals(count)) {
+        counts.add(count);
+      }
+    }
+    return counts;
+  }
+
+  private void start(Consumer<SpecBuilder> edit) {
+    env.user().spec().size(4).pvcs(true);
+    env.operator().start();
+    env.user().applySpec();
+    awaitCompleted();
+    env.kubernetes()
+        .store()
+        .listen(
+            change -> {
+              if (change.isOf(Kinds.CLUSTER)) {
+                progress().ifPresent(one -> written.add(new Written(env.engine().now(), one)));
+              }
+            });
+    edit.accept(env.user().spec());
+    env.user().applySpec();
+  }
+
+  private void assertNoWrites() {
+    env.engine().run(Duration.ofMinutes(5));
+    long writes = env.kubernetes().api().calls();
+    env.engine().run(Duration.ofMinutes(5));
+    assertThat(env.kubernetes().api().calls()).isEqualTo(writes);
+  }
+
+  private void awaitCompleted() {
+    await(
+        () ->
+            status().phase().equals(Optional.of(ClusterPhase.COMPLETED))
+                && status().observedGeneration()
+                    == env.user().cluster().orElseThrow().generation());
+  }
+
+  private void await(SimulationEngine.Condition condition) {
+    assertThat(env.engine().runUntil(condition, TIMEOUT)).as(status().phaseReason()).isTrue();
+  }
+
+  private Optional<ChangeProgress> progress() {
+    return status().progress();
+  }
+
+  private ClusterStatus status() {
+    return env.user().cluster().orElseThrow().clusterStatus();
+  }
+}

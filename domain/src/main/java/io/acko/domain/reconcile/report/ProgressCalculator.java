@@ -1,0 +1,280 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.disruption.DisruptionGuard;
+import io.acko.domain.disruption.DisruptionProgress;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.ChangeProgress;
+import io.acko.domain.status.ChangeProgress.Sample;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.MigrationStatus;
+import io.acko.domain.status.OperationState;
+import io.acko.domain.status.StableClusterSnapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Computes the progress of a change from the observation and the stored status.
+ *
+ * <p>The current pod needs as long as the previous pod, or as long as its migration at the rate so
+ * far. The first partitions migrate fastest, so the rate counts by the share that is done. Each
+ * further pod needs as long as the previous one, or else as the current one. Every estimate
+ * expires, so a change that is stuck causes no more status writes.
+ */
+final class ProgressCalculator {
+  /** A rate over a shorter time is mostly noise. */
+  private static final Duration MIN_SAMPLE = Duration.ofSeconds(2);
+
+  /** A migration count that is unchanged for this long gives no estimate. */
+  private static final Duration STALLED_AFTER = Duration.ofMinutes(1);
+
+  private final StatusInput input;
+  private final ClusterHealth health;
+  private final ObservedCluster observed;
+  private final RackTopology topology;
+  private final ClusterStatus before;
+  private final DisruptionState state;
+  private final Set<String> ignored;
+
+  /** The pods that are still to be restarted, added or removed, including the active ones. */
+  private final Set<String> pending = new TreeSet<>();
+
+  /** The pods that are being restarted, added or removed. */
+  private final Set<String> active = new TreeSet<>();
+
+  private ProgressCalculator(StatusInput input, ClusterHealth health) {
+    this.input = input;
+    this.health = health;
+    observed = input.inEffect();
+    topology = RackTopology.of(observed);
+    before = input.observed().resource().status();
+    state = input.operatorState().disruption();
+    ignored =
+        health.allPodsReady()
+            ? Set.of()
+            : DisruptionGuard.ignoredPods(observed, input.operatorState(), input.now());
+    if (!observed.resource().isHibernatedOrResuming()) {
+      findPods();
+    }
+  }
+
+  /** Returns the progress; empty if no pod is to be changed and no partition migrates. */
+  static Optional<ChangeProgress> of(
+      StatusInput input,
+      ClusterHealth health,
+      ClusterPhase phase,
+      Optional<MigrationStatus> migration) {
+    return phase == ClusterPhase.COMPLETED || phase == ClusterPhase.HIBERNATED
+        ? Optional.empty()
+        : new ProgressCalculator(input, health).calculate(phase, migration);
+  }
+
+  private void findPods() {
+    state
+        .current()
+        .filter(one -> DisruptionProgress.hasStarted(one, observed))
+        .ifPresent(one -> active.addAll(one.pods().keySet()));
+    state.scaleDown().ifPresent(one -> active.addAll(one.pods().keySet()));
+    pending.addAll(active);
+    if (input.operatorState().dynamicConfig().isEmpty()) {
+      pending.addAll(health.outdated());
+    }
+    input
+        .operatorState()
+        .operation()
+        .filter(OperationState::isInProgress)
+        .ifPresent(run -> pending.addAll(run.pendingPods().keySet()));
+    topology.pods().stream().filter(topology::isSurplus).forEach(pending::add);
+    observed.pods().stream()
+        .filter(pod -> pod.isOnAnyNodeOf(observed.resource().spec().blockedNodes()))
+        .forEach(pod -> pending.add(pod.name()));
+    state.lastStable().ifPresent(this::findAddedPods);
+  }
+
+  private void findAddedPods(StableClusterSnapshot stable) {
+    ClusterSpec spec = observed.resource().spec();
+    for (int i = 0; i < spec.racks().size(); i++) {
+      for (int ordinal = 0; ordinal < spec.rackSizes().get(i); ordinal++) {
+        String pod = observed.resource().names().pod(spec.racks().get(i).id(), ordinal);
+        if (!stable.pods().containsKey(pod) && !ignored.contains(pod)) {
+          pending.add(pod);
+          topology.forPod(pod).ifPresent(_ -> active.add(pod));
+        }
+      }
+    }
+  }
+
+  private Optional<ChangeProgress> calculate(
+      ClusterPhase phase, Optional<MigrationStatus> migration) {
+    if (pending.isEmpty() && migration.filter(MigrationStatus::inProgress).isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<ChangeProgress> last = before.progress().filter(one -> continues(one));
+    int finished = last.isPresent() ? finishedPods() : 0;
+    int completed = last.map(ChangeProgress::completedPods).orElse(0) + finished;
+    Optional<Instant> lastStart = last.flatMap(ChangeProgress::podStartTime);
+    Optional<Duration> podDuration =
+        lastStart
+            .filter(_ -> finished > 0)
+            .map(start -> Duration.ofSeconds(since(start).dividedBy(finished).toSeconds()))
+            .filter(Duration::isPositive)
+            .or(() -> last.flatMap(ChangeProgress::podDuration));
+    boolean halted = !pending.isEmpty() && isHalted(phase);
+    Optional<Instant> podStart = halted ? Optional.empty() : podStart(lastStart, finished);
+    Optional<Sample> migrationStart = migrationStart(last.filter(_ -> finished == 0));
+    Optional<Duration> migrationLeft =
+        migration.flatMap(now -> migrationStart.flatMap(start -> migrationLeft(start, now)));
+    return Optional.of(
+        new ChangeProgress(
+            completed,
+            pending.isEmpty() ? 0 : completed + Math.max(1, active.size()),
+            completed + pending.size(),
+            health.migrations(),
+            timeLeft(
+                    podStart.map(this::since),
+                    podDuration,
+                    migrationLeft,
+                    migratedShare(migrationStart))
+                .filter(_ -> !halted)
+                .map(ChangeProgress::rounded),
+            podStart,
+            podDuration,
+            migrationStart));
+  }
+
+  /** A migration that follows the last pod, or precedes the first, is counted on its own. */
+  private boolean continues(ChangeProgress last) {
+    return (last.totalPods() == 0) == pending.isEmpty();
+  }
+
+  /** Counts the pods that were finished since the stored status. A cancelled one is not. */
+  private int finishedPods() {
+    DisruptionState earlier = before.operatorState().disruption();
+    Map<String, Uid> disrupted = new TreeMap<>();
+    earlier.current().ifPresent(one -> disrupted.putAll(one.pods()));
+    earlier.scaleDown().ifPresent(one -> disrupted.putAll(one.pods()));
+    Set<String> finished = new TreeSet<>();
+    disrupted.forEach(
+        (pod, uid) -> {
+          if (observed.pod(pod).map(ObservedPod::uid).filter(uid::equals).isEmpty()) {
+            finished.add(pod);
+          }
+        });
+    if (earlier.lastStable().isPresent() && state.lastStable().isPresent()) {
+      state.lastStable().get().pods().keySet().stream()
+          .filter(pod -> !earlier.lastStable().get().pods().containsKey(pod))
+          .forEach(finished::add);
+    }
+    finished.removeAll(active);
+    return finished.size();
+  }
+
+  /** Returns whether the change waits for something whose duration cannot be observed. */
+  private boolean isHalted(ClusterPhase phase) {
+    return phase == ClusterPhase.PAUSED
+        || phase == ClusterPhase.BACKOFF_ACTIVE
+        || phase == ClusterPhase.DELETING
+        || BlockedDisruption.of(input)
+            .filter(
+                blocked ->
+                    active.isEmpty() || blocked.reason().equals(BlockedDisruption.RESTART_FAILED))
+            .isPresent();
+  }
+
+  /** The time is taken only before a pod is touched, because a part of its duration misleads. */
+  private Optional<Instant> podStart(Optional<Instant> stored, int finished) {
+    if (finished > 0) {
+      return Optional.of(input.now());
+    }
+    return stored
+        .filter(time -> !time.isAfter(input.now()))
+        .or(() -> state.current().filter(_ -> active.isEmpty()).map(_ -> input.now()));
+  }
+
+  /** Migrations start again when a missing pod joins, so only those of the full cluster count. */
+  private Optional<Sample> migrationStart(Optional<ChangeProgress> last) {
+    int members = topology.pods().size() - ignored.size();
+    if (health.membershipProblem().isPresent() || !health.size().equals(Optional.of(members))) {
+      return Optional.empty();
+    }
+    return health
+        .migrations()
+        .flatMap(
+            left ->
+                last.filter(one -> one.remainingPartitions().orElse(0L) >= left)
+                    .flatMap(ChangeProgress::migrationStart)
+                    .filter(start -> !start.time().isAfter(input.now()))
+                    .or(() -> Optional.of(new Sample(input.now(), left)).filter(_ -> left > 0)));
+  }
+
+  private Optional<Duration> migrationLeft(Sample start, MigrationStatus now) {
+    long migrated = start.partitions() - now.remainingPartitions();
+    Duration elapsed = since(start.time());
+    return migrated > 0
+            && elapsed.compareTo(MIN_SAMPLE) >= 0
+            && since(now.lastChecked()).compareTo(STALLED_AFTER) < 0
+        ? Optional.of(
+            Duration.ofMillis(
+                Math.round((double) elapsed.toMillis() * now.remainingPartitions() / migrated)))
+        : Optional.empty();
+  }
+
+  private Optional<Duration> timeLeft(
+      Optional<Duration> elapsed,
+      Optional<Duration> previous,
+      Optional<Duration> migrationLeft,
+      double migrated) {
+    int batch = Math.max(1, active.size());
+    Optional<Duration> byPrevious =
+        previous.flatMap(one -> elapsed.flatMap(time -> rest(one.multipliedBy(batch), time)));
+    Optional<Duration> current =
+        migrationLeft
+            .map(
+                byRate ->
+                    weighted(
+                        byRate,
+                        byPrevious.filter(one -> one.compareTo(byRate) > 0).orElse(byRate),
+                        migrated))
+            .or(() -> byPrevious);
+    int further = pending.size() - batch;
+    if (further <= 0) {
+      return current;
+    }
+    return current.flatMap(
+        left ->
+            previous
+                .or(() -> elapsed.map(time -> time.plus(left).dividedBy(batch)))
+                .map(each -> left.plus(each.multipliedBy(further))));
+  }
+
+  private double migratedShare(Optional<Sample> start) {
+    return start.flatMap(one -> health.migrations().map(one::migratedShare)).orElse(0.0);
+  }
+
+  private static Duration weighted(Duration first, Duration second, double shareOfFirst) {
+    return Duration.ofMillis(
+        Math.round(first.toMillis() * shareOfFirst + second.toMillis() * (1 - shareOfFirst)));
+  }
+
+  /** Returns the rest of an expected time; empty once twice that time has elapsed. */
+  private static Optional<Duration> rest(Duration expected, Duration elapsed) {
+    if (elapsed.compareTo(expected.multipliedBy(2)) > 0) {
+      return Optional.empty();
+    }
+    return Optional.of(elapsed.compareTo(expected) < 0 ? expected.minus(elapsed) : Duration.ZERO);
+  }
+
+  private Duration since(Instant time) {
+    return Duration.between(time, input.now());
+  }
+}

@@ -1,0 +1,76 @@
+package io.acko.domain.status;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The progress of a restart, a scaling or a migration. It is only reported; no decision uses it.
+ *
+ * @param completedPods the pods that were restarted, added or removed, migrations included
+ * @param currentPod the number of the pod in progress, from 1; of several, the highest
+ * @param totalPods zero if partitions migrate although no pod is changed, as after a crash
+ * @param remainingPartitions empty unless every Aerospike node responded
+ * @param timeLeft the rounded estimate; empty if the observations give no basis for one
+ * @param podStartTime when the work on the current pod began; empty if it was interrupted
+ * @param podDuration how long the previous pod took
+ * @param migrationStart the first count of the running migration with all pods in the cluster
+ */
+public record ChangeProgress(
+    int completedPods,
+    int currentPod,
+    int totalPods,
+    Optional<Long> remainingPartitions,
+    Optional<Duration> timeLeft,
+    Optional<Instant> podStartTime,
+    Optional<Duration> podDuration,
+    Optional<Sample> migrationStart) {
+  private static final Duration SHOWN_IN_SECONDS = Duration.ofMinutes(2);
+  private static final long SECONDS_STEP = 5;
+
+  /** The number of partitions that were left to migrate at some time. */
+  public record Sample(Instant time, long partitions) {
+    /** Returns the share of these partitions that has migrated if {@code left} remain. */
+    public double migratedShare(long left) {
+      return partitions > 0 ? 1 - (double) left / partitions : 0;
+    }
+  }
+
+  /** Rounds an estimate up to 5 seconds, or from two minutes on to the nearest minute. */
+  public static Duration rounded(Duration estimate) {
+    return estimate.compareTo(SHOWN_IN_SECONDS) < 0
+        ? Duration.ofSeconds(
+            Math.max(1, Math.ceilDiv(estimate.toSeconds(), SECONDS_STEP)) * SECONDS_STEP)
+        : Duration.ofMinutes(estimate.plusSeconds(30).toMinutes());
+  }
+
+  /** Returns a text such as {@code pod 2 of 3, 1840 partitions, about 45s left}. */
+  public String summary() {
+    List<String> parts = new ArrayList<>();
+    if (totalPods > 0) {
+      parts.add("pod " + currentPod + " of " + totalPods);
+    }
+    remainingPartitions
+        .filter(count -> count > 0)
+        .ifPresent(count -> parts.add(count + (count == 1 ? " partition" : " partitions")));
+    timeLeft.ifPresent(time -> parts.add("about " + text(time) + " left"));
+    return String.join(", ", parts);
+  }
+
+  /** Returns the finished share, from 0 to 1. A pod in progress counts by its migration. */
+  public double fraction() {
+    double migrated =
+        migrationStart.flatMap(start -> remainingPartitions.map(start::migratedShare)).orElse(0.0);
+    double pods = completedPods + migrated * (currentPod - completedPods);
+    return Math.clamp(totalPods == 0 ? migrated : pods / totalPods, 0, 1);
+  }
+
+  private static String text(Duration time) {
+    if (time.compareTo(SHOWN_IN_SECONDS) < 0) {
+      return time.toSeconds() + "s";
+    }
+    return (time.toHours() > 0 ? time.toHours() + "h" : "") + time.toMinutesPart() + "m";
+  }
+}
