@@ -7,6 +7,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.WaitReason;
+import io.acko.domain.status.ChangeProgress;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
@@ -30,8 +31,11 @@ public final class StatusCalculator {
   /** The longest delay of a minor status change. Several such changes then share one write. */
   static final Duration DEBOUNCE_DELAY = Duration.ofSeconds(15);
 
-  /** The delay of a new migration count during a change of pods, which users watch. */
+  /** The delay at the start of a pod's migration, so that a short one shows its progress too. */
   private static final Duration PROGRESS_DELAY = Duration.ofSeconds(5);
+
+  /** How long {@link #PROGRESS_DELAY} applies. It adds at most four writes to a migration. */
+  private static final Duration EARLY_MIGRATION = Duration.ofSeconds(30);
 
   private final String operatorVersion;
 
@@ -111,7 +115,7 @@ public final class StatusCalculator {
     if (!significantFields(before).equals(significantFields(next))) {
       return Duration.ZERO;
     }
-    Duration delay = hasNewProgress(before, next) ? PROGRESS_DELAY : DEBOUNCE_DELAY;
+    Duration delay = isEarlyInMigration(next, input.now()) ? PROGRESS_DELAY : DEBOUNCE_DELAY;
     Duration age =
         before
             .lastReconcileTime()
@@ -120,10 +124,13 @@ public final class StatusCalculator {
     return age.isNegative() || age.compareTo(delay) >= 0 ? Duration.ZERO : delay.minus(age);
   }
 
-  private static boolean hasNewProgress(ClusterStatus before, ClusterStatus next) {
-    return next.progress().filter(progress -> progress.totalPods() > 0).isPresent()
-        && next.migration().filter(MigrationStatus::inProgress).isPresent()
-        && !next.migration().equals(before.migration());
+  private static boolean isEarlyInMigration(ClusterStatus status, Instant now) {
+    return status
+        .progress()
+        .filter(progress -> progress.totalPods() > 0)
+        .flatMap(ChangeProgress::migrationStart)
+        .filter(start -> now.isBefore(start.time().plus(EARLY_MIGRATION)))
+        .isPresent();
   }
 
   /** Returns the fields that users, tools, events or the operator itself depend on. */

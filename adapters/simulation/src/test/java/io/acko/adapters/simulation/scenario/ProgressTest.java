@@ -92,7 +92,7 @@ class ProgressTest {
     assertThat(errors).hasSizeGreaterThan(2);
     assertThat(errors.get(errors.size() / 2)).as("median error").isLessThan(medianError);
     assertThat(errors.getLast()).as("largest error").isLessThan(0.5);
-    assertThat(written).hasSizeLessThan((int) total.toSeconds() / 5 + 8 * pods.size());
+    assertThat(written).hasSizeLessThan((int) total.toSeconds() / 15 + 15 * pods.size());
     assertThat(status().progress()).isEmpty();
     assertNoWrites();
   }
