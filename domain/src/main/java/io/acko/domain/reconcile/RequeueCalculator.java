@@ -50,6 +50,9 @@ final class RequeueCalculator {
   /** The time that the informer caches usually need to show a write. */
   static final Duration AFTER_WRITE = Duration.ofMillis(100);
 
+  /** How long after its record a disruption continues without the usual poll interval. */
+  private static final Duration MAX_RECORD_AGE = Duration.ofSeconds(2);
+
   private RequeueCalculator() {}
 
   static Requeue of(
@@ -158,7 +161,7 @@ final class RequeueCalculator {
 
   /**
    * Continues at once after a disruption was recorded or the PDB was closed for it, because its
-   * stability window may be over. Both are writes that happen once, so this cannot loop.
+   * stability window may be over. The age limit prevents a fast loop if something reopens the PDB.
    */
   private static Requeue nextDisruptionPhase(
       ReconcileDecision decision, List<StepOutcome> outcomes, ClusterStatus status, Instant now) {
@@ -177,6 +180,7 @@ final class RequeueCalculator {
             .disruption()
             .current()
             .filter(next -> closedPdb || stored.filter(next::hasSameTargetAs).isEmpty())
+            .filter(next -> now.isBefore(next.startTime().plus(MAX_RECORD_AGE)))
             .map(_ -> now.plus(AFTER_WRITE)));
   }
 
