@@ -19,8 +19,11 @@ import java.util.SortedMap;
  * change, and querying the nodes costs much less than reconciling.
  */
 public final class NodePoll {
-  /** With the request timeout, a change is reported within 15 s. */
-  public static final Duration INTERVAL = Duration.ofSeconds(10);
+  /**
+   * A change is reported within 15 s even if three requests time out: in the previous reconcile, in
+   * the poll, and in the reconcile that the poll starts.
+   */
+  public static final Duration INTERVAL = Duration.ofSeconds(8);
 
   private final ObservedCluster observed;
   private final SortedMap<String, NamespaceStatus> reported;

@@ -20,6 +20,7 @@ import java.util.SortedMap;
  * @param acceptedSpec the last valid spec; empty while it equals {@code appliedSpec}
  * @param failedReconcileCount the number of consecutive failures
  * @param lastReconcileError at most 256 bytes; empty after a success
+ * @param members the Aerospike nodes that have joined the cluster, by pod name
  * @param pendingRestartPods pods that need a restart to match the spec
  * @param operatorState the state that must survive an operator restart
  * @param templateSnapshot the snapshot of the template that the cluster uses
@@ -47,6 +48,7 @@ public record ClusterStatus(
     int failedReconcileCount,
     String lastReconcileError,
     CircuitBreaker breaker,
+    SortedMap<String, Member> members,
     List<String> pendingRestartPods,
     PersistedOperatorState operatorState,
     Optional<TemplateSnapshot> templateSnapshot,
@@ -60,6 +62,7 @@ public record ClusterStatus(
 
   public ClusterStatus {
     conditions = ImmutableSortedMap.copyOf(conditions);
+    members = ImmutableSortedMap.copyOf(members);
     pods = ImmutableSortedMap.copyOf(pods);
     pendingRestartPods = List.copyOf(pendingRestartPods);
     restarts = List.copyOf(restarts);
@@ -128,6 +131,7 @@ public record ClusterStatus(
         .failedReconcileCount(failedReconcileCount)
         .lastReconcileError(lastReconcileError)
         .breaker(breaker)
+        .members(members)
         .pendingRestartPods(pendingRestartPods)
         .operatorState(operatorState)
         .templateSnapshot(templateSnapshot)
@@ -157,6 +161,7 @@ public record ClusterStatus(
     private int failedReconcileCount;
     private String lastReconcileError = "";
     private CircuitBreaker breaker = CircuitBreaker.NEW;
+    private SortedMap<String, Member> members = Collections.emptySortedMap();
     private List<String> pendingRestartPods = List.of();
     private PersistedOperatorState operatorState = PersistedOperatorState.EMPTY;
     private Optional<TemplateSnapshot> templateSnapshot = Optional.empty();
@@ -257,6 +262,11 @@ public record ClusterStatus(
       return this;
     }
 
+    public Builder members(SortedMap<String, Member> value) {
+      members = value;
+      return this;
+    }
+
     public Builder pendingRestartPods(List<String> value) {
       pendingRestartPods = value;
       return this;
@@ -312,6 +322,7 @@ public record ClusterStatus(
           failedReconcileCount,
           lastReconcileError,
           breaker,
+          members,
           pendingRestartPods,
           operatorState,
           templateSnapshot,

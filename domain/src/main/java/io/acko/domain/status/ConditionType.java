@@ -17,6 +17,7 @@ public enum ConditionType {
   DISRUPTION_BLOCKED("DisruptionBlocked"),
   DISRUPTION_OVERDUE("DisruptionOverdue"),
   POD_FAILED("PodFailed"),
+  MEMBER_MISSING("MemberMissing"),
   DATA_AT_RISK("DataAtRisk"),
   STOP_WRITES("StopWrites"),
   CAPACITY_LOW("CapacityLow"),

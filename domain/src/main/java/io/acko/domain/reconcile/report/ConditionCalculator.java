@@ -61,7 +61,7 @@ final class ConditionCalculator {
   }
 
   static SortedMap<ConditionType, Condition> of(
-      StatusInput input, ClusterHealth health, PhaseCalculator phase) {
+      StatusInput input, ClusterHealth health, MissingMembers missing, PhaseCalculator phase) {
     ConditionCalculator calculator = new ConditionCalculator(input, health, phase);
     calculator.readiness();
     calculator.progress();
@@ -71,6 +71,7 @@ final class ConditionCalculator {
     calculator.pendingRevision();
     calculator.rollingRestart();
     calculator.podFailures();
+    calculator.members(missing);
     calculator.dataAtRisk();
     calculator.capacity();
     calculator.disruptions();
@@ -265,6 +266,14 @@ final class ConditionCalculator {
           reason.text(),
           all + ". " + RemediationHints.forReason(reason));
     }
+  }
+
+  private void members(MissingMembers missing) {
+    missing
+        .reason()
+        .ifPresent(
+            why ->
+                put(ConditionType.MEMBER_MISSING, Status.TRUE, why, missing.messageWithAdvice()));
   }
 
   private void dataAtRisk() {

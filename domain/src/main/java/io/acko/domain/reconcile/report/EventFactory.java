@@ -204,6 +204,7 @@ public final class EventFactory {
     TemplateEvents.of(resource, after).forEach(events::add);
     ClusterStatus before = resource.status();
     events.addAll(RolloutEvents.of(before, after));
+    events.addAll(MissingMembers.events(before, after));
     for (CapacityCondition capacity : CapacityCondition.values()) {
       events.addAll(capacity.events(before, after));
     }

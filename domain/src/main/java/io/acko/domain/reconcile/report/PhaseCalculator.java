@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 
 /** Computes the phase of a cluster and the reason for it. */
 record PhaseCalculator(ClusterPhase phase, String reason) {
-  /** A foreign node and the problems of pods are reported in every phase. */
-  static PhaseCalculator of(StatusInput input, ClusterHealth health) {
+  /** A foreign node, missing members and the problems of pods are reported in every phase. */
+  static PhaseCalculator of(StatusInput input, ClusterHealth health, MissingMembers missing) {
     PhaseCalculator main = compute(input, health);
     Stream<String> foreignNode =
         ForeignNodes.detect(input.observed(), input.operatorState(), input.now())
@@ -31,9 +31,14 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
         health.podProblems().stream()
             .filter(cause -> !main.reason.contains(cause.text()))
             .map(PhaseCalculator::describe);
+    Stream<String> members =
+        missing.pods().keySet().stream()
+            .filter(pod -> !main.reason.contains(pod))
+            .filter(pod -> health.podProblems().stream().noneMatch(one -> one.pod().equals(pod)))
+            .map(missing::describe);
     return new PhaseCalculator(
         main.phase,
-        Stream.of(foreignNode, Stream.of(main.reason), pods)
+        Stream.of(foreignNode, Stream.of(main.reason), pods, members)
             .flatMap(part -> part)
             .collect(Collectors.joining("; ")));
   }

@@ -12,12 +12,14 @@ import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Member;
 import io.acko.domain.status.MigrationStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /** Computes the status of a cluster and decides when it must be written. */
 public final class StatusCalculator {
@@ -48,7 +50,9 @@ public final class StatusCalculator {
     ClusterResource resource = input.observed().resource();
     ClusterStatus before = resource.status();
     ClusterHealth health = ClusterHealth.of(input.inEffect(), resource.spec());
-    PhaseCalculator phase = PhaseCalculator.of(input, health);
+    SortedMap<String, Member> members = MemberTracker.of(input);
+    MissingMembers missing = MissingMembers.of(members);
+    PhaseCalculator phase = PhaseCalculator.of(input, health, missing);
     boolean completed = phase.phase() == ClusterPhase.COMPLETED;
     Optional<JsonObject> config = resource.spec().aerospikeConfig();
     Optional<JsonObject> current =
@@ -63,7 +67,7 @@ public final class StatusCalculator {
             .phaseReason(TextTruncation.truncate(phase.reason(), REASON_BYTES))
             .size(health.ready())
             .health(health.ready() + "/" + health.desired())
-            .conditions(ConditionCalculator.of(input, health, phase))
+            .conditions(ConditionCalculator.of(input, health, missing, phase))
             .pods(PodStatusCalculator.of(input))
             .observedGeneration(resource.generation())
             .selector(resource.names().selectorText())
@@ -79,6 +83,7 @@ public final class StatusCalculator {
             .failedReconcileCount(input.breaker().state().failures())
             .lastReconcileError(TextTruncation.truncate(lastError(input), ERROR_BYTES))
             .breaker(input.breaker())
+            .members(members)
             .pendingRestartPods(health.outdated())
             .operatorState(input.operatorState())
             .templateSnapshot(resource.template().snapshotToStore(before.templateSnapshot()))
@@ -152,6 +157,7 @@ public final class StatusCalculator {
                         one.getValue().stopWrites().isPresent(),
                         one.getValue().warning().isPresent()))
             .toList(),
+        MissingMembers.of(status.members()),
         status.breaker(),
         status.observedGeneration(),
         status.lastReconcileError(),

@@ -53,6 +53,7 @@ class AllConditionsTest {
 
   private static final Set<ConditionType> ABSENT_UNLESS_TRUE =
       Set.of(
+          ConditionType.MEMBER_MISSING,
           ConditionType.STOP_WRITES,
           ConditionType.CAPACITY_LOW,
           ConditionType.STALLED,
@@ -263,6 +264,7 @@ class AllConditionsTest {
             ConditionType.DISRUPTION_OVERDUE,
             ConditionType.STOP_WRITES, // See CapacityConditionTest.
             ConditionType.CAPACITY_LOW,
+            ConditionType.MEMBER_MISSING, // See MissingMemberTest.
             ConditionType.REVISION_PENDING,
             ConditionType.RESTARTING, // See RolloutEventsTest.
             ConditionType.PROTECTION_DEGRADED, // See ProtectionTest.

@@ -31,6 +31,7 @@ import io.acko.domain.status.DynamicConfigStatus;
 import io.acko.domain.status.HibernationState;
 import io.acko.domain.status.LastRestart;
 import io.acko.domain.status.LostNode;
+import io.acko.domain.status.Member;
 import io.acko.domain.status.MigrationStatus;
 import io.acko.domain.status.NamespaceStatus;
 import io.acko.domain.status.OperationState;
@@ -88,6 +89,7 @@ final class RandomStatusGenerator {
         count(),
         text(),
         new CircuitBreaker(state(), new ReconcileInputHash(text()), count()),
+        new TreeMap<>(Map.of("demo-0-0", new Member(new Uid(text()), one(Member.State.values())))),
         some(this::text).toList(),
         operatorState(),
         maybe(this::templateSnapshot),

@@ -18,10 +18,13 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Member;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -40,7 +43,7 @@ public final class StatusAccuracyOracle implements Oracle {
   private final ReconcileObservations views;
   private final Map<ClusterKey, Long> began = new TreeMap<>();
   private final Map<ClusterKey, List<ObjectKey>> claimed = new TreeMap<>();
-  private final Map<ClusterKey, Collection<Reading<AerospikeNodeInfo>>> probed = new TreeMap<>();
+  private final Map<ClusterKey, Map<String, Reading<AerospikeNodeInfo>>> probed = new TreeMap<>();
   private final Map<ObjectKey, Long> written = new TreeMap<>();
 
   public StatusAccuracyOracle(
@@ -72,7 +75,7 @@ public final class StatusAccuracyOracle implements Oracle {
   @Override
   public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
     if (response instanceof IoResponse.NodesRead(var nodes)) {
-      probed.put(key, nodes.values());
+      probed.put(key, nodes);
     }
     if (!(response instanceof IoResponse.Executed(StepOutcome.Done _))) {
       return;
@@ -85,7 +88,13 @@ public final class StatusAccuracyOracle implements Oracle {
       claimed.getOrDefault(key, List.of()).forEach(object -> requireWritten(key, object));
       views.view(key).ifPresent(view -> requireShown(status, view));
       if (views.view(key).filter(view -> !view.resource().deleting()).isPresent()) {
-        requireStopWritesShown(status, probed.getOrDefault(key, List.of()));
+        requireStopWritesShown(status, probed.getOrDefault(key, Map.of()).values());
+        // A write that only confirms the cached status reports nothing.
+        views
+            .view(key)
+            .filter(view -> !status.equals(view.resource().status()))
+            .ifPresent(
+                view -> requireUnreachableShown(status, view, probed.getOrDefault(key, Map.of())));
       }
       if (status.phase().equals(Optional.of(ClusterPhase.COMPLETED))) {
         views.view(key).ifPresent(view -> evaluate(key, view));
@@ -107,6 +116,24 @@ public final class StatusAccuracyOracle implements Oracle {
     }
     if (holds(status, ConditionType.READY) && ready < view.resource().spec().size()) {
       violations.report(this, "Ready with only " + ready + " ready pods");
+    }
+  }
+
+  /** A pod that had joined and still runs must be named if its node did not respond. */
+  private void requireUnreachableShown(
+      ClusterStatus status, ObservedCluster view, Map<String, Reading<AerospikeNodeInfo>> nodes) {
+    String shown =
+        status.trueCondition(ConditionType.MEMBER_MISSING).map(Condition::message).orElse("");
+    for (ObservedPod pod : view.pods()) {
+      Member before = view.resource().status().members().get(pod.name());
+      Reading<AerospikeNodeInfo> node = nodes.get(pod.name());
+      if (before != null
+          && before.pod().equals(pod.uid())
+          && node instanceof Reading.Unknown
+          && RackTopology.of(view).pods().contains(pod.name())
+          && !shown.contains(pod.name())) {
+        violations.report(this, "no MemberMissing although " + pod.name() + " does not respond");
+      }
     }
   }
 
@@ -153,7 +180,7 @@ public final class StatusAccuracyOracle implements Oracle {
     if (ready != desired) {
       violations.report(this, "Completed with " + ready + " of " + desired + " pods ready");
     }
-    if (!areOneCluster(probed.getOrDefault(key, List.of()), desired)) {
+    if (!areOneCluster(probed.getOrDefault(key, Map.of()).values(), desired)) {
       violations.report(this, "Completed although the Aerospike nodes do not form one cluster");
     }
     for (ObservedPod pod : view.pods()) {

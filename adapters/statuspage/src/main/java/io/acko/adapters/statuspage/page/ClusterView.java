@@ -39,6 +39,7 @@ final class ClusterView {
   private static final List<Map.Entry<ConditionType, String>> HIGHLIGHTED =
       List.of(
           Map.entry(ConditionType.STOP_WRITES, "stop-writes"),
+          Map.entry(ConditionType.MEMBER_MISSING, "member missing"),
           Map.entry(ConditionType.STALLED, "stalled"),
           Map.entry(ConditionType.DISRUPTION_OVERDUE, "overdue"),
           Map.entry(ConditionType.DYNAMIC_CONFIG_DEGRADED, "config drift"),

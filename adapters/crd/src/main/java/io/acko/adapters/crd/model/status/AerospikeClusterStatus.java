@@ -65,6 +65,9 @@ public record AerospikeClusterStatus(
     @JsonPropertyDescription(
             "Progress of a restart, a scaling or a migration. Absent while the cluster is idle.")
         Optional<ProgressStatus> progress,
+    @JsonPropertyDescription(
+            "Aerospike nodes that have joined the cluster, by pod name. A pod that the operator restarts is absent until it has joined again.")
+        Map<String, MemberStatus> members,
     @JsonPropertyDescription("Names of the pods that still need a restart.")
         List<String> pendingRestartPods,
     @JsonPropertyDescription("Progress of the on-demand operation in spec.operations.")
@@ -111,6 +114,7 @@ public record AerospikeClusterStatus(
         status.aerospikeClusterSize(),
         status.migration().map(MigrationStatusEntry::of),
         status.progress().map(ProgressStatus::of),
+        StatusMaps.mapValues(status.members(), MemberStatus::of),
         status.pendingRestartPods(),
         status.operatorState().operation().map(OperationStatusEntry::of),
         status.templateSnapshot().map(TemplateSnapshotStatus::of),
@@ -150,6 +154,7 @@ public record AerospikeClusterStatus(
         .failedReconcileCount(failedReconcileCount)
         .lastReconcileError(lastReconcileError)
         .breaker(circuitBreaker.toDomain())
+        .members(StatusMaps.mapValues(members, MemberStatus::toDomain))
         .pendingRestartPods(pendingRestartPods)
         .operatorState(
             disruption

@@ -1,0 +1,142 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.CurrentDisruption;
+import io.acko.domain.status.Member;
+import io.acko.domain.status.Member.State;
+import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.ScaleDownProgress;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Computes {@code status.members}. A node is listed from when it has joined the cluster until the
+ * operator restarts or removes its pod, so planned changes are never reported as problems.
+ */
+final class MemberTracker {
+  private final ObservedCluster observed;
+  private final List<PersistedOperatorState> states;
+
+  /** The entries before this observation, for the pods that the StatefulSets still include. */
+  private final SortedMap<String, Member> known = new TreeMap<>();
+
+  private MemberTracker(StatusInput input) {
+    observed = input.observed();
+    states = List.of(observed.resource().status().operatorState(), input.operatorState());
+  }
+
+  static SortedMap<String, Member> of(StatusInput input) {
+    return new MemberTracker(input).members();
+  }
+
+  private SortedMap<String, Member> members() {
+    List<String> pods = RackTopology.of(observed).pods();
+    pods.forEach(name -> previous(name).ifPresent(member -> known.put(name, member)));
+    SortedMap<String, Member> members = new TreeMap<>();
+    pods.forEach(name -> next(name).ifPresent(member -> members.put(name, member)));
+    return members;
+  }
+
+  /** A ready pod without an entry has joined earlier, for example before the status was lost. */
+  private Optional<Member> previous(String name) {
+    return Optional.ofNullable(observed.resource().status().members().get(name))
+        .filter(member -> member.isMissing() || !wasStoppedByOperator(name, member.pod()))
+        .or(
+            () ->
+                observed
+                    .pod(name)
+                    .filter(pod -> pod.ready() && pod.isServerReady())
+                    .filter(_ -> !isHibernating() && targets(name).findAny().isEmpty())
+                    .map(pod -> new Member(pod.uid(), State.JOINED)));
+  }
+
+  private Optional<Member> next(String name) {
+    Optional<Member> before = Optional.ofNullable(known.get(name));
+    return observed
+        .pod(name)
+        .filter(this::hasJoined)
+        .map(pod -> new Member(pod.uid(), State.JOINED))
+        .or(() -> before.map(member -> new Member(member.pod(), state(name, member))));
+  }
+
+  private State state(String name, Member member) {
+    Optional<ObservedPod> pod = running(name, member.pod()).filter(ObservedPod::isServerStarted);
+    if (pod.isEmpty() || member.state() == State.LEFT) {
+      return State.LEFT;
+    }
+    if (size(name).isEmpty()) {
+      return State.UNREACHABLE;
+    }
+    if (!pod.get().isServerReady()) {
+      return State.LEFT; // The server has restarted.
+    }
+    // Sizes, because the keys also differ for a moment whenever another node joins or leaves.
+    long members = respondingMembers().count();
+    return member.isMissing() || (members > 1 && !hasMajority(name, members))
+        ? State.SPLIT
+        : State.JOINED;
+  }
+
+  /** Returns whether the pod is in one cluster with the members and with most serving nodes. */
+  private boolean hasJoined(ObservedPod pod) {
+    long serving = observed.pods().stream().filter(this::serves).count();
+    return serves(pod)
+        && hasMajority(pod.name(), serving)
+        && respondingMembers().allMatch(other -> key(other).equals(key(pod.name())));
+  }
+
+  private Stream<String> respondingMembers() {
+    return known.entrySet().stream()
+        .filter(one -> !one.getValue().isMissing())
+        .flatMap(one -> running(one.getKey(), one.getValue().pod()).stream())
+        .filter(this::serves)
+        .map(ObservedPod::name);
+  }
+
+  private boolean wasStoppedByOperator(String name, Uid uid) {
+    return running(name, uid).isEmpty() && (isHibernating() || targets(name).anyMatch(uid::equals));
+  }
+
+  private boolean isHibernating() {
+    return states.stream().anyMatch(state -> state.hibernation().isPresent());
+  }
+
+  /** Returns the UIDs under which a restart or a removal of the pod is recorded. */
+  private Stream<Uid> targets(String name) {
+    return states.stream()
+        .map(PersistedOperatorState::disruption)
+        .flatMap(
+            state ->
+                Stream.concat(
+                    Stream.concat(state.current().stream(), state.cancelled().stream())
+                        .map(CurrentDisruption::pods),
+                    state.scaleDown().stream().map(ScaleDownProgress::pods)))
+        .flatMap(pods -> Stream.ofNullable(pods.get(name)));
+  }
+
+  private Optional<ObservedPod> running(String name, Uid uid) {
+    return observed.pod(name).filter(pod -> pod.uid().equals(uid) && !pod.terminating());
+  }
+
+  private boolean serves(ObservedPod pod) {
+    return pod.isServerReady() && size(pod.name()).isPresent();
+  }
+
+  private boolean hasMajority(String name, long nodes) {
+    return 2L * size(name).orElse(0) > nodes;
+  }
+
+  private Optional<Integer> size(String name) {
+    return observed.node(name).flatMap(node -> node.membership().size()).known();
+  }
+
+  private Optional<String> key(String name) {
+    return observed.node(name).flatMap(node -> node.membership().key()).known();
+  }
+}
