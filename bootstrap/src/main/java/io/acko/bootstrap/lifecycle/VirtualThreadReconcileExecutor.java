@@ -3,19 +3,28 @@ package io.acko.bootstrap.lifecycle;
 import io.acko.application.port.runtime.ReconcileExecutor;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.domain.spec.ClusterKey;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import jdk.management.VirtualThreadSchedulerMXBean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs each reconcile on a virtual thread, and scheduled wake-ups on one timer thread.
+ *
+ * <p>A task starts only once few virtual threads are waiting for a CPU. Otherwise the requests of a
+ * thousand tasks that are due together would time out, and healthy nodes would be reported as
+ * unreachable. A task that waits for I/O delays no other.
  *
  * <p>The timer polls the clock every second, because the clock can be adjusted and the machine
  * suspended.
@@ -29,11 +38,19 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
 
   private static final Duration AFTER_INTERRUPT = Duration.ofSeconds(2);
 
+  private static final int MAX_RUNNABLE = 16;
+  private static final Duration CPU_WAIT = Duration.ofMillis(2);
+
+  private final VirtualThreadSchedulerMXBean scheduler =
+      ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+  private final ExecutorService starter =
+      Executors.newSingleThreadExecutor(
+          Thread.ofPlatform().daemon().name("acko-starter").factory());
   private final TimeSource time;
   private final Duration reconcileTimeout;
   private final Duration gracePeriod;
   private final AtomicReference<Optional<Alarm>> alarm = new AtomicReference<>(Optional.empty());
-  private final Set<Task> tasks = ConcurrentHashMap.newKeySet();
+  private final Map<Thread, Task> tasks = new ConcurrentHashMap<>();
   private final Thread clock;
   private Instant lastTick = Instant.MIN;
 
@@ -57,8 +74,16 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
 
   @Override
   public void start(ClusterKey key, Runnable work) {
+    starter.execute(() -> startWhenCpuIsFree(key, work));
+  }
+
+  private void startWhenCpuIsFree(ClusterKey key, Runnable work) {
+    while (scheduler.getQueuedVirtualThreadCount() > MAX_RUNNABLE) {
+      LockSupport.parkNanos(CPU_WAIT.toNanos());
+    }
     Thread thread = Thread.ofVirtual().name("reconcile-" + key).unstarted(() -> run(key, work));
-    tasks.add(
+    tasks.put(
+        thread,
         new Task(key, thread, new AtomicLong(System.nanoTime() + reconcileTimeout.toNanos())));
     thread.start();
   }
@@ -87,7 +112,7 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
     } catch (RuntimeException e) {
       LOG.error("Reconcile of {} failed unexpectedly", key, e);
     } finally {
-      tasks.removeIf(task -> task.thread().equals(Thread.currentThread()));
+      tasks.remove(Thread.currentThread());
     }
   }
 
@@ -126,7 +151,7 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
 
   private void interruptOverdue() {
     long now = System.nanoTime();
-    for (Task task : tasks) {
+    for (Task task : tasks.values()) {
       if (now - task.deadline().get() > 0) {
         LOG.warn("Interrupting the reconcile of {} after {}", task.key(), reconcileTimeout);
         task.deadline().set(now + INTERRUPT_AGAIN.toNanos());
@@ -139,17 +164,31 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
   @Override
   public void close() {
     clock.interrupt();
+    stopStarter();
     await(gracePeriod);
-    tasks.forEach(task -> task.thread().interrupt());
+    tasks.keySet().forEach(Thread::interrupt);
     await(AFTER_INTERRUPT);
     if (!tasks.isEmpty()) {
       LOG.warn("{} reconciles did not stop in time and were abandoned", tasks.size());
     }
   }
 
+  /** Drops the tasks that have not started soon. The next leader reconciles every cluster. */
+  private void stopStarter() {
+    starter.shutdown();
+    try {
+      if (!starter.awaitTermination(TICK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+        starter.shutdownNow();
+        var _ = starter.awaitTermination(TICK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
   private void await(Duration atMost) {
     long deadline = System.nanoTime() + atMost.toNanos();
-    for (Task task : tasks) {
+    for (Task task : tasks.values()) {
       long left = deadline - System.nanoTime();
       try {
         if (left <= 0 || !task.thread().join(Duration.ofNanos(left))) {

@@ -6,14 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import io.acko.adapters.testkit.bench.Benchmark;
 import io.acko.adapters.testkit.bench.BenchmarkReport;
 import io.acko.adapters.testkit.bench.BenchmarkResults;
+import io.acko.adapters.testkit.bench.FleetBenchmark;
+import io.acko.adapters.testkit.bench.FleetMeasurement;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Asserts the request budgets. Times and sizes are only printed. */
 @WithControlPlane
@@ -28,18 +32,12 @@ class BenchmarkTest {
   /** Larger values give more accurate results and take longer. */
   private static final int IDLE_SECONDS = Integer.getInteger("bench.idle", 5);
 
-  private static final List<Integer> CLUSTERS =
-      Arrays.stream(System.getProperty("bench.clusters", "2").split(",", -1))
-          .map(Integer::valueOf)
-          .toList();
-
   @Test
   void createRestartAndIdleStayWithinBudget(ControlPlane controlPlane) {
     BenchmarkReport page =
         new Benchmark(
                 controlPlane.kubeconfig(),
                 Duration.ofSeconds(IDLE_SECONDS),
-                CLUSTERS,
                 Boolean.getBoolean("bench.full"),
                 List.of("@bin/jvm.options"),
                 _ -> {})
@@ -49,10 +47,28 @@ class BenchmarkTest {
     assertThat(writes(figures, "create three nodes")).isBetween(1L, (long) WRITES_TO_CREATE);
     assertThat(writes(figures, "restart three nodes")).isBetween(1L, (long) WRITES_A_POD * SIZE);
     assertThat(writes(figures, "idle for " + IDLE_SECONDS + " s")).isZero();
-    assertThat(figures.fleets()).allMatch(fleet -> fleet.idle().cost().writes() == 0);
-    assertThat(figures.fleets()).allMatch(fleet -> fleet.creation().cost().writes() > 0);
     assertThat(figures.start().firstReconcile()).isPositive();
     assertThat(page.lines()).anyMatch(line -> line.startsWith("| create three nodes |"));
+  }
+
+  /** Runs with the memory limit of the chart, unless {@code bench.memory} sets another one. */
+  @Test
+  @EnabledIfSystemProperty(named = "bench.clusters", matches = ".+")
+  @Timeout(value = 2, unit = TimeUnit.HOURS)
+  void manyClustersCostNoWritesWhileIdle(ControlPlane controlPlane) {
+    FleetBenchmark benchmark =
+        new FleetBenchmark(
+            controlPlane.kubeconfig(),
+            Duration.ofSeconds(Integer.getInteger("bench.idle", 60)),
+            List.of("@bin/jvm.options", "-XX:MaxRAM=" + System.getProperty("bench.memory", "512m")),
+            System.out::println);
+    for (String clusters : System.getProperty("bench.clusters").split(",", -1)) {
+      FleetMeasurement fleet = benchmark.measure(Integer.parseInt(clusters));
+      System.out.println(FleetMeasurement.HEADER + "\n" + fleet.row());
+      assertThat(fleet.creation().cost().writes()).isPositive();
+      assertThat(fleet.idle().cost().writes()).isZero();
+      assertThat(fleet.restart().cost().writes()).isZero();
+    }
   }
 
   private static long writes(BenchmarkResults figures, String name) {
@@ -78,7 +94,6 @@ class BenchmarkTest {
                     new Benchmark(
                             controlPlane.kubeconfig(),
                             Duration.ofSeconds(1),
-                            List.of(),
                             false,
                             List.of(),
                             _ -> {})

@@ -29,7 +29,7 @@ class ConcurrentReconcilesTest {
           };
       execution.start(KEY, meets);
       execution.start(new ClusterKey("data", "other"), meets);
-      await().until(() -> execution.runningCount() == 0);
+      await().until(() -> both.getCount() == 0 && execution.runningCount() == 0);
     }
   }
 

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.acko.domain.spec.ClusterKey;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAccumulator;
+import jdk.management.VirtualThreadSchedulerMXBean;
 import org.junit.jupiter.api.Test;
 
 class VirtualThreadReconcileExecutorTest {
@@ -44,6 +47,31 @@ class VirtualThreadReconcileExecutorTest {
       execution.start(QUICK, quick::countDown);
 
       assertThat(quick.await(20, TimeUnit.SECONDS)).isTrue();
+    }
+  }
+
+  @Test
+  void burstOfTasksDoesNotQueueUpForTheCpu() throws InterruptedException {
+    int tasks = 100 * Runtime.getRuntime().availableProcessors();
+    VirtualThreadSchedulerMXBean scheduler =
+        ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+    LongAccumulator longestQueue = new LongAccumulator(Math::max, 0);
+    CountDownLatch done = new CountDownLatch(tasks);
+    try (VirtualThreadReconcileExecutor execution = execution(LONG, Duration.ZERO)) {
+      for (int i = 0; i < tasks; i++) {
+        execution.start(
+            QUICK,
+            () -> {
+              long end = System.nanoTime() + Duration.ofMillis(3).toNanos();
+              while (System.nanoTime() - end < 0) {
+                longestQueue.accumulate(scheduler.getQueuedVirtualThreadCount());
+              }
+              done.countDown();
+            });
+      }
+
+      assertThat(done.await(60, TimeUnit.SECONDS)).isTrue();
+      assertThat(longestQueue.get()).isLessThan(tasks / 2);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.acko.adapters.observability.metrics;
 
 import io.acko.domain.spec.ClusterKey;
+import io.prometheus.metrics.core.datapoints.DataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
@@ -8,6 +9,9 @@ import io.prometheus.metrics.core.metrics.StatefulMetric;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** Holds all per-cluster series, so that they can be removed with the cluster. */
@@ -15,6 +19,11 @@ final class ClusterSeries {
   private final Map<Metric, Counter> counters = new EnumMap<>(Metric.class);
   private final Map<Metric, Gauge> gauges = new EnumMap<>(Metric.class);
   private final Map<Metric, Histogram> histograms = new EnumMap<>(Metric.class);
+
+  /** The series of each cluster, so that removing them needs no scan of all clusters' series. */
+  private final Map<ClusterKey, Set<Series>> byCluster = new ConcurrentHashMap<>();
+
+  private record Series(StatefulMetric<?, ?> metric, List<String> labels) {}
 
   ClusterSeries(Meters meters) {
     for (Metric metric : Metric.values()) {
@@ -30,30 +39,33 @@ final class ClusterSeries {
 
   /** Increments a counter. An amount of 0 only creates the series. */
   void count(Metric metric, ClusterKey key, double amount, String... labels) {
-    of(counters, metric).labelValues(values(key, labels)).inc(amount);
+    series(of(counters, metric), key, labels).inc(amount);
   }
 
   void set(Metric metric, ClusterKey key, double value, String... labels) {
-    of(gauges, metric).labelValues(values(key, labels)).set(value);
+    series(of(gauges, metric), key, labels).set(value);
   }
 
   void observe(Metric metric, ClusterKey key, double value) {
-    of(histograms, metric).labelValues(values(key)).observe(value);
+    series(of(histograms, metric), key).observe(value);
   }
 
-  /** Removes one series by its exact labels, which avoids scanning those of all clusters. */
   void remove(Metric metric, ClusterKey key, String... labels) {
     of(gauges, metric).remove(values(key, labels));
   }
 
   void removeCluster(ClusterKey key) {
-    Stream.of(counters, gauges, histograms)
-        .flatMap(metrics -> metrics.values().stream())
-        .forEach((StatefulMetric<?, ?> metric) -> metric.removeIf(values -> isOf(key, values)));
+    for (Series one : Objects.requireNonNullElse(byCluster.remove(key), Set.<Series>of())) {
+      one.metric().remove(values(key, one.labels().toArray(String[]::new)));
+    }
   }
 
-  private static boolean isOf(ClusterKey key, List<String> values) {
-    return values.getFirst().equals(key.namespace()) && values.get(1).equals(key.name());
+  private <D extends DataPoint> D series(
+      StatefulMetric<D, ?> metric, ClusterKey key, String... labels) {
+    byCluster
+        .computeIfAbsent(key, _ -> ConcurrentHashMap.newKeySet())
+        .add(new Series(metric, List.of(labels)));
+    return metric.labelValues(values(key, labels));
   }
 
   private static <T> T of(Map<Metric, T> metrics, Metric metric) {

@@ -24,7 +24,6 @@ public final class Benchmark {
 
   private final Path kubeconfig;
   private final Duration quiet;
-  private final List<Integer> fleets;
   private final boolean full;
   private final List<String> options;
   private final Consumer<String> progress;
@@ -33,7 +32,6 @@ public final class Benchmark {
    * Creates a benchmark.
    *
    * @param quiet how long to measure idle cost
-   * @param fleets the numbers of clusters to measure
    * @param full false to measure only one start and to skip scaling
    * @param options the operator's JVM options
    * @param progress receives one line per step
@@ -41,13 +39,11 @@ public final class Benchmark {
   public Benchmark(
       Path kubeconfig,
       Duration quiet,
-      List<Integer> fleets,
       boolean full,
       List<String> options,
       Consumer<String> progress) {
     this.kubeconfig = kubeconfig;
     this.quiet = quiet;
-    this.fleets = List.copyOf(fleets);
     this.full = full;
     this.options = List.copyOf(options);
     this.progress = progress;
@@ -59,7 +55,7 @@ public final class Benchmark {
    * @throws IllegalStateException if the Kubernetes cluster has real nodes, or a step times out
    */
   public BenchmarkReport measure() {
-    try (BenchmarkEnvironment ground = BenchmarkEnvironment.open(kubeconfig)) {
+    try (BenchmarkEnvironment ground = BenchmarkEnvironment.open(kubeconfig, SIZE + 1)) {
       int starts = full ? STARTS : 1;
       BenchmarkResults.Start start =
           IntStream.range(0, starts)
@@ -70,11 +66,7 @@ public final class Benchmark {
       try (MeasuredOperator operator = operator(ground)) {
         operator.awaitMetrics();
         List<OperationMeasurement> jobs = jobs(ground, operator);
-        List<FleetMeasurement> large = new ArrayList<>();
-        for (int clusters : fleets) {
-          large.add(fleet(ground, operator, clusters));
-        }
-        return new BenchmarkReport(new BenchmarkResults(start, jobs, large), options);
+        return new BenchmarkReport(new BenchmarkResults(start, jobs), options);
       }
     }
   }
@@ -107,7 +99,7 @@ public final class Benchmark {
       jobs.add(job(ground, operator, "scale from four to three", one(SIZE, "b")));
     }
     jobs.add(idle(operator));
-    clear(ground, operator);
+    ground.removeAll(TIMEOUT);
     return jobs;
   }
 
@@ -141,30 +133,7 @@ public final class Benchmark {
     return job;
   }
 
-  private FleetMeasurement fleet(
-      BenchmarkEnvironment ground, MeasuredOperator operator, int clusters) {
-    String name =
-        "create " + clusters + (clusters == 1 ? " cluster" : " clusters") + " of one node";
-    List<String> specs =
-        IntStream.range(0, clusters)
-            .mapToObj(number -> Specs.memory(NAME + "-" + number, 1, "a"))
-            .toList();
-    OperationMeasurement creation = job(ground, operator, name, specs);
-    OperationMeasurement idle = idle(operator);
-    FleetMeasurement fleet =
-        new FleetMeasurement(clusters, creation, idle, operator.residentBytes());
-    clear(ground, operator);
-    return fleet;
-  }
-
-  /** Also waits for the per-cluster metrics to be removed, since they count the reconciles. */
-  private static void clear(BenchmarkEnvironment ground, MeasuredOperator operator) {
-    ground.removeAll(TIMEOUT);
-    BenchmarkEnvironment.await(
-        "removal of the cluster metrics", TIMEOUT, () -> operator.cost().reconciles() == 0);
-  }
-
-  private static void rest(Duration time) {
+  static void rest(Duration time) {
     try {
       TimeUnit.NANOSECONDS.sleep(time.toNanos());
     } catch (InterruptedException ended) {

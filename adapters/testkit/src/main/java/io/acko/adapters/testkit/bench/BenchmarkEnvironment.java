@@ -2,6 +2,7 @@ package io.acko.adapters.testkit.bench;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.testkit.aerospike.ClusterTiming;
+import io.acko.adapters.testkit.aerospike.ServerBehaviour;
 import io.acko.adapters.testkit.cluster.Clusters;
 import io.acko.adapters.testkit.cluster.CrdStatus;
 import io.acko.adapters.testkit.cluster.SimulatedDataPlane;
@@ -13,7 +14,11 @@ import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +30,8 @@ import java.util.function.BooleanSupplier;
 public final class BenchmarkEnvironment implements AutoCloseable {
   private static final String SIMULATED = "sim-";
   private static final long BETWEEN_LOOKS_MILLIS = 20;
-  private static final int NODES = 4;
+  private static final int MIN_NODES = 4;
+  private static final int PODS_PER_NODE = 100;
   private static final Duration SERVED_WITHIN = Duration.ofSeconds(30);
 
   private final KubernetesClient client;
@@ -44,12 +50,12 @@ public final class BenchmarkEnvironment implements AutoCloseable {
   }
 
   /**
-   * Creates the environment.
+   * Creates the environment, with room for the given number of pods.
    *
    * @throws IllegalStateException if the Kubernetes cluster has real nodes, which would run the
    *     pods
    */
-  public static BenchmarkEnvironment open(Path kubeconfig) {
+  public static BenchmarkEnvironment open(Path kubeconfig, int pods) {
     KubernetesClient client =
         new KubernetesClientBuilder()
             .withConfig(Config.fromKubeconfig(kubeconfig.toFile()))
@@ -73,7 +79,9 @@ public final class BenchmarkEnvironment implements AutoCloseable {
       return new BenchmarkEnvironment(
           client,
           SimulatedDataPlane.start(
-              client, KubeletSettings.standard().withNodes(NODES, 2), ClusterTiming.immediate()),
+              client,
+              KubeletSettings.standard().withNodes(MIN_NODES + pods / PODS_PER_NODE, 2),
+              ClusterTiming.immediate()),
           namespace);
     } catch (RuntimeException failed) {
       client.close();
@@ -139,9 +147,36 @@ public final class BenchmarkEnvironment implements AutoCloseable {
     return all.stream().filter(Clusters::isSettled).count();
   }
 
+  /** Pauses a cluster and waits until its status shows that. */
+  void pauseAndAwaitReport(String name, Duration timeout) {
+    Clusters.of(client)
+        .inNamespace(namespace)
+        .withName(name)
+        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"paused\": true}}");
+    await("the phase Paused", timeout, () -> "Paused".equals(cached(name).get("status", "phase")));
+  }
+
+  /** Makes the first node of a cluster unresponsive and waits until the status shows that. */
+  void muteAndAwaitReport(String name, Duration timeout) {
+    String pod = name + "-0-0";
+    try {
+      machines.kubelet().server(namespace, pod).orElseThrow().behave(new ServerBehaviour.Mute());
+    } catch (IOException unavailable) {
+      throw new UncheckedIOException(unavailable);
+    }
+    await(
+        "the report of " + pod,
+        timeout,
+        () -> "MemberUnreachable".equals(cached(name).get("status", "members", pod, "state")));
+  }
+
+  private GenericKubernetesResource cached(String name) {
+    return clusters.getStore().getByKey(namespace + "/" + name);
+  }
+
   /** Returns whether the cluster has a status. */
   public boolean isReported(String name) {
-    return Optional.ofNullable(clusters.getStore().getByKey(namespace + "/" + name))
+    return Optional.ofNullable(cached(name))
         .map(found -> found.<Object>get("status", "phase"))
         .isPresent();
   }

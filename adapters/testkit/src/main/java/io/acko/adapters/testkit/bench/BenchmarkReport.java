@@ -12,8 +12,6 @@ import java.util.stream.Stream;
 /** Formats benchmark results as Markdown tables. */
 public final class BenchmarkReport {
   private static final double MILLIS = 1000.0;
-  private static final double MIB = 1024.0 * 1024;
-  private static final double PERCENT = 100;
 
   private final BenchmarkResults figures;
   private final List<String> options;
@@ -39,13 +37,6 @@ public final class BenchmarkReport {
     lines.add("| Operation | Time | Writes | Reads | Reconciles | Mean reconcile | CPU time |");
     lines.add("| --- | ---: | ---: | ---: | ---: | ---: | ---: |");
     figures.jobs().forEach(job -> lines.add(row(job)));
-    figures.fleets().forEach(fleet -> lines.add(row(fleet.creation())));
-    lines.add("");
-    lines.add(
-        "| Idle clusters | Writes | Reads | Reconciles | Mean reconcile | Share of a "
-            + "core | Memory |");
-    lines.add("| ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
-    figures.fleets().forEach(fleet -> lines.add(row(fleet)));
     return lines;
   }
 
@@ -61,8 +52,12 @@ public final class BenchmarkReport {
 
   /** Returns a one-line summary for progress output. */
   static String sentence(OperationMeasurement job) {
-    return "  %s, %d writes, %s of CPU time"
-        .formatted(seconds(job.took()), job.cost().writes(), seconds(job.cost().cpuTime()));
+    return "  %s, %d writes, %d reconciles, %s of CPU time"
+        .formatted(
+            seconds(job.took()),
+            job.cost().writes(),
+            job.cost().reconciles(),
+            seconds(job.cost().cpuTime()));
   }
 
   private static String processor() {
@@ -91,22 +86,7 @@ public final class BenchmarkReport {
             seconds(cost.cpuTime()));
   }
 
-  private static String row(FleetMeasurement fleet) {
-    ResourceUsage idle = fleet.idle().cost();
-    return "| %d | %d | %d | %d | %s | %s | %s |"
-        .formatted(
-            fleet.clusters(),
-            idle.writes(),
-            idle.reads(),
-            idle.reconciles(),
-            millis(idle.meanReconcileTime()),
-            String.format(Locale.ROOT, "%.2f %%", fleet.idleShare() * PERCENT),
-            fleet.residentBytes().isPresent()
-                ? String.format(Locale.ROOT, "%.0f MiB", fleet.residentBytes().getAsLong() / MIB)
-                : "unknown");
-  }
-
-  private static String seconds(Duration time) {
+  static String seconds(Duration time) {
     return String.format(Locale.ROOT, "%.2f s", time.toMillis() / MILLIS);
   }
 

@@ -4,11 +4,9 @@ import java.time.Duration;
 import java.util.List;
 
 /** The results of a benchmark. */
-public record BenchmarkResults(
-    Start start, List<OperationMeasurement> jobs, List<FleetMeasurement> fleets) {
+public record BenchmarkResults(Start start, List<OperationMeasurement> jobs) {
   public BenchmarkResults {
     jobs = List.copyOf(jobs);
-    fleets = List.copyOf(fleets);
   }
 
   /**

@@ -1,20 +1,48 @@
 package io.acko.adapters.testkit.bench;
 
+import java.time.Duration;
+import java.util.Locale;
 import java.util.OptionalLong;
 
 /**
  * The cost of creating and then running many single-node clusters.
  *
+ * @param heapBytes the used heap after a full garbage collection
  * @param residentBytes resident memory at the end of the idle period
+ * @param reaction the median time from a change of one spec until its status shows the change
+ * @param notice the time from a node's last response until the status reports it as unreachable
+ * @param restart from the start of a new operator process until it has reconciled every cluster
  */
 public record FleetMeasurement(
     int clusters,
     OperationMeasurement creation,
     OperationMeasurement idle,
-    OptionalLong residentBytes) {
+    long heapBytes,
+    OptionalLong residentBytes,
+    Duration reaction,
+    Duration notice,
+    OperationMeasurement restart) {
+  private static final double MIB = 1024.0 * 1024;
 
-  /** Returns the idle CPU usage as a fraction of one core. */
-  double idleShare() {
-    return (double) idle.cost().cpuTime().toNanos() / idle.took().toNanos();
+  /** The header of the Markdown table whose rows {@link #row} returns. */
+  public static final String HEADER =
+      "| Clusters | Create | CPU to create | Writes to create | Idle CPU | Heap after GC | Resident"
+          + " | Spec change | Unreachable node | Operator restart |";
+
+  /** Returns the figures as a row of a Markdown table. */
+  public String row() {
+    return String.format(
+        Locale.ROOT,
+        "| %d | %s | %s | %d | %.2f %% | %.0f MiB | %.0f MiB | %s | %s | %s |",
+        clusters,
+        BenchmarkReport.seconds(creation.took()),
+        BenchmarkReport.seconds(creation.cost().cpuTime()),
+        creation.cost().writes(),
+        100.0 * idle.cost().cpuTime().toNanos() / idle.took().toNanos(),
+        heapBytes / MIB,
+        residentBytes.orElse(0) / MIB,
+        BenchmarkReport.seconds(reaction),
+        BenchmarkReport.seconds(notice),
+        BenchmarkReport.seconds(restart.took()));
   }
 }

@@ -98,6 +98,21 @@ final class MeasuredOperator implements AutoCloseable {
     return ResourceUsage.of(scrape(), process.info().totalCpuDuration().orElse(Duration.ZERO));
   }
 
+  /** Runs a full garbage collection and returns the used heap in bytes. */
+  long heapAfterGc() {
+    String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+    ProcessBuilder gc = new ProcessBuilder(jcmd, Long.toString(process.pid()), "GC.run");
+    try {
+      if (gc.redirectOutput(ProcessBuilder.Redirect.DISCARD).start().onExit().join().exitValue()
+          != 0) {
+        throw new IllegalStateException("jcmd could not run a garbage collection");
+      }
+    } catch (IOException unstartable) {
+      throw new UncheckedIOException(unstartable);
+    }
+    return (long) scrape().sum("jvm_memory_pool_collection_used_bytes");
+  }
+
   /** Returns the resident memory in bytes, or empty if the system is not Linux. */
   OptionalLong residentBytes() {
     Path status = Path.of("/proc", Long.toString(process.pid()), "status");

@@ -52,6 +52,11 @@ final class Scrape {
         .sum();
   }
 
+  /** Returns the number of series of a metric. */
+  long count(String name) {
+    return samples.stream().filter(sample -> sample.name().equals(name)).count();
+  }
+
   double sum(String name) {
     return sum(name, _ -> true);
   }
