@@ -565,7 +565,8 @@ class RollingRestartPolicyTest {
     assertThat(truth(cluster, ConditionType.DISRUPTION_OVERDUE)).isEqualTo(Status.TRUE);
     assertThat(reported)
         .extracting(ClusterEvent::reason)
-        .containsExactly("PDBUpdated", "RollingRestartDeferred", "DisruptionOverdue");
+        .containsExactly(
+            "PDBUpdated", "RollingRestartDeferred", "MemberUnreachable", "DisruptionOverdue");
 
     cluster.joined("5EEE");
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
