@@ -273,6 +273,10 @@ public final class ReconcileRun {
         IoResponse.VersionsRead.class,
         response -> {
           switch (response.result()) {
+            case Failed(Failure failure) when decision.hasIrreversibleState() ->
+                protect(
+                    decision,
+                    () -> statusWriteFailed(resource(decision), new StepOutcome.Failed(failure)));
             case Failed(Failure failure) -> executeUnverified(decision, failure);
             case Read(ObservedResourceVersions live) ->
                 cached

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /**
  * The observed versions of the objects that a disruption depends on: the AerospikeCluster with its
- * disruption state, its StatefulSets and pods, and during deletion its PVCs (ADR 0036).
+ * disruption state, its StatefulSets, pods and PVCs (ADR 0036).
  */
 public record ObservedResourceVersions(SortedMap<ObjectRef, ResourceVersion> all) {
   /** The versions of a cluster that does not exist. */
@@ -32,7 +32,7 @@ public record ObservedResourceVersions(SortedMap<ObjectRef, ResourceVersion> all
         .forEach(
             (ref, object) -> {
               if (ref.kind() == ObjectKind.STATEFUL_SET
-                  || (ref.kind() == ObjectKind.PERSISTENT_VOLUME_CLAIM && resource.deleting())) {
+                  || ref.kind() == ObjectKind.PERSISTENT_VOLUME_CLAIM) {
                 all.put(ref, object.version());
               }
             });

@@ -8,8 +8,8 @@ import io.acko.domain.spec.ClusterKey;
 public interface LiveVersionReader {
 
   /**
-   * Returns the current versions of a cluster, its StatefulSets and its pods, or no versions if the
-   * cluster does not exist. Never throws.
+   * Returns the current versions of a cluster, its StatefulSets, pods and PVCs, or no versions if
+   * the cluster does not exist. Never throws.
    *
    * @param seen the cached versions; a StatefulSet listed here is found even if its labels have
    *     changed

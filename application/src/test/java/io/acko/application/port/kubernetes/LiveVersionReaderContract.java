@@ -78,10 +78,10 @@ public abstract class LiveVersionReaderContract {
   }
 
   @Test
-  void includesPvcsDuringDeletion() {
+  void includesPvcsAlsoDuringDeletion() {
     ClusterResource cluster = world().createCluster(Map.of(), Set.of(ObjectNames.FINALIZER));
     ObservedObject claim = world().create(cluster.key(), Fixtures.pvc(cluster));
-    assertThat(read(cluster).all()).doesNotContainKey(claim.ref());
+    assertThat(read(cluster).all()).containsKey(claim.ref());
 
     world().deleteCluster(cluster.key());
 

@@ -310,7 +310,10 @@ final class NamespaceInformers {
     return informer == null || !served.isServed(kind)
         ? Stream.empty()
         : Stream.concat(
-            informer.getIndexer().byIndex(BY_OWNER, cluster.uid().text()).stream(),
+            // PVCs are selected by label only, as in the uncached read that verifies the cache.
+            kind == ObjectKind.PERSISTENT_VOLUME_CLAIM
+                ? Stream.empty()
+                : informer.getIndexer().byIndex(BY_OWNER, cluster.uid().text()).stream(),
             informer
                 .getIndexer()
                 .byIndex(

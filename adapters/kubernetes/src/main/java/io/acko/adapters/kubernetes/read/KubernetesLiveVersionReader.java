@@ -100,9 +100,7 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
     versions.put(new ObjectNames(key).self(), version(cluster));
     own.forEach(set -> versions.put(ref(ObjectKind.STATEFUL_SET, set), version(set)));
     ownedBy(own, pods).forEach(pod -> versions.put(ref(ObjectKind.POD, pod), version(pod)));
-    return isDeleting(cluster)
-        ? withPvcs(key, versions)
-        : new Read(new ObservedResourceVersions(versions));
+    return withPvcs(key, versions);
   }
 
   private Result withPvcs(ClusterKey key, TreeMap<ObjectRef, ResourceVersion> versions) {
@@ -121,10 +119,6 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
       case Rejected rejected -> failed(mapper.outcome(rejected));
       case NoResponse unanswered -> failed(mapper.outcome(unanswered));
     };
-  }
-
-  private static boolean isDeleting(JsonObject object) {
-    return object.text("metadata", "deletionTimestamp").isPresent();
   }
 
   private static List<JsonObject> ownedBy(List<JsonObject> owners, List<JsonObject> items) {

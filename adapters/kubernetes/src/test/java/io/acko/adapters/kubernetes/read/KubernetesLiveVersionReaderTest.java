@@ -98,7 +98,7 @@ class KubernetesLiveVersionReaderTest extends LiveVersionReaderContract {
     }
 
     assertThat(queries)
-        .hasSize(2)
+        .hasSize(3)
         .allMatch(query -> query.endsWith(ObjectNames.INSTANCE_LABEL + "=" + cluster.key().name()));
   }
 

@@ -53,7 +53,7 @@ final class StoreLiveVersionReader implements LiveVersionReader {
     Set<Uid> owners = sets.stream().map(StoredObject::uid).collect(Collectors.toSet());
     ownedBy(owners, Kinds.POD).forEach(pod -> put(all, ObjectKind.POD, pod));
     store.list(Kinds.PVC).stream()
-        .filter(claim -> cluster.terminating() && CachedClusterObserver.belongs(claim, cluster))
+        .filter(claim -> CachedClusterObserver.belongs(claim, cluster))
         .forEach(claim -> put(all, ObjectKind.PERSISTENT_VOLUME_CLAIM, claim));
     return new ObservedResourceVersions(all);
   }
