@@ -81,7 +81,7 @@ public record PodRevisionComparison(
         .orElse(desired);
   }
 
-  /** A request for a refill changes the pod template too, but is no upgrade of the operator. */
+  /** A request for a refill changes the pod template too, but is not an upgrade of the operator. */
   private static boolean refills(RackStatefulSet set) {
     return set
         .object()

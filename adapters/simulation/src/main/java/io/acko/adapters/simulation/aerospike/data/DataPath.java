@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,15 +40,11 @@ public final class DataPath {
 
   /** Writes a record, creating its set if necessary. */
   public Write write(String set, String key, String value, long now) {
-    PartitionTable territory = asked.partitionTable();
-    if (territory == null) {
-      return new Write.Rejected(Write.UNAVAILABLE);
-    }
-    Partition partition = partition(territory, set, key);
+    return onMaster(set, key, partition -> write(partition, set, key, value, now));
+  }
+
+  private Write write(Partition partition, String set, String key, String value, long now) {
     NodeNamespace master = partition.working();
-    if (!master.node().isRunning()) {
-      return new Write.InDoubt("the master does not answer");
-    }
     if (master.node().stopsWrites(master.namespace())
         || master.node().stopsWritesForClockSkew(master.namespace())
         || master.node().isOutOfBlocks(master.namespace())) {
@@ -70,16 +67,11 @@ public final class DataPath {
    * @param set empty if the record has no set
    */
   public Write delete(String set, String key) {
-    PartitionTable territory = asked.partitionTable();
-    if (territory == null) {
-      return new Write.Rejected(Write.UNAVAILABLE);
-    }
-    Partition partition = partition(territory, set, key);
+    return onMaster(set, key, partition -> delete(partition, name(set, key)));
+  }
+
+  private Write delete(Partition partition, String name) {
     NodeNamespace master = partition.working();
-    if (!master.node().isRunning()) {
-      return new Write.InDoubt("the master does not answer");
-    }
-    String name = name(set, key);
     Optional<StoredRecord> record = latest(partition, name);
     if (record.isEmpty()) {
       return new Write.Rejected(Write.NOT_FOUND);
@@ -88,6 +80,18 @@ public final class DataPath {
     partition.copyOf(master).put(name, record.get());
     master.countDelete();
     return replicate(partition, record.get().generation(), copy -> copy.remove(name));
+  }
+
+  /** Runs a change on the record's partition if its master can be reached. */
+  private Write onMaster(String set, String key, Function<Partition, Write> change) {
+    PartitionTable table = asked.partitionTable();
+    if (table == null) {
+      return new Write.Rejected(Write.UNAVAILABLE);
+    }
+    Partition partition = partition(table, set, key);
+    return partition.working().node().isRunning()
+        ? change.apply(partition)
+        : new Write.InDoubt("the master does not answer");
   }
 
   private Write replicate(Partition partition, int generation, Consumer<PartitionReplica> change) {
@@ -114,11 +118,11 @@ public final class DataPath {
   }
 
   public Read read(String set, String key) {
-    PartitionTable territory = asked.partitionTable();
-    if (territory == null) {
+    PartitionTable table = asked.partitionTable();
+    if (table == null) {
       return new Read.Unavailable("no partition map");
     }
-    Partition partition = partition(territory, set, key);
+    Partition partition = partition(table, set, key);
     NodeNamespace master = partition.working();
     if (!master.node().isRunning()) {
       return new Read.Unavailable("the master does not answer");
@@ -129,8 +133,8 @@ public final class DataPath {
         .orElseGet(Read.NotFound::new);
   }
 
-  private static Partition partition(PartitionTable territory, String set, String key) {
-    return territory.partition(Digest160.partition(set, key) % territory.partitions().size());
+  private static Partition partition(PartitionTable table, String set, String key) {
+    return table.partition(Digest160.partition(set, key) % table.partitions().size());
   }
 
   static String name(String set, String key) {
