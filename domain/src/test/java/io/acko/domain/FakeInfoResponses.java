@@ -76,6 +76,12 @@ public final class FakeInfoResponses {
 
   public FakeInfoResponses set(String fact, String value) {
     facts.put(fact, value);
+    // A node stores each of its share of records once per replica.
+    String at = fact.replace("effective_replication_factor", "");
+    if (!at.equals(fact) && value.matches("\\d") && facts.containsKey(at + "master_objects")) {
+      long masters = Long.parseLong(facts.get(at + "master_objects"));
+      facts.put(at + "objects", String.valueOf(masters * Long.parseLong(value)));
+    }
     return this;
   }
 

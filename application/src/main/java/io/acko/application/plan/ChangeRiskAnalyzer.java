@@ -130,7 +130,8 @@ public final class ChangeRiskAnalyzer {
       addDataRisk(
           data,
           "has replication factor 1: a client's update of an unavailable record goes to another"
-              + " node, and the stored version can replace it when the pod returns");
+              + " node, and the stored version can replace it when the pod returns, so the restart"
+              + " waits until you allow data loss");
     }
   }
 

@@ -69,6 +69,12 @@ public final class NodePoll {
                         .map(AerospikeNodeInfo::membership)
                         .map(one -> List.of(one.key().known(), one.integrity().known())))
             .toList(),
+        // Stop-writes for another cause hides this in the status (ADR 0073).
+        observed.aerospike().nodes().values().stream()
+            .flatMap(node -> node.flatMap(AerospikeNodeInfo::namespaces).known().stream())
+            .flatMap(all -> all.values().stream())
+            .map(one -> one.storage().hasAtMostWritableBlocks(0))
+            .toList(),
         NamespaceStatusCalculator.of(observed, reported));
   }
 }

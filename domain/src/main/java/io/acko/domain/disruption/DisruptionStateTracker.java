@@ -27,6 +27,7 @@ public final class DisruptionStateTracker {
         stored
             .withDisruption(state -> IneffectiveRestarts.track(state, context))
             .withDisruption(state -> RefillTracker.track(state, context))
+            .withDisruption(state -> IncompleteReplicas.track(state, context))
             .withDisruption(state -> trackMembership(state, context))
             .withDisruption(state -> trackScaleDown(state, context))
             .withDisruption(state -> expireRollback(state, context))

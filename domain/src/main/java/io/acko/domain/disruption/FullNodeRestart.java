@@ -8,7 +8,7 @@ import java.util.Set;
  *
  * <p>Such a node does not acknowledge migrated records, so the cluster becomes stable only after
  * the restart. It need not wait for migrations if all data stays on PVCs: some records are then
- * unavailable while the pod is down, but none is lost.
+ * unavailable while the pod is down, but none is lost. A requested refill is skipped.
  */
 final class FullNodeRestart {
   /** How long the number of remaining partitions must stay the same. */
@@ -38,7 +38,8 @@ final class FullNodeRestart {
                         .isPresent())
         && context.operatorState().disruption().scaleDown().isEmpty()
         && context.operatorState().disruption().scaleDownRollback().isEmpty()
-        && StopWritesCheck.emptiedByRestart(context).isEmpty();
+        && StopWritesCheck.lostInRestart(context).isEmpty()
+        && NamespaceHealthChecks.checkUpdatesKept(context).isEmpty();
   }
 
   private static boolean isStalled(SafetyContext context) {

@@ -109,7 +109,29 @@ final class NamespaceHealthChecks {
 
   /** The only replica may be stopped if it returns with its data: that is downtime, not loss. */
   static List<String> checkReplicaAvailable(SafetyContext context) {
-    return tooFew(context, names(context), ObservedNamespace::replicationFactor);
+    List<String> failures = tooFew(context, names(context), ObservedNamespace::replicationFactor);
+    return failures.isEmpty() ? checkUpdatesKept(context) : failures;
+  }
+
+  /**
+   * While the only replica is down, another node accepts an update as a new record. When the pod
+   * returns, the version with the higher generation replaces the other (server 8.1.2).
+   */
+  static List<String> checkUpdatesKept(SafetyContext context) {
+    SortedMap<String, String> risks = new TreeMap<>();
+    for (String name : names(context)) {
+      if (NamespacePresence.isInSpec(context, name)
+          && values(context, name, ObservedNamespace::replicationFactor)
+                  .filter(copies -> copies == 1)
+                  .count()
+              > 1) {
+        risks.put(
+            name,
+            "namespace %s has replication factor 1, so an update of a record on %s can be lost while the pod is down; raise replication-factor, or stop the writers"
+                .formatted(name, String.join(", ", context.targets())));
+      }
+    }
+    return risks.isEmpty() ? List.of() : context.dataLossOverride().failures(risks);
   }
 
   /** When all pods stop together, no replica survives unless it is on a PVC. */

@@ -89,24 +89,15 @@ public final class PlannedRefills {
    * user accepts downtime or data loss, so the replicas are counted again.
    */
   static Optional<RefillPlan> plan(SafetyContext context, SafetyCheckProfile profile) {
-    ClusterResource resource = context.observed().resource();
-    List<String> stored =
-        context.targets().stream()
-            .flatMap(name -> context.pod(name).stream())
-            .filter(pod -> isRequestedFor(context.spec(), context.operatorState().operation(), pod))
-            .flatMap(
-                pod ->
-                    namespaces(resource.spec(), resource.names(), pod).stream()
-                        .filter(
-                            name ->
-                                !NamespacePresence.podsWithNamespace(
-                                        context, List.of(pod.name()), name)
-                                    .isEmpty()))
-            .toList();
+    List<String> stored = namespaces(context);
     if (stored.isEmpty()) {
       return Optional.empty();
     }
-    boolean stable = profile == SafetyCheckProfile.RESTART && context.targets().size() == 1;
+    boolean stable =
+        profile == SafetyCheckProfile.RESTART
+            && context.targets().size() == 1
+            && !FullNodeRestart.applies(context)
+            && stored.stream().noneMatch(name -> IncompleteReplicas.forbidRefill(context, name));
     return Optional.of(
         new RefillPlan(
             stored.stream()
@@ -131,6 +122,22 @@ public final class PlannedRefills {
             .toList();
     return !found.isEmpty()
         && found.stream().allMatch(one -> factor.apply(one).map(copies -> copies >= 2).is(true));
+  }
+
+  /** Returns the namespaces that the user wants emptied when the targets restart. */
+  static List<String> namespaces(SafetyContext context) {
+    ClusterResource resource = context.observed().resource();
+    return context.targets().stream()
+        .flatMap(name -> context.pod(name).stream())
+        .filter(pod -> isRequestedFor(context.spec(), context.operatorState().operation(), pod))
+        .flatMap(
+            pod ->
+                namespaces(resource.spec(), resource.names(), pod).stream()
+                    .filter(
+                        name ->
+                            !NamespacePresence.podsWithNamespace(context, List.of(pod.name()), name)
+                                .isEmpty()))
+        .toList();
   }
 
   private static List<String> namespaces(ClusterSpec spec, ObjectNames names, ObservedPod pod) {

@@ -44,7 +44,7 @@ public final class RecordCountCheck {
     for (Map.Entry<String, Long> namespace : before.entrySet()) {
       long had = namespace.getValue();
       long has = after.getOrDefault(namespace.getKey(), 0L);
-      if (had - has > Math.max(TOLERATED_COUNT, had * TOLERATED_FRACTION)
+      if (isSignificant(had - has, had)
           && !override.covers(namespace.getKey())
           && (!removesRecords(context, namespace.getKey())
               || mayHaveLostAllReplicas(context, namespace.getKey()))) {
@@ -53,6 +53,11 @@ public final class RecordCountCheck {
       }
     }
     return missing.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", missing));
+  }
+
+  /** Returns whether more records are missing than inexact counts explain. */
+  static boolean isSignificant(long missing, long total) {
+    return missing > Math.max(TOLERATED_COUNT, total * TOLERATED_FRACTION);
   }
 
   private static boolean removesRecords(SafetyContext context, String name) {

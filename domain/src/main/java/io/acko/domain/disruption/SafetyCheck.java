@@ -90,6 +90,8 @@ public enum SafetyCheck {
    */
   REPLICA_AVAILABLE(
       "LastReplica", NamespaceHealthChecks::checkReplicaAvailable, CheckGroup.PLANNED),
+  /** No write that a replica without free blocks has rejected would be lost. */
+  REPLICAS_COMPLETE("ReplicasIncomplete", IncompleteReplicas::check, CheckGroup.PLANNED),
   /** Every namespace is stored on PVCs, or the user accepts data loss in it. */
   DATA_PERSISTED("DataNotPersisted", NamespaceHealthChecks::checkPersisted, CheckGroup.HIBERNATION),
   /** Every pod stores index definitions and UDFs on the PVC from which its successor reads them. */

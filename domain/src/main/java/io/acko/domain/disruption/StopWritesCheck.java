@@ -74,18 +74,6 @@ final class StopWritesCheck {
                       + node.pod()
                       + " is in stop-writes; add room first, for example with a larger data-size or filesize"));
     }
-    full.stream()
-        .filter(Node::isOutOfBlocks)
-        .map(Node::name)
-        .distinct()
-        .filter(name -> wouldLoseUnreplicatedRecords(context, name, nodes))
-        .forEach(
-            name ->
-                failures.add(
-                    "namespace "
-                        + name
-                        + " is out of free blocks, so some records have no second replica, and the pod would return empty; keep its data on a PVC without a refill, rewrite the newest records after deleting others, or "
-                        + context.dataLossOverride().hint(List.of(name))));
     return failures;
   }
 
@@ -124,37 +112,12 @@ final class StopWritesCheck {
     return surplus.contains(pod) && surplus.containsAll(context.targets());
   }
 
-  /** The master keeps a write that a replica without free blocks has rejected. */
-  private static boolean wouldLoseUnreplicatedRecords(
-      SafetyContext context, String name, List<Node> nodes) {
-    long missing =
-        nodes.stream()
-            .filter(node -> node.name().equals(name))
-            .map(Node::namespace)
-            .mapToLong(
-                one ->
-                    one.masterObjects().known().orElse(0L)
-                            * one.replicationFactor().known().orElse(1)
-                        - one.objects().known().orElse(0L))
-            .sum();
-    return missing > 0
-        && !context.dataLossOverride().covers(name)
-        && emptiedByRestart(context).contains(name);
-  }
-
-  /** Returns the namespaces whose records a restarted pod must get from the other nodes. */
-  static Set<String> emptiedByRestart(SafetyContext context) {
+  /** Returns the namespaces that a restarted pod lacks even without a refill. */
+  static Set<String> lostInRestart(SafetyContext context) {
     ClusterResource resource = context.observed().resource();
-    return context.targets().stream()
-            .flatMap(name -> context.pod(name).stream())
-            .anyMatch(
-                pod ->
-                    PlannedRefills.isRequested(
-                        context.spec(), resource.names(), context.operatorState().operation(), pod))
-        ? NamespaceHealthChecks.names(context)
-        : NonPersistentNamespaces.onPlannedRestart(
-                resource.appliedSpec().orElse(context.spec()), context.spec(), resource.names())
-            .keySet();
+    return NonPersistentNamespaces.onPlannedRestart(
+            resource.appliedSpec().orElse(context.spec()), context.spec(), resource.names())
+        .keySet();
   }
 
   /** Compares the spec with what the nodes run, so that it also holds for a reverted change. */

@@ -1,6 +1,7 @@
 package io.acko.domain.status;
 
 import io.acko.domain.json.ImmutableSortedMap;
+import io.acko.domain.spec.Uid;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import java.util.TreeMap;
  * @param ineffectiveRestarts the names of pods that were still outdated after a restart, by the UID
  *     of each replacement
  * @param refill the refill that is in progress or ended last
+ * @param outOfBlocks the pods that have run out of free blocks and may lack writes, by namespace
  */
 public record DisruptionState(
     Optional<StableClusterSnapshot> lastStable,
@@ -31,7 +33,8 @@ public record DisruptionState(
     Optional<ScaleDownRollback> scaleDownRollback,
     List<CurrentDisruption> cancelled,
     SortedMap<String, String> ineffectiveRestarts,
-    Optional<Refill> refill) {
+    Optional<Refill> refill,
+    SortedMap<String, List<Uid>> outOfBlocks) {
 
   /** No history and no disruption. */
   public static final DisruptionState EMPTY =
@@ -43,12 +46,14 @@ public record DisruptionState(
           Optional.empty(),
           List.of(),
           Collections.emptySortedMap(),
-          Optional.empty());
+          Optional.empty(),
+          Collections.emptySortedMap());
 
   public DisruptionState {
     lostNodes = ImmutableSortedMap.copyOf(lostNodes);
     cancelled = List.copyOf(cancelled);
     ineffectiveRestarts = ImmutableSortedMap.copyOf(ineffectiveRestarts);
+    outOfBlocks = ImmutableSortedMap.copyOf(outOfBlocks);
   }
 
   /** Records a stable cluster and clears the lost nodes. */
@@ -61,7 +66,8 @@ public record DisruptionState(
         scaleDownRollback,
         cancelled,
         ineffectiveRestarts,
-        refill);
+        refill,
+        outOfBlocks);
   }
 
   /** Adds lost nodes. A node that is already listed keeps its entry. */
@@ -76,7 +82,8 @@ public record DisruptionState(
         scaleDownRollback,
         cancelled,
         ineffectiveRestarts,
-        refill);
+        refill,
+        outOfBlocks);
   }
 
   public DisruptionState withCurrent(CurrentDisruption next) {
@@ -88,7 +95,8 @@ public record DisruptionState(
         scaleDownRollback,
         cancelled,
         ineffectiveRestarts,
-        refill);
+        refill,
+        outOfBlocks);
   }
 
   public DisruptionState withoutCurrent() {
@@ -100,7 +108,8 @@ public record DisruptionState(
         scaleDownRollback,
         cancelled,
         ineffectiveRestarts,
-        refill);
+        refill,
+        outOfBlocks);
   }
 
   /** Records that a scale-down has started. It replaces the current disruption. */
@@ -113,7 +122,8 @@ public record DisruptionState(
         scaleDownRollback,
         cancelled,
         ineffectiveRestarts,
-        refill);
+        refill,
+        outOfBlocks);
   }
 
   public DisruptionState withoutScaleDown() {
@@ -125,12 +135,21 @@ public record DisruptionState(
         scaleDownRollback,
         cancelled,
         ineffectiveRestarts,
-        refill);
+        refill,
+        outOfBlocks);
   }
 
   public DisruptionState withScaleDownRollback(Optional<ScaleDownRollback> next) {
     return new DisruptionState(
-        lastStable, lostNodes, current, scaleDown, next, cancelled, ineffectiveRestarts, refill);
+        lastStable,
+        lostNodes,
+        current,
+        scaleDown,
+        next,
+        cancelled,
+        ineffectiveRestarts,
+        refill,
+        outOfBlocks);
   }
 
   public DisruptionState withCancelled(List<CurrentDisruption> all) {
@@ -142,12 +161,21 @@ public record DisruptionState(
         scaleDownRollback,
         all,
         ineffectiveRestarts,
-        refill);
+        refill,
+        outOfBlocks);
   }
 
   public DisruptionState withIneffectiveRestarts(SortedMap<String, String> all) {
     return new DisruptionState(
-        lastStable, lostNodes, current, scaleDown, scaleDownRollback, cancelled, all, refill);
+        lastStable,
+        lostNodes,
+        current,
+        scaleDown,
+        scaleDownRollback,
+        cancelled,
+        all,
+        refill,
+        outOfBlocks);
   }
 
   public DisruptionState withRefill(Refill next) {
@@ -159,6 +187,25 @@ public record DisruptionState(
         scaleDownRollback,
         cancelled,
         ineffectiveRestarts,
-        Optional.of(next));
+        Optional.of(next),
+        outOfBlocks);
+  }
+
+  /** Returns whether the pod with this UID has run out of free blocks in any namespace. */
+  public boolean wasOutOfBlocks(Uid pod) {
+    return outOfBlocks.values().stream().anyMatch(pods -> pods.contains(pod));
+  }
+
+  public DisruptionState withOutOfBlocks(SortedMap<String, List<Uid>> all) {
+    return new DisruptionState(
+        lastStable,
+        lostNodes,
+        current,
+        scaleDown,
+        scaleDownRollback,
+        cancelled,
+        ineffectiveRestarts,
+        refill,
+        all);
   }
 }

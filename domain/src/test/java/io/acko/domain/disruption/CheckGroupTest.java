@@ -47,6 +47,7 @@ class CheckGroupTest {
       NO_STOP_WRITES                  . x x . . x . . .
       NO_CLOCK_SKEW                   . x x . . x . . .
       REPLICA_AVAILABLE               . x x . . x . . .
+      REPLICAS_COMPLETE               . x x . . x . . .
       DATA_PERSISTED                  . . . . . . . x .
       METADATA_PERSISTED              . . . . . . . x .
       UPDATED_PODS_READY              . x . . . x . . .

@@ -59,6 +59,21 @@ class SmallClusterTest {
   }
 
   @Test
+  void restartWithOneReplicaOnSeveralNodesNeedsConsent() {
+    TestCluster cluster = running(onPvc(2, 1)).withSpec(TestCluster.changed(onPvc(2, 1)));
+    for (String pod : cluster.podNames()) {
+      cluster
+          .pod(pod)
+          .responses()
+          .set("namespace/test/effective_replication_factor", "1")
+          .set("namespace/test/replication-factor", "1");
+    }
+
+    assertThat(blockers(cluster, RESTART)).contains("an update of a record", "kubectl annotate");
+    assertThat(blockers(cluster.allowDataLoss("test"), RESTART)).isEmpty();
+  }
+
+  @Test
   void unreadySingleNodeOnPvcIsReplacedWithoutTheAnnotation() {
     TestCluster cluster = running(onPvc(1, 1)).withSpec(TestCluster.changed(onPvc(1, 1)));
     cluster.pod(POD).server(ServerContainerState.RUNNING).unreachable();

@@ -17,6 +17,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class StopWritesCheckTest {
   private static final String TARGET = "demo-0-2";
+  private static final String OTHER = "demo-0-1";
+  private static final DisruptionRequest RESTART =
+      DisruptionRequest.restart(List.of(TARGET), RestartReason.MANUAL_RESTART);
   private static final String OUT_OF_BLOCKS =
       "storage-engine.file[0]=/opt/aerospike/data/test.dat storage-engine.file[0].free_wblocks=8 storage-engine.filesize=268435456";
   private static final String ON_PVC =
@@ -25,6 +28,8 @@ class StopWritesCheckTest {
        aerospikeConfig: {namespaces: [{name: test, replication-factor: 2,
          storage-engine: {type: device, file: /opt/aerospike/data/test.dat, filesize: 1073741824}}]}}
       """;
+  private static final String REFILL =
+      ON_PVC.replace("{storage:", "{lifecycle: {onPlannedRestart: Refill}, storage:");
 
   private static TestCluster running(String spec, String statistics) {
     TestCluster cluster =
@@ -40,10 +45,12 @@ class StopWritesCheckTest {
   }
 
   private static List<SafetyCheck> blockers(TestCluster cluster) {
-    DisruptionRequest restart =
-        DisruptionRequest.restart(List.of(TARGET), RestartReason.MANUAL_RESTART);
+    return blockers(cluster, RESTART);
+  }
+
+  private static List<SafetyCheck> blockers(TestCluster cluster, DisruptionRequest request) {
     return DisruptionGuard.check(
-                cluster.observed(), cluster.operatorState(), restart, cluster.now())
+                cluster.observed(), cluster.operatorState(), request, cluster.now())
             instanceof SafetyResult.Unsafe(var failed)
         ? failed.stream().map(FailedSafetyCheck::check).distinct().toList()
         : List.of();
@@ -112,7 +119,84 @@ class StopWritesCheckTest {
 
     assertThat(blockers(running("{}", full))).isEmpty();
     assertThat(blockers(running("{}", full + " objects=600")))
-        .containsExactly(SafetyCheck.NO_STOP_WRITES);
+        .containsExactly(SafetyCheck.REPLICAS_COMPLETE);
+  }
+
+  @Test
+  void onlyFullNodeInMemoryRestartsAlthoughItLacksRecords() {
+    TestCluster cluster = running("{}", "objects=600 storage-engine.data-size=536870912");
+    cluster
+        .pod(TARGET)
+        .responses()
+        .set("namespace/test/storage-engine.stripe[0].free_wblocks", "1");
+
+    assertThat(blockers(cluster)).isEmpty();
+
+    cluster.pod(OTHER).responses().set("namespace/test/storage-engine.stripe[0].free_wblocks", "2");
+    assertThat(blockers(cluster)).containsExactly(SafetyCheck.REPLICAS_COMPLETE);
+  }
+
+  @Test
+  void refillWaitsUntilRecoveredNodeWasReplaced() {
+    TestCluster cluster = recovered(OTHER);
+
+    assertThat(blockers(cluster)).containsExactly(SafetyCheck.REPLICAS_COMPLETE);
+    assertThat(blockers(cluster.copy().allowDataLoss("test"))).isEmpty();
+    assertThat(blockers(running(ON_PVC, "objects=666").operatorState(cluster.operatorState())))
+        .as("with Keep")
+        .isEmpty();
+
+    cluster.without(OTHER).reconcile();
+    assertThat(cluster.operatorState().disruption().outOfBlocks()).isEmpty();
+  }
+
+  @Test
+  void onlyNodeThatLacksWritesIsRefilled() {
+    assertThat(refilled(recovered(TARGET))).containsExactly("test");
+  }
+
+  @Test
+  void missingReplicasBlockRefillAndScaleDownWithoutAnyHistory() {
+    assertThat(blockers(running(REFILL, "objects=600")))
+        .containsExactly(SafetyCheck.REPLICAS_COMPLETE);
+    assertThat(blockers(running(REFILL, "objects=665"))).as("inexact counts").isEmpty();
+    assertThat(blockers(running(ON_PVC, "objects=600"))).isEmpty();
+    assertThat(
+            blockers(
+                running(ON_PVC, "objects=600"), DisruptionRequest.scaleDown("demo-0", 3, TARGET)))
+        .contains(SafetyCheck.REPLICAS_COMPLETE);
+  }
+
+  @Test
+  void restartThatAddsRoomToFullNodesSkipsTheRefill() {
+    assertThat(refilled(running(REFILL, OUT_OF_BLOCKS))).isEmpty();
+  }
+
+  @Test
+  void fullNodeThatStallsMigrationsRestartsWithoutItsRefill() {
+    TestCluster cluster = running(REFILL, OUT_OF_BLOCKS).allowDataLoss("test");
+
+    assertThat(refilled(cluster)).containsExactly("test");
+    assertThat(refilled(migrating(cluster).later(Duration.ofSeconds(30)))).isEmpty();
+  }
+
+  /** Returns a cluster with Refill in which a pod was out of blocks during one reconcile. */
+  private static TestCluster recovered(String pod) {
+    TestCluster cluster = running(REFILL, OUT_OF_BLOCKS.replace("wblocks=8", "wblocks=20"));
+    String blocks = "namespace/test/storage-engine.file[0].free_wblocks";
+    cluster.pod(pod).responses().set(blocks, "8");
+    cluster.reconcile();
+    cluster.pod(pod).responses().set(blocks, "20");
+    cluster.reconcile();
+    return cluster;
+  }
+
+  /** Returns the namespaces that the restart empties. It must pass the safety checks. */
+  private static List<String> refilled(TestCluster cluster) {
+    assertThat(blockers(cluster)).isEmpty();
+    SafetyContext context =
+        SafetyContext.of(cluster.observed(), cluster.operatorState(), RESTART, cluster.now());
+    return PlannedRefills.plan(context, SafetyCheckProfile.RESTART).orElseThrow().namespaces();
   }
 
   @Test
@@ -121,20 +205,6 @@ class StopWritesCheckTest {
 
     assertThat(blockers(cluster)).contains(SafetyCheck.NO_MIGRATIONS);
     assertThat(blockers(cluster.later(Duration.ofSeconds(30)))).isEmpty();
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "lifecycle: {onPlannedRestart: Refill} | true",
-        "operations: [{kind: PodRestart, id: ended, refill: true}] | false"
-      })
-  void fullNodeWaitsForMigrationsOnlyIfItWouldBeRefilled(String field, boolean waits) {
-    TestCluster cluster =
-        migrating(running(ON_PVC.replace("{storage:", "{" + field + ", storage:"), OUT_OF_BLOCKS));
-
-    assertThat(blockers(cluster.later(Duration.ofSeconds(30))).isEmpty()).isEqualTo(!waits);
   }
 
   @Test

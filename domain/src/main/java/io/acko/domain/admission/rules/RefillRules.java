@@ -9,6 +9,7 @@ import io.acko.domain.state.storage.NamespaceStorage;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Checks that a pod which returns empty can be filled from other replicas. */
@@ -25,21 +26,26 @@ final class RefillRules {
                       "'{}' is not a valid value",
                       "use Keep or Refill",
                       ifNotOneOf(List.of("Keep", "Refill")))),
-              requirements("refill", FIELD, "Refill"),
-              requirements("operation-refill", "spec.operations[*].refill", "true"))
+              requirements("refill", FIELD, "Refill", _ -> true),
+              requirements(
+                  "operation-refill",
+                  "spec.operations[*].refill",
+                  "true",
+                  UpdateRules::hasUnfinishedOperation))
           .flatMap(rules -> rules)
           .toList();
 
   private RefillRules() {}
 
   /** Returns the rules for a field that requests a refill with this value. */
-  private static Stream<ValidationRule> requirements(String id, String path, String value) {
+  private static Stream<ValidationRule> requirements(
+      String id, String path, String value, Predicate<ValidationInput> applies) {
     Function<ValidationInput, Stream<SpecField>> requests =
         input ->
             input
                 .spec()
                 .select(path.substring("spec.".length()))
-                .filter(field -> field.text().equals(Optional.of(value)));
+                .filter(field -> field.text().equals(Optional.of(value)) && applies.test(input));
     return Stream.of(
         ValidationRule.error(
             id + "-single-replica",

@@ -50,7 +50,7 @@ public final class OnDemandRestartPolicy implements ReconcilePolicy {
 
   /**
    * Returns the pods that still have the UID recorded at the start of the operation, unready ones
-   * first.
+   * first, then those that may lack writes because they ran out of blocks.
    */
   private static List<ObservedPod> remaining(ReconcileContext context, OperationState run) {
     return RackTopology.of(context.observed()).statefulSets().stream()
@@ -59,6 +59,8 @@ public final class OnDemandRestartPolicy implements ReconcilePolicy {
         .filter(pod -> !pod.terminating() && run.isPending(pod.name(), pod.uid()))
         .sorted(
             Comparator.comparing(ObservedPod::ready)
+                .thenComparing(
+                    pod -> !context.operatorState().disruption().wasOutOfBlocks(pod.uid()))
                 .thenComparingInt(pod -> refillOrder(context, pod)))
         .toList();
   }

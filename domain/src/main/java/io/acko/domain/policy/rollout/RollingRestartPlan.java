@@ -6,7 +6,6 @@ import io.acko.domain.disruption.NodeFailureTolerance;
 import io.acko.domain.disruption.OrderedPodCreation;
 import io.acko.domain.disruption.PlannedRefills;
 import io.acko.domain.disruption.SplitBrainNodes;
-import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ReschedulingEstimator;
@@ -107,8 +106,9 @@ record RollingRestartPlan(
   /**
    * Returns the next batch. Pods that will be scaled down are skipped. An up-to-date pod goes first
    * and alone, because the outdated ones wait until it is Ready. Pods that lack a namespace follow,
-   * because another pod may hold its only replica so far, and then pods that are not ready, so that
-   * a change that does not fix them affects no further pod.
+   * because another pod may hold its only replica so far. Next are pods that ran out of blocks,
+   * which can stall migrations and lack writes, and then pods that are not ready, so that a change
+   * that does not fix them affects no further pod.
    */
   List<ObservedPod> next() {
     List<ObservedPod> staying =
@@ -118,7 +118,7 @@ record RollingRestartPlan(
             .sorted(
                 Comparator.comparing((ObservedPod pod) -> !revisions.isCurrent(pod.name()))
                     .thenComparing(pod -> !NamespacePresence.lacksAny(observed, pod.name()))
-                    .thenComparing(pod -> !isOutOfBlocks(pod))
+                    .thenComparing(pod -> !operatorState.disruption().wasOutOfBlocks(pod.uid()))
                     .thenComparing(ObservedPod::ready)
                     .thenComparingInt(this::creationOrder))
             .toList();
@@ -185,14 +185,5 @@ record RollingRestartPlan(
     return observed.resource().appliedSpec().stream()
         .flatMap(spec -> spec.racks().stream().map(rack -> ServerConfig.of(spec, rack)))
         .anyMatch(config -> config.minClusterSize() > observed.resource().spec().size());
-  }
-
-  /** Such a pod restarts first, because it can stall the migrations after any other restart. */
-  private boolean isOutOfBlocks(ObservedPod pod) {
-    return observed
-        .node(pod.name())
-        .flatMap(AerospikeNodeInfo::namespaces)
-        .map(all -> all.values().stream().anyMatch(one -> one.storage().hasAtMostWritableBlocks(0)))
-        .is(true);
   }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * Blocks a spec that would lose data: one that removes a non-empty namespace, moves its storage
- * during hibernation or with one replica, reverts larger or added files that a pod already uses, or
+ * during hibernation or with one replica, reverts larger or added files that a pod may use, or
  * lowers its replication factor to 1 during a scale-down.
  *
  * <p>The safety checks cover only pods that the operator stops. Once the ConfigMap has changed, any
@@ -57,7 +57,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
 
   /** Also with Refill: a pod that a drain or a user recreates keeps its files. */
   private static Optional<PolicyResult> reverted(ReconcileContext context) {
-    return RevertedStorage.find(context.observed())
+    return RevertedStorage.find(context.observed(), context.operatorState().disruption())
         .flatMap(
             one -> unlessOverridden(context, Stream.of(one.namespace()), one.problem()).stream())
         .findFirst();

@@ -103,7 +103,7 @@ enum CapacityCondition {
       case OUT_OF_BLOCKS ->
           "it is out of free blocks, and "
               + used
-              + ". Raise data-size or filesize with onPlannedRestart: Keep, add nodes, or delete records.";
+              + ". Raise data-size or filesize, which may skip a refill; if the restart waits, add nodes or delete records.";
       case SET_QUOTA ->
           "set "
               + String.join(", ", status.fullSets())

@@ -10,11 +10,12 @@ import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.CapacitySetting;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
-import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Storage;
+import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.DisruptionState;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -30,21 +31,23 @@ import java.util.stream.Stream;
 public record RevertedStorage(String namespace, String problem) {
 
   /** Returns the namespaces for which a rack's ConfigMap must not change to the spec. */
-  public static Stream<RevertedStorage> find(ObservedCluster observed) {
+  public static Stream<RevertedStorage> find(ObservedCluster observed, DisruptionState state) {
     ClusterSpec spec = observed.resource().spec();
     ClusterSpec applied = observed.resource().appliedSpec().orElse(spec);
-    return spec.racks().stream().flatMap(rack -> inRack(observed, applied, rack));
+    return spec.racks().stream().flatMap(rack -> inRack(observed, state, applied, rack));
   }
 
   private static Stream<RevertedStorage> inRack(
-      ObservedCluster observed, ClusterSpec applied, Rack rack) {
+      ObservedCluster observed, DisruptionState state, ClusterSpec applied, Rack rack) {
     ClusterSpec spec = observed.resource().spec();
     Rack before = applied.rack(rack.id()).orElse(rack);
     List<String> validated =
         List.of(ServerConfig.of(spec, rack).hash(), ServerConfig.of(applied, before).hash());
-    return observed.pods().stream()
-        .filter(pod -> pod.rack() == rack.id() && pod.server() != ServerContainerState.ABSENT)
-        .filter(pod -> !validated.contains(pod.runningHash()))
+    return RackTopology.of(observed).forRack(rack.id()).stream()
+        .flatMap(set -> set.pods().stream())
+        .filter(
+            name ->
+                observed.pod(name).filter(pod -> validated.contains(pod.runningHash())).isEmpty())
         .flatMap(
             pod ->
                 NamespaceStorage.of(spec, rack, observed.resource().names()).stream()
@@ -54,19 +57,30 @@ public record RevertedStorage(String namespace, String problem) {
                                 .map(block -> storageOf(block, applied.storageOf(before)))
                                 .filter(written -> !written.filesReadBy(desired).isEmpty())
                                 .flatMap(
-                                    written -> problem(observed, pod, written, desired).stream())
+                                    written ->
+                                        problem(observed, state, pod, written, desired).stream())
                                 .map(problem -> new RevertedStorage(desired.name(), problem))));
   }
 
   private static Optional<String> problem(
       ObservedCluster observed,
-      ObservedPod pod,
+      DisruptionState state,
+      String pod,
       NamespaceStorage written,
       NamespaceStorage desired) {
-    var node = observed.node(pod.name()).flatMap(AerospikeNodeInfo::namespaces).known();
+    var node = observed.node(pod).flatMap(AerospikeNodeInfo::namespaces).known();
     var reported = node.map(all -> all.get(desired.name())).map(ObservedNamespace::storage);
-    // A node that does not respond may run the ConfigMap. If it fails, the revert may be the fix.
-    if (reported.isEmpty() && (node.isPresent() || pod.containers().problem().isPresent())) {
+    // A node that does not respond may run the ConfigMap. If it is down, the revert may be the fix.
+    boolean down =
+        observed
+            .pod(pod)
+            .map(
+                one ->
+                    one.server() == ServerContainerState.ABSENT
+                        || one.containers().problem().isPresent())
+            .orElse(true);
+    if (reported.isEmpty()
+        && (node.isPresent() || (down && !mayHoldOnlyReplica(observed, state, desired.name())))) {
       return Optional.empty();
     }
     long size =
@@ -76,7 +90,7 @@ public record RevertedStorage(String namespace, String problem) {
     if (written.isTruncatedBy(desired) && size > desired.fileSize().orElseThrow().longValue()) {
       return Optional.of(
           "has storage-engine.filesize %s, which would truncate the files of %s. Set it to %s again, give every file a new name"
-              .formatted(desired.fileSize().orElseThrow(), pod.name(), size));
+              .formatted(desired.fileSize().orElseThrow(), pod, size));
     }
     int count = reported.map(usage -> usage.files() + usage.devices()).orElse(Integer.MAX_VALUE);
     return written
@@ -85,8 +99,18 @@ public record RevertedStorage(String namespace, String problem) {
         .findFirst()
         .map(
             file ->
-                "lacks %s in storage-engine, where %s stores records. Add it again, replace all files or devices"
-                    .formatted(file.text(), pod.name()));
+                "lacks %s in storage-engine, where %s may store records. Add it again, replace all files or devices"
+                    .formatted(file.text(), pod));
+  }
+
+  /** A pod that is down may have written to the larger storage before, or its predecessor. */
+  private static boolean mayHoldOnlyReplica(
+      ObservedCluster observed, DisruptionState state, String namespace) {
+    return state
+        .lastStable()
+        .map(stable -> stable.storage().replicas().get(namespace))
+        .map(replicas -> replicas <= Math.max(1, state.lostNodes().size()))
+        .orElseGet(() -> observed.resource().appliedSpec().isPresent());
   }
 
   private static Stream<ConfBlock> inConfigMap(ObservedCluster observed, Rack rack, String name) {

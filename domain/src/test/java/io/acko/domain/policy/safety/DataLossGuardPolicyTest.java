@@ -7,6 +7,7 @@ import io.acko.domain.Doc;
 import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
@@ -105,6 +106,37 @@ class DataLossGuardPolicyTest {
     assertThat(isHeld(cluster)).as("unknown is not unchanged").isTrue();
     restarted.down("CrashLoopBackOff");
     assertThat(isHeld(cluster)).as("the revert may be the fix").isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2, ENDED, 1, false",
+    "2, ENDED, 2, true",
+    "2, ABSENT, 1, false",
+    "2, ABSENT, 2, true",
+    "1, ENDED, 1, true",
+    "1, ABSENT, 1, true"
+  })
+  void holdsRevertForDownPodsThatMayHaveTheOnlyReplica(
+      int replicas, ServerContainerState state, int down, boolean held) {
+    TestCluster cluster = running(FILE);
+    cluster
+        .podNames()
+        .forEach(
+            pod ->
+                cluster
+                    .pod(pod)
+                    .responses()
+                    .set("namespace/test/effective_replication_factor", "" + replicas));
+    cluster.reconcile();
+    cluster.withSpec(spec("test", LARGER, false));
+    for (String pod : cluster.podNames().subList(0, down)) {
+      cluster.addPod(pod, 0, TestCluster.KEY).down("CrashLoopBackOff").server(state);
+    }
+    cluster.withUnappliedSpec(spec("test", FILE, false)).reconcile();
+
+    assertThat(cluster.status().phaseReason().contains("would truncate")).isEqualTo(held);
+    assertThat(isHeld(cluster.allowDataLoss("test"))).isFalse();
   }
 
   private static TestCluster running(String engine) {

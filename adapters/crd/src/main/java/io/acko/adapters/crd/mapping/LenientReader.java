@@ -64,9 +64,6 @@ final class LenientReader {
   }
 
   private static Object field(Type type, JsonValue json) {
-    if (type instanceof ParameterizedType generic) {
-      return container(generic, json);
-    }
     return type instanceof Class<?> record && record.isRecord()
         ? read(record, json.asMap())
         : parse(type, json)
@@ -93,6 +90,9 @@ final class LenientReader {
   }
 
   private static Optional<Object> parse(Type type, JsonValue json) {
+    if (type instanceof ParameterizedType generic) {
+      return Optional.of(container(generic, json));
+    }
     if (type.equals(JsonObject.class)) {
       return json instanceof JsonObject ? Optional.of(json) : Optional.empty();
     }

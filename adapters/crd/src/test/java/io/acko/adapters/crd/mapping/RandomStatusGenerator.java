@@ -159,7 +159,8 @@ final class RandomStatusGenerator {
                         refillPlan(),
                         time(),
                         one(Refill.Stage.values()),
-                        text()))),
+                        text())),
+            new TreeMap<>(Map.of(text(), List.of(new Uid(text()))))),
         maybe(this::rollout),
         maybe(this::operation),
         maybe(

@@ -57,6 +57,20 @@ class FullNamespaceTest {
     addRoom("filesize", 1024 * MIB);
   }
 
+  @Test
+  void fullClusterWithRefillAcceptsLargerFilesize() {
+    env.user().spec().pvcs(true).refill(true);
+    start(JsonObject.build().put("filesize", 128 * MIB).build());
+    env.aerospike().mesh().setRecordBytes(3 * MIB / 2);
+    env.engine().run(Duration.ofSeconds(15));
+    assertThat(status().operatorState().disruption().outOfBlocks().get("test")).hasSize(2);
+    requireIdle();
+
+    addRoom("filesize", 1024 * MIB);
+
+    assertThat(status().operatorState().disruption().outOfBlocks()).isEmpty();
+  }
+
   private void start(JsonObject storageEngine) {
     env.user().spec().size(2).storageEngine(storageEngine);
     env.operator().start();

@@ -1,6 +1,7 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
@@ -41,6 +42,9 @@ record DisruptionStatus(
         Map<String, String> ineffectiveRestarts,
     @JsonPropertyDescription("The refill that is in progress or ended last.")
         Optional<RefillStatus> refill,
+    @JsonPropertyDescription(
+            "UIDs of the pods that have run out of free blocks and may lack writes, by namespace.")
+        Map<String, List<String>> outOfBlocks,
     @JsonPropertyDescription("The most recent possible loss of records, kept for 24 hours.")
         Optional<PossibleDataLossStatus> possibleDataLoss,
     @JsonPropertyDescription(
@@ -65,6 +69,8 @@ record DisruptionStatus(
             state.cancelled().stream().map(CurrentDisruptionStatus::of).toList(),
             state.ineffectiveRestarts(),
             state.refill().map(RefillStatus::of),
+            StatusMaps.mapValues(
+                state.outOfBlocks(), pods -> pods.stream().map(Uid::text).toList()),
             stored.possibleDataLoss().map(PossibleDataLossStatus::of),
             stored.sizeIncreaseTime()));
   }
@@ -79,7 +85,8 @@ record DisruptionStatus(
             scaleDownRollback.map(ScaleDownRollbackStatus::toDomain),
             cancelled.stream().flatMap(entry -> entry.toDomain().stream()).toList(),
             new TreeMap<>(ineffectiveRestarts),
-            refill.flatMap(RefillStatus::toDomain));
+            refill.flatMap(RefillStatus::toDomain),
+            StatusMaps.mapValues(outOfBlocks, pods -> pods.stream().map(Uid::new).toList()));
     return PersistedOperatorState.EMPTY
         .withDisruption(_ -> state)
         .withDynamicConfig(dynamicConfig.flatMap(DynamicConfigRolloutStatus::toDomain))
