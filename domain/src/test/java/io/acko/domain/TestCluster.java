@@ -80,6 +80,7 @@ public final class TestCluster {
     private boolean satisfied;
     private boolean gateOpen;
     private String machine = "";
+    private String templateHash = "t1";
     private final TreeMap<String, String> settings = new TreeMap<>();
     private Optional<FakeInfoResponses> responses;
 
@@ -108,6 +109,7 @@ public final class TestCluster {
       copy.gated = gated;
       copy.satisfied = satisfied;
       copy.machine = machine;
+      copy.templateHash = templateHash;
       copy.settings.putAll(settings);
       return copy;
     }
@@ -157,6 +159,12 @@ public final class TestCluster {
     /** Restarts the server container. */
     public Pod restartContainer() {
       runs++;
+      return this;
+    }
+
+    /** Removes the annotation that only this operator's pods have. */
+    public Pod createdByAcko() {
+      templateHash = "";
       return this;
     }
 
@@ -246,6 +254,7 @@ public final class TestCluster {
           .terminating(terminating)
           .revision(
               "rev-" + made.inputs(), made.image(), configHash.orElse(made.config()), made.inputs())
+          .templateHash(templateHash)
           .network(
               new ObservedPod.Network(
                   nonEmpty(machine),

@@ -59,7 +59,7 @@ public final class TestPod {
             new ResourceVersion("150"),
             0,
             false,
-            new Revision(none, "", "", "", "", List.of()),
+            new Revision(none, "", "", "", "", "", List.of()),
             new Network(
                 none, Optional.of("10.0.0.1"), Optional.of("192.168.0.1"), 3000, false, none),
             new Containers(ServerContainerState.READY, Optional.empty(), none, none),
@@ -91,7 +91,8 @@ public final class TestPod {
 
   public TestPod revision(String id, String image, String configHash, String podSpecHash) {
     revision =
-        new Revision(Optional.of(id), image, configHash, podSpecHash, "", revision.serverMounts());
+        new Revision(
+            Optional.of(id), image, configHash, podSpecHash, "", "", revision.serverMounts());
     return this;
   }
 
@@ -102,6 +103,7 @@ public final class TestPod {
             revision.image(),
             revision.configHash(),
             revision.podSpecHash(),
+            revision.templateHash(),
             revision.blockedNodes(),
             mounts);
     return this;
@@ -113,6 +115,20 @@ public final class TestPod {
             revision.name(),
             revision.image(),
             revision.configHash(),
+            hash,
+            revision.templateHash(),
+            revision.blockedNodes(),
+            revision.serverMounts());
+    return this;
+  }
+
+  public TestPod templateHash(String hash) {
+    revision =
+        new Revision(
+            revision.name(),
+            revision.image(),
+            revision.configHash(),
+            revision.podSpecHash(),
             hash,
             revision.blockedNodes(),
             revision.serverMounts());

@@ -32,9 +32,4 @@ public record ChangePreview(
     pods = List.copyOf(pods);
     risks = List.copyOf(risks);
   }
-
-  /** Returns whether the proposed spec enables dynamic configuration updates. */
-  public boolean isDynamic() {
-    return PodImpactAnalyzer.isDynamic(desired);
-  }
 }

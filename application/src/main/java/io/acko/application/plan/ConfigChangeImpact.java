@@ -6,65 +6,67 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.dynamicconfig.ConfigUpdate;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The configuration change for the pods of one rack that currently run the same configuration.
  *
  * @param running their configuration and its difference from the desired one; empty if it matches
- *     neither the stored spec nor the last applied spec
+ *     neither the stored spec nor one that the status records
  */
-public record ConfigChangeImpact(int rack, List<String> pods, Optional<Running> running) {
+public record ConfigChangeImpact(int rack, List<String> pods, Optional<ConfigUpdate> running) {
   public ConfigChangeImpact {
     pods = List.copyOf(pods);
   }
 
-  /** A running configuration and the changes that lead to the desired one. */
-  public record Running(ServerConfig config, ConfigChangeSet change) {}
-
   /** Returns the changes, if the running configuration is known. */
   public Optional<ConfigChangeSet> change() {
-    return running.map(Running::change);
+    return running.map(ConfigUpdate::change);
   }
 
-  /** Groups the pods that do not run the desired configuration by rack and configuration hash. */
+  /** Returns whether the operator applies the change without a restart. */
+  public boolean avoidsRestart() {
+    return running.filter(ConfigUpdate::avoidsRestart).isPresent();
+  }
+
+  /** Groups the pods that do not run the desired configuration by rack and change. */
   public static List<ConfigChangeImpact> of(
       ClusterResource stored, ClusterSpec desired, List<ObservedPod> pods) {
     List<ConfigChangeImpact> all = new ArrayList<>();
     for (Rack rack : desired.racks()) {
       ServerConfig next = ServerConfig.of(desired, rack);
-      TreeMap<String, List<String>> byHash = new TreeMap<>();
-      pods.stream()
-          .filter(
-              pod -> pod.rack() == rack.id() && !pod.revision().configHash().equals(next.hash()))
-          .forEach(
-              pod ->
-                  byHash
-                      .computeIfAbsent(pod.revision().configHash(), _ -> new ArrayList<>())
-                      .add(pod.name()));
-      byHash.forEach(
-          (hash, names) ->
-              all.add(
-                  new ConfigChangeImpact(
-                      rack.id(),
-                      names,
-                      find(stored, rack.id(), hash)
-                          .map(
-                              now ->
-                                  new Running(now, now.changeTo(next, stored.names(), desired))))));
+      List<ObservedPod> outdated =
+          pods.stream()
+              .filter(
+                  pod ->
+                      pod.rack() == rack.id() && !pod.revision().configHash().equals(next.hash()))
+              .toList();
+      Map<String, ConfigUpdate> updates = ConfigUpdate.of(stored, desired, rack, outdated);
+      Map<Optional<ConfigUpdate>, List<String>> groups = new LinkedHashMap<>();
+      for (ObservedPod pod : outdated) {
+        Optional<ConfigUpdate> update =
+            Optional.ofNullable(updates.get(pod.name()))
+                .or(() -> fromStoredSpec(stored, pod, desired, next));
+        groups.computeIfAbsent(update, _ -> new ArrayList<>()).add(pod.name());
+      }
+      groups.forEach((update, names) -> all.add(new ConfigChangeImpact(rack.id(), names, update)));
     }
     return all;
   }
 
-  private static Optional<ServerConfig> find(ClusterResource stored, int rack, String hash) {
-    List<ClusterSpec> known = new ArrayList<>(List.of(stored.spec()));
-    stored.appliedSpec().ifPresent(known::add);
-    return known.stream()
-        .flatMap(spec -> spec.rack(rack).stream().map(one -> ServerConfig.of(spec, one)))
-        .filter(config -> config.hash().equals(hash))
-        .findFirst();
+  /** The operator no longer knows this configuration after the update, so it restarts the pod. */
+  private static Optional<ConfigUpdate> fromStoredSpec(
+      ClusterResource stored, ObservedPod pod, ClusterSpec desired, ServerConfig next) {
+    return stored
+        .spec()
+        .rack(pod.rack())
+        .map(rack -> ServerConfig.of(stored.spec(), rack))
+        .filter(config -> config.hash().equals(pod.revision().configHash()))
+        .map(now -> new ConfigUpdate(now, now.changeTo(next, stored.names(), desired), false));
   }
 }

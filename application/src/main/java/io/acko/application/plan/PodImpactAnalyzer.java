@@ -9,6 +9,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.dynamicconfig.ConfigUpdate;
 import io.acko.domain.state.topology.DesiredRevision;
 import io.acko.domain.status.OperationState;
 import java.util.ArrayList;
@@ -98,6 +99,9 @@ public final class PodImpactAnalyzer {
     operation
         .filter(run -> run.isPending(pod.name(), pod.uid()))
         .ifPresent(run -> why.add("operation " + run.id() + " requests a restart"));
+    if (pod.hasLostSettings()) {
+      why.add("its server has restarted without the dynamic changes");
+    }
     boolean restart = !why.isEmpty();
     Optional<ConfigChangeImpact> config =
         configuration.stream().filter(one -> one.pods().contains(pod.name())).findFirst();
@@ -105,7 +109,7 @@ public final class PodImpactAnalyzer {
     PodImpact.Action action =
         restart
             ? PodImpact.Action.RESTART
-            : config.map(this::action).orElse(PodImpact.Action.UNCHANGED);
+            : config.map(PodImpactAnalyzer::action).orElse(PodImpact.Action.UNCHANGED);
     if (action == PodImpact.Action.RESTART
         && PlannedRefills.isRequested(desired, names, operation, pod)) {
       why.add("it returns empty and is refilled from the other replicas");
@@ -131,18 +135,8 @@ public final class PodImpactAnalyzer {
         .map(_ -> "its pod template is older than that of its StatefulSet");
   }
 
-  private PodImpact.Action action(ConfigChangeImpact impact) {
-    boolean live =
-        impact.change().map(ConfigChangeSet::impact).filter(this::needsNoRestart).isPresent();
-    return live ? PodImpact.Action.RECONFIGURE : PodImpact.Action.RESTART;
-  }
-
-  private boolean needsNoRestart(ChangeImpact kind) {
-    return switch (kind) {
-      case NONE -> true;
-      case DYNAMIC -> isDynamic(desired);
-      case RESTART, NEW_VOLUME_OR_WIPE, FORBIDDEN -> false;
-    };
+  private static PodImpact.Action action(ConfigChangeImpact impact) {
+    return impact.avoidsRestart() ? PodImpact.Action.RECONFIGURE : PodImpact.Action.RESTART;
   }
 
   private String reason(ConfigChangeImpact impact) {
@@ -151,19 +145,23 @@ public final class PodImpactAnalyzer {
       return "its current configuration is unknown";
     }
     return switch (kind.get()) {
-      case NONE -> "its configuration changes in form only";
-      case DYNAMIC ->
-          isDynamic(desired)
-              ? "its configuration is applied dynamically"
-              : "its configuration could be applied dynamically, but "
-                  + "spec.enableDynamicConfigUpdate is not true";
+      case NONE, DYNAMIC -> dynamicReason(impact);
       case RESTART -> "its configuration change requires a restart";
       case NEW_VOLUME_OR_WIPE -> "its configuration change discards stored data";
       case FORBIDDEN -> "its configuration change is not possible with a rolling restart";
     };
   }
 
-  static boolean isDynamic(ClusterSpec spec) {
-    return spec.enableDynamicConfigUpdate();
+  private String dynamicReason(ConfigChangeImpact impact) {
+    if (impact.avoidsRestart()) {
+      return "its configuration is applied dynamically";
+    }
+    if (impact.change().filter(ConfigUpdate::isDynamic).isEmpty()) {
+      return "a changed parameter cannot be read back from a running node";
+    }
+    return "its configuration could be applied dynamically, but "
+        + (desired.enableDynamicConfigUpdate()
+            ? "the previous change has not completed"
+            : "spec.enableDynamicConfigUpdate is not true");
   }
 }

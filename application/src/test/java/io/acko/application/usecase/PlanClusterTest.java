@@ -204,7 +204,7 @@ class PlanClusterTest {
     UnaryOperator<JsonObject> change =
         config -> service(config, "proto-fd-max", JsonValue.of(20000));
 
-    ChangePreview live = preview(running(3, 3), dynamic(spec(3, change)));
+    ChangePreview live = preview(completed(), dynamic(spec(3, change)));
     assertThat(live.pods()).extracting(PodImpact::action).containsOnly(Action.RECONFIGURE);
     assertThat(live.configuration())
         .singleElement()
@@ -218,9 +218,40 @@ class PlanClusterTest {
             });
     assertThat(live.risks()).isEmpty();
 
-    ChangePreview restart = preview(running(3, 3), spec(3, change));
+    ChangePreview restart = preview(completed(), spec(3, change));
     assertThat(restart.pods()).extracting(PodImpact::action).containsOnly(Action.RESTART);
     assertThat(restart.pods().getFirst().why().getFirst()).contains("enableDynamicConfigUpdate");
+  }
+
+  @Test
+  void changeWithoutEffectNeedsRestartUnlessEnabled() {
+    ClusterSpec same = spec(3, config -> service(config, "migrate-threads", JsonValue.of(1)));
+
+    assertThat(preview(completed(), dynamic(same)).pods())
+        .extracting(PodImpact::action)
+        .containsOnly(Action.RECONFIGURE);
+    assertThat(preview(completed(), same).pods())
+        .extracting(PodImpact::action)
+        .containsOnly(Action.RESTART);
+  }
+
+  @Test
+  void parameterOfSetNeedsRestart() {
+    JsonArray sets =
+        JsonArray.of(JsonObject.build().put("name", "s").put("stop-writes-count", 5).build());
+    ClusterSpec desired = dynamic(spec(3, config -> namespace(config, "sets", sets)));
+
+    assertThat(preview(completed(), desired).pods())
+        .isNotEmpty()
+        .allMatch(pod -> pod.action() == Action.RESTART)
+        .allMatch(pod -> pod.why().getFirst().contains("cannot be read back"));
+  }
+
+  private static ObservedCluster completed() {
+    ObservedCluster cluster = running(3, 3);
+    ClusterResource stored = cluster.resource();
+    return cluster.withResource(
+        stored.withStatus(stored.status().withAppliedSpec(stored.spec().document())));
   }
 
   @Test

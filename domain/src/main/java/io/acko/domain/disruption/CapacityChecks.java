@@ -1,14 +1,21 @@
 package io.acko.domain.disruption;
 
 import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedStorageUsage;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.status.PersistedOperatorState;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Checks that the remaining Aerospike nodes have capacity for the data of a removed node. */
-final class CapacityChecks {
+/**
+ * Checks that the Aerospike nodes have capacity for the data of a removed node, or for more
+ * replicas.
+ */
+public final class CapacityChecks {
   /** Partitions are distributed randomly, so a node may get 10% more than its even share. */
   private static final double UNEVENNESS = 1.1;
 
@@ -45,6 +52,45 @@ final class CapacityChecks {
                 pod
                     + " has insufficient or unknown free capacity to take over data of namespace "
                     + namespace);
+  }
+
+  /**
+   * Describes the nodes that lack the room for a higher replication factor. Only running nodes and
+   * their current storage count, because the factor takes effect before the rest of the spec.
+   */
+  public static List<String> checkMoreReplicas(
+      ObservedCluster observed, PersistedOperatorState state, Instant now) {
+    SafetyContext context = SafetyContext.withoutTarget(observed, state, now);
+    return ReplicationFactors.of(context.spec()).byNamespace().entrySet().stream()
+        .flatMap(one -> checkMoreReplicas(context, one.getKey(), one.getValue()))
+        .toList();
+  }
+
+  private static Stream<String> checkMoreReplicas(
+      SafetyContext context, String namespace, int factor) {
+    List<String> holders =
+        context.members().stream()
+            .filter(pod -> storage(context, pod, namespace).isPresent())
+            .toList();
+    int nodes = Math.min(holders.size(), context.spec().size());
+    int desired = Math.min(factor, nodes);
+    int replicas =
+        NamespaceHealthChecks.values(context, namespace, ObservedNamespace::replicationFactor)
+            .reduce(1, Math::max);
+    // Once one node has the new factor, the others must get it too, or migrations stall.
+    if (desired <= replicas
+        || NamespaceHealthChecks.values(
+                context, namespace, ObservedNamespace::configuredReplicationFactor)
+            .anyMatch(configured -> configured >= factor)) {
+      return Stream.empty();
+    }
+    Optional<Long> used = used(context, holders, namespace).map(all -> all * desired / replicas);
+    return holders.stream()
+        .filter(pod -> !hasRoom(storage(context, pod, namespace), used, nodes))
+        .map(
+            pod ->
+                "%s has insufficient or unknown free capacity for replication factor %d in namespace %s"
+                    .formatted(pod, factor, namespace));
   }
 
   /** Returns the bytes used on all nodes together; empty if any node did not report them. */

@@ -8,6 +8,7 @@ import static io.acko.domain.manifest.ManifestFragments.strings;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.config.ServerPort;
 import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
@@ -43,7 +44,22 @@ public record PodTemplate(
 
   /** The value of {@code spec.template} in the StatefulSet. */
   public JsonObject build() {
-    return JsonObject.of("metadata", metadata()).with("spec", podSpec());
+    JsonObject metadata = metadata();
+    JsonObject annotations = metadata.map("annotations");
+    JsonObject template = JsonObject.of("spec", podSpec());
+    String digest =
+        JsonDigest.of(
+            template.with(
+                "metadata",
+                metadata.with(
+                    "annotations",
+                    annotations
+                        .without(ObjectNames.CONFIG_HASH)
+                        .without(ObjectNames.POD_SPEC_HASH))));
+    return template.with(
+        "metadata",
+        metadata.with(
+            "annotations", annotations.with(ObjectNames.TEMPLATE_HASH, JsonValue.of(digest))));
   }
 
   private JsonObject metadata() {

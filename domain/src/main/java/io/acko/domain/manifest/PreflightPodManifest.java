@@ -58,7 +58,11 @@ public final class PreflightPodManifest {
           "resizePolicy");
 
   private static final Set<String> OMITTED_ANNOTATIONS =
-      Set.of(ObjectNames.CONFIG_HASH, ObjectNames.POD_SPEC_HASH, ObjectNames.BLOCKED_NODES);
+      Set.of(
+          ObjectNames.CONFIG_HASH,
+          ObjectNames.POD_SPEC_HASH,
+          ObjectNames.TEMPLATE_HASH,
+          ObjectNames.BLOCKED_NODES);
 
   private final ClusterResource owner;
   private final Rack rack;

@@ -21,6 +21,29 @@ final class ServerStartScript {
       # Outlives a restart of the container, but not the pod.
       started=/etc/aerospike/started
 
+      # A restarted container keeps its file, but an outdated replication factor stalls the cluster.
+      conf=/etc/aerospike/aerospike.conf
+      if [ -e "$conf.used" ] && [ -r /configmap/aerospike.conf ]; then
+        declare -A factors=()
+        while read -r key value _; do
+          case $key in
+            namespace) name="namespace $value {"; factors[$name]=2 ;;
+            replication-factor) factors[$name]=$value ;;
+          esac
+        done < /configmap/aerospike.conf
+        while IFS= read -r line; do
+          case $line in
+            'namespace '*) factor=${factors[$line]:-} ;;
+            $'\\treplication-factor '*) if [ -n "$factor" ]; then continue; fi ;;
+          esac
+          printf '%s\\n' "$line"
+          if [[ $line == 'namespace '* && -n $factor ]]; then
+            printf '\\treplication-factor %s\\n' "$factor"
+          fi
+        done < "$conf" > "$conf.new" && mv "$conf.new" "$conf"
+      fi
+      true > "$conf.used"
+
       # After an abort, the cause is too far from the end of the log for the kubelet's fallback.
       report() {
         local line previous= cause= verbose=

@@ -35,6 +35,7 @@ public record ObservedPod(
    *
    * @param name the StatefulSet revision, from the label {@code controller-revision-hash}
    * @param configHash see {@link ConfigHash}
+   * @param templateHash see {@link ObjectNames#TEMPLATE_HASH}
    * @param blockedNodes identifies the node block list that the pod was created with
    */
   public record Revision(
@@ -42,6 +43,7 @@ public record ObservedPod(
       String image,
       String configHash,
       String podSpecHash,
+      String templateHash,
       String blockedNodes,
       List<Mount> serverMounts) {
     public Revision {

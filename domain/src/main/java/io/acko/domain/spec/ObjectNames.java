@@ -75,6 +75,12 @@ public record ObjectNames(ClusterKey cluster, String defaultClusterName) {
   /** Pod annotation: the Kubernetes nodes that were on the block list when the pod was created. */
   public static final String BLOCKED_NODES = "acko.io/blocked-nodes";
 
+  /**
+   * Pod annotation: the digest of the pod template without the other two hashes. It tells whether a
+   * dynamically reconfigured pod has the current template, and never causes a restart.
+   */
+  public static final String TEMPLATE_HASH = "acko.io/template-hash";
+
   /** StatefulSet annotation: the number of replicas before hibernation. */
   public static final String HIBERNATED_REPLICAS = "acko.io/hibernated-replicas";
 

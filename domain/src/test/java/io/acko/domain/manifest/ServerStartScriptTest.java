@@ -54,6 +54,23 @@ class ServerStartScriptTest {
   }
 
   @Test
+  void restartedContainerTakesOnlyReplicationFactorsFromConfigMap() throws Exception {
+    String file =
+        "namespace a {\n%s\tnsup-period %d\n}\nnamespace b {\n%s}\nnamespace %s {\n\treplication-factor 4\n}\n";
+    String three = "\treplication-factor 3\n";
+    Path conf = directory.resolve("aerospike.conf");
+    String original = file.formatted("", 1, three, "removed");
+    Files.writeString(conf, original);
+    Files.writeString(directory.resolve("current.conf"), file.formatted(three, 2, "", "added"));
+
+    start("true").waitFor();
+    assertThat(conf).hasContent(original);
+
+    start("true").waitFor();
+    assertThat(conf).hasContent(file.formatted(three, 1, "\treplication-factor 2\n", "removed"));
+  }
+
+  @Test
   void forwardsSigtermAndWaitsForTheServer() throws Exception {
     Process server =
         start("trap 'echo flushed; exit 7' TERM; echo up; while :; do sleep 0.1; done");
@@ -81,6 +98,7 @@ class ServerStartScriptTest {
     String script =
         SCRIPT
             .replace("/etc/aerospike", directory.toString())
+            .replace("/configmap/aerospike.conf", directory + "/current.conf")
             .replace("/dev/termination-log", directory + "/message");
     return new ProcessBuilder(
             "bash", "-c", "ulimit -Sn 256\n" + script, "start", "bash", "-c", server)

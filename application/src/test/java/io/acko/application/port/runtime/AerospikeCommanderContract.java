@@ -62,6 +62,19 @@ public abstract class AerospikeCommanderContract {
   }
 
   @Test
+  void logLevelsAreReadBackByContext() {
+    GetConfigContext sink = new GetConfigContext.LogSink(0);
+    change("log-set:id=0;hb=detail");
+    change("log-set:id=0;any=warning");
+    change("log-set:id=0;drv_ssd=info");
+    assertThat(valuesOf(sink, "hb")).containsOnly("warning");
+    assertThat(valuesOf(sink, "drv_ssd")).containsOnly("info");
+    assertThat(control().getConfig(threeServers(), new GetConfigContext.LogSink(7), within()))
+        .hasSize(3)
+        .allSatisfy((_, reading) -> assertThat(reading.known()).isEmpty());
+  }
+
+  @Test
   void storageSettingIsReadBackWithPrefix() {
     change("set-config:context=namespace;namespace=test;defrag-lwm-pct=45");
     assertThat(valuesOf(NAMESPACE, "storage-engine.defrag-lwm-pct")).containsOnly("45");

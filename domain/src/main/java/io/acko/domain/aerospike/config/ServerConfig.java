@@ -40,7 +40,11 @@ public record ServerConfig(Optional<JsonObject> document) {
   private static final int MAX_MILLIS_BITS = 20;
 
   public static ServerConfig of(ClusterSpec spec, Rack rack) {
-    Optional<JsonObject> own = spec.aerospikeConfig();
+    return of(spec.aerospikeConfig(), rack);
+  }
+
+  /** Returns a cluster's configuration overlaid with the rack's. */
+  public static ServerConfig of(Optional<JsonObject> own, Rack rack) {
     return rack.aerospikeConfig().isEmpty()
         ? new ServerConfig(own)
         : new ServerConfig(
@@ -130,9 +134,21 @@ public record ServerConfig(Optional<JsonObject> document) {
 
   /** Returns the changes from this configuration to the next one. */
   public ConfigChangeSet changeTo(ServerConfig next, ObjectNames names, ClusterSpec spec) {
+    return changeTo(next, names, spec, /* addsConsoleLog= */ true);
+  }
+
+  /**
+   * Returns the changes for a running server.
+   *
+   * @param addsConsoleLog whether its file has the console log that this operator adds by default
+   */
+  public ConfigChangeSet changeTo(
+      ServerConfig next, ObjectNames names, ClusterSpec spec, boolean addsConsoleLog) {
+    UnaryOperator<ConfFile> rendered =
+        addsConsoleLog ? ServerConfig::withConsoleLog : UnaryOperator.identity();
     return ConfigDiff.between(
-        conf(names, spec, UnaryOperator.identity()),
-        next.conf(names, spec, UnaryOperator.identity()),
+        rendered.apply(conf(names, spec, UnaryOperator.identity())),
+        rendered.apply(next.conf(names, spec, UnaryOperator.identity())),
         table(spec));
   }
 

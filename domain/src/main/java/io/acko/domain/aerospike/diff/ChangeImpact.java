@@ -25,7 +25,7 @@ public enum ChangeImpact {
    * @param backed whether the namespace's memory is backed by files or devices
    */
   public static ChangeImpact of(ConfigParameter parameter, boolean backed) {
-    if (parameter.is(ParameterFlag.SEED) || parameter.is(ParameterFlag.PER_NODE)) {
+    if (parameter.is(ParameterFlag.SEED)) {
       return NONE;
     }
     if (parameter.is(ParameterFlag.SPLITS_CLUSTER)) {

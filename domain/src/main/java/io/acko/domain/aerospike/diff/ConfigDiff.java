@@ -13,8 +13,7 @@ import java.util.Set;
 /**
  * Compares two configurations for one server version and classifies each difference.
  *
- * <p>Both must come from specs, or both from rendered files. Mesh seeds and node ids are ignored,
- * so scaling restarts no pod.
+ * <p>Mesh seeds are ignored, so scaling restarts no pod.
  */
 public final class ConfigDiff {
   private static final String ENGINE = "namespace/storage-engine-";
@@ -33,7 +32,7 @@ public final class ConfigDiff {
   /** Returns the differences and their impact. */
   public static ConfigChangeSet between(ConfFile before, ConfFile after, ParameterTable table) {
     ConfigDiff diff = new ConfigDiff(before, after, table);
-    diff.changes.addAll(LogConfigDiff.between(before, after));
+    diff.changes.addAll(LogConfigDiff.between(before, after, table));
     Set<SectionPath> reported = diff.namespaces();
     reported.addAll(diff.engines(reported));
     diff.sections(reported);

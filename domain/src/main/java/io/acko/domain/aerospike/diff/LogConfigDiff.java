@@ -5,13 +5,13 @@ import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.conffile.ConfItem;
 import io.acko.domain.aerospike.conffile.ConfSetting;
 import io.acko.domain.aerospike.parameter.LogLevelValueType;
+import io.acko.domain.aerospike.parameter.ParameterTable;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Compares logging sections. Log levels change dynamically with {@code log-set}, which identifies a
@@ -20,12 +20,9 @@ import java.util.TreeSet;
 final class LogConfigDiff {
   private static final String CONTEXT = "context";
 
-  /** The level of a context that is not configured. */
-  private static final String DEFAULT_LEVEL = "critical";
-
   private LogConfigDiff() {}
 
-  static List<ParameterChange> between(ConfFile before, ConfFile after) {
+  static List<ParameterChange> between(ConfFile before, ConfFile after, ParameterTable table) {
     List<ConfBlock> old = sinks(before);
     List<ConfBlock> now = sinks(after);
     List<List<ConfItem>> oldFrames = old.stream().map(LogConfigDiff::withoutLevels).toList();
@@ -43,7 +40,11 @@ final class LogConfigDiff {
     }
     List<ParameterChange> changes = new ArrayList<>();
     for (int id = 0; id < old.size(); id++) {
-      changes.addAll(levels(id, old.get(id), now.get(id)));
+      LogLevels from = levels(old.get(id), table);
+      LogLevels to = levels(now.get(id), table);
+      if (!from.equals(to)) {
+        changes.add(change(id, names(now).get(id), from, to));
+      }
     }
     return changes;
   }
@@ -66,60 +67,41 @@ final class LogConfigDiff {
     return sink.items().stream().filter(item -> !item.name().equals(CONTEXT)).toList();
   }
 
-  /** Returns the level by context. A line for {@code any} overrides all earlier lines. */
-  private static Map<String, String> levels(ConfBlock sink) {
-    Map<String, String> levels = new LinkedHashMap<>();
-    levels.put(LogLevelValueType.ANY, DEFAULT_LEVEL);
+  /** A line for {@code any} overrides all earlier lines. */
+  private static LogLevels levels(ConfBlock sink, ParameterTable table) {
+    SortedMap<String, String> levels = new TreeMap<>();
+    if (table.parameter("logging/console", CONTEXT).orElseThrow().type()
+        instanceof LogLevelValueType type) {
+      type.contexts().forEach(context -> levels.put(context, LogLevels.DEFAULT_LEVEL));
+    }
+    levels.remove(LogLevelValueType.ANY);
     for (ConfItem item : sink.items()) {
       if (item instanceof ConfSetting(String name, List<String> words)
           && name.equals(CONTEXT)
           && words.size() == 2) {
-        if (words.getFirst().equals(LogLevelValueType.ANY)) {
-          levels.clear();
+        String context = words.getFirst().toLowerCase(Locale.ROOT);
+        String level = words.getLast().toLowerCase(Locale.ROOT);
+        if (context.equals(LogLevelValueType.ANY)) {
+          levels.replaceAll((_, _) -> level);
+        } else {
+          levels.put(context, level);
         }
-        levels.put(words.getFirst(), words.getLast().toLowerCase(Locale.ROOT));
       }
     }
-    return levels;
+    return LogLevels.of(levels);
   }
 
-  private static List<ParameterChange> levels(int id, ConfBlock old, ConfBlock now) {
-    Map<String, String> before = levels(old);
-    Map<String, String> after = levels(now);
-    boolean all = !level(before, LogLevelValueType.ANY).equals(level(after, LogLevelValueType.ANY));
-    List<ParameterChange> changes = new ArrayList<>();
-    if (all) {
-      changes.add(change(id, LogLevelValueType.ANY, before, after));
-    }
-    TreeSet<String> contexts = new TreeSet<>(before.keySet());
-    contexts.addAll(after.keySet());
-    contexts.remove(LogLevelValueType.ANY);
-    for (String context : contexts) {
-      String reached =
-          level(
-              all ? Map.of(LogLevelValueType.ANY, level(after, LogLevelValueType.ANY)) : before,
-              context);
-      if (!reached.equals(level(after, context))) {
-        changes.add(change(id, context, before, after));
-      }
-    }
-    return changes;
-  }
-
-  private static String level(Map<String, String> levels, String context) {
-    return levels.getOrDefault(context, levels.getOrDefault(LogLevelValueType.ANY, DEFAULT_LEVEL));
-  }
-
-  private static ParameterChange change(
-      int id, String context, Map<String, String> before, Map<String, String> after) {
-    String level = level(after, context);
+  /** Sets all levels of the sink, so that the result does not depend on the node's current ones. */
+  private static ParameterChange change(int id, String sink, LogLevels from, LogLevels to) {
     return new ParameterChange(
-        "logging > sink " + id + " > " + context,
-        Optional.of(level(before, context)),
-        Optional.of(level),
+        "logging > " + sink,
+        Optional.of(from.text()),
+        Optional.of(to.text()),
         ChangeImpact.DYNAMIC,
         "log levels are dynamic",
-        List.of(new SetConfigCommand("log-set:id=" + id + ";" + context + "=" + level)),
+        to.assignments().stream()
+            .map(one -> new SetConfigCommand("log-set:id=" + id + ";" + one))
+            .toList(),
         false);
   }
 }

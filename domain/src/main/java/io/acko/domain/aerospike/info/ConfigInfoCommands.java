@@ -1,16 +1,29 @@
 package io.acko.domain.aerospike.info;
 
 import io.acko.domain.aerospike.diff.SetConfigCommand;
+import java.util.Locale;
 
 /** Info commands that read and change the configuration of a running server. */
 public final class ConfigInfoCommands {
 
   private ConfigInfoCommands() {}
 
-  /** Returns the {@code get-config} command for a context. */
+  /** Returns the command that reads a context. Log levels are returned in lowercase. */
   public static InfoCommand<InfoFields> getConfig(GetConfigContext context) {
-    return new InfoCommand<>(
-        "get-config:context=" + context.text(), text -> InfoFields.read(text, ';'));
+    return switch (context) {
+      case GetConfigContext.Service _ -> getConfig("service");
+      case GetConfigContext.Network _ -> getConfig("network");
+      case GetConfigContext.Namespace(String name) -> getConfig("namespace;namespace=" + name);
+      // get-config has no context for logging. The response is misc:INFO;alloc:INFO;...
+      case GetConfigContext.LogSink(int id) ->
+          new InfoCommand<>(
+              "log/" + id,
+              text -> InfoFields.read(text.replace(':', '=').toLowerCase(Locale.ROOT), ';'));
+    };
+  }
+
+  private static InfoCommand<InfoFields> getConfig(String context) {
+    return new InfoCommand<>("get-config:context=" + context, text -> InfoFields.read(text, ';'));
   }
 
   /**

@@ -1,6 +1,6 @@
 package io.acko.domain.aerospike.info;
 
-/** The {@code context} parameter of {@code get-config}. */
+/** A part of a running server's configuration that one info command reads. */
 public sealed interface GetConfigContext {
 
   /** The service section. */
@@ -12,12 +12,6 @@ public sealed interface GetConfigContext {
   /** A namespace. Storage keys start with {@code storage-engine.}. */
   record Namespace(String name) implements GetConfigContext {}
 
-  /** Returns the value for the command. */
-  default String text() {
-    return switch (this) {
-      case Service _ -> "service";
-      case Network _ -> "network";
-      case Namespace(String name) -> "namespace;namespace=" + name;
-    };
-  }
+  /** The levels of a log sink, by context. Sinks are numbered from 0, in the order of the file. */
+  record LogSink(int id) implements GetConfigContext {}
 }

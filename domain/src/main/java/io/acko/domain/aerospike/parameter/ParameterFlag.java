@@ -20,9 +20,7 @@ public enum ParameterFlag {
   /** After a change, the Aerospike node no longer reads its existing data. */
   LOSES_DATA("wipes"),
   /** A seed address, which is used only at startup. */
-  SEED("seed"),
-  /** The value is unique to each Aerospike node. */
-  PER_NODE("identity");
+  SEED("seed");
 
   private final String text;
 

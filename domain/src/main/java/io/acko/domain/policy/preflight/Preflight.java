@@ -1,7 +1,6 @@
 package io.acko.domain.policy.preflight;
 
 import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.aerospike.diff.ChangeImpact;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
@@ -19,12 +18,14 @@ import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.dynamicconfig.ConfigUpdate;
 import io.acko.domain.state.topology.DesiredRevision;
 import io.acko.domain.state.topology.PodSpecHash;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedRacks;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +81,7 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
     DesiredRevision current = DesiredRevision.of(set.get());
     DesiredRevision next = DesiredRevision.of(resource, rack, set.get());
     if (next.hasPodSpecOf(current)
-        && (next.configHash().equals(current.configHash()) || isDynamic(resource, rack))) {
+        && (next.configHash().equals(current.configHash()) || isDynamic(observed, rack))) {
       return false;
     }
     return !wasApplied(resource, rack.id(), next)
@@ -88,15 +89,13 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
             .noneMatch(pod -> pod.ready() && next.restartReason(pod).isEmpty());
   }
 
-  private static boolean isDynamic(ClusterResource resource, Rack rack) {
-    ClusterSpec spec = resource.spec();
-    return spec.enableDynamicConfigUpdate()
-        && resource
-            .appliedSpec()
-            .flatMap(applied -> applied.rack(rack.id()).map(old -> ServerConfig.of(applied, old)))
-            .map(old -> old.changeTo(ServerConfig.of(spec, rack), resource.names(), spec))
-            .filter(change -> change.impact() == ChangeImpact.DYNAMIC)
-            .isPresent();
+  private static boolean isDynamic(ObservedCluster observed, Rack rack) {
+    ClusterResource resource = observed.resource();
+    List<ObservedPod> pods =
+        observed.pods().stream().filter(pod -> pod.rack() == rack.id()).toList();
+    Collection<ConfigUpdate> updates =
+        ConfigUpdate.of(resource, resource.spec(), rack, pods).values();
+    return !updates.isEmpty() && updates.stream().allMatch(ConfigUpdate::avoidsRestart);
   }
 
   private static boolean wasApplied(ClusterResource resource, int id, DesiredRevision revision) {

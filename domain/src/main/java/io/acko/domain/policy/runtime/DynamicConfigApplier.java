@@ -115,7 +115,7 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
           List<AdminCommand> commands =
               target.settings().stream()
                   .filter(setting -> !SetConfigSteps.has(context, pod, setting, setting.value()))
-                  .map(setting -> setting.commandFor(setting.value()))
+                  .flatMap(setting -> setting.commands().stream())
                   .toList();
           SetConfigSteps.step(context, pod, commands).ifPresent(steps::add);
         });
@@ -123,20 +123,12 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
   }
 
   /**
-   * All nodes have the new values: reclusters if required, and records the new hash on the pods.
+   * All nodes have the new values. A new replication factor takes effect with the recluster that
+   * {@link ReplicationFactorPolicy} sends once the cluster is stable.
    */
   private PolicyResult finish() {
-    List<WriteStep> steps = new ArrayList<>();
-    if (plan.targets().values().stream().anyMatch(Target::unanimous)) {
-      steps.add(
-          new WriteStep.SendInfoCommands(
-              context.names().self(),
-              context.observed().servers(),
-              List.of(new AdminCommand.Recluster())));
-    }
-    steps.addAll(recordHashes());
     return new PolicyResult.Apply(
-        steps,
+        recordHashes(),
         Optional.empty(),
         Optional.of(context.operatorState().withDynamicConfig(Optional.empty())));
   }

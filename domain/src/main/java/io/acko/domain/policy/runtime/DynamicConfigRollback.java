@@ -60,11 +60,10 @@ record DynamicConfigRollback(ReconcileContext context, DynamicConfigRollout roll
       SetConfigSteps.step(
               context,
               pod,
-              known.stream()
+              known.reversed().stream()
                   .filter(drift -> drift.pod().equals(pod))
-                  .map(drift -> drift.setting().commandFor(drift.setting().value()))
-                  .toList()
-                  .reversed())
+                  .flatMap(drift -> drift.setting().commands().stream())
+                  .toList())
           .ifPresent(steps::add);
     }
     DynamicConfigRollout restoring =

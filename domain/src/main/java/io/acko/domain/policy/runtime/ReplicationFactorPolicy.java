@@ -1,10 +1,12 @@
 package io.acko.domain.policy.runtime;
 
 import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.disruption.CapacityChecks;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.disruption.DisruptionStateTracker;
 import io.acko.domain.disruption.OrphanNodes;
+import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.disruption.SafetyResult;
 import io.acko.domain.disruption.StalledMigrations;
 import io.acko.domain.observation.AerospikeEndpoint;
@@ -53,7 +55,9 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
       return waiting(unknown);
     }
     if (!others.isEmpty()) {
-      return setFactors(context, servers, others);
+      return lackOfRoom(context)
+          .filter(_ -> changes)
+          .orElseGet(() -> setFactors(context, servers, others));
     }
     return changes || !unknown.isEmpty() ? new PolicyResult.InSync() : recover(context, servers);
   }
@@ -66,6 +70,23 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
                 + " factor: "
                 + String.join("; ", unknown.stream().limit(3).toList()),
             Optional.of(SOON)));
+  }
+
+  /** Migrations do not stop at the stop-writes limit, and cannot finish on a full node. */
+  private static Optional<PolicyResult> lackOfRoom(ReconcileContext context) {
+    return CapacityChecks.checkMoreReplicas(
+            context.observed(), context.operatorState(), context.now())
+        .stream()
+        .findFirst()
+        .map(
+            problem ->
+                new PolicyResult.Wait(
+                    new WaitReason(
+                        SafetyCheck.ENOUGH_CAPACITY.reason(),
+                        "The spec is not applied: "
+                            + problem
+                            + ". Revert the factor, and raise it after you have added pods or storage",
+                        Optional.of(SOON))));
   }
 
   /**

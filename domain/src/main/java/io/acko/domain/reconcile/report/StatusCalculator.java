@@ -6,7 +6,10 @@ import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.WaitReason;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.dynamicconfig.ConfigUpdate;
 import io.acko.domain.status.ChangeProgress;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
@@ -20,6 +23,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Computes the status of a cluster and decides when it must be written. */
 public final class StatusCalculator {
@@ -54,7 +58,6 @@ public final class StatusCalculator {
     MissingMembers missing = MissingMembers.of(members);
     PhaseCalculator phase = PhaseCalculator.of(input, health, missing);
     boolean completed = phase.phase() == ClusterPhase.COMPLETED;
-    Optional<JsonObject> config = resource.spec().aerospikeConfig();
     Optional<JsonObject> current =
         Optional.of(resource.spec().document()).filter(StatusCalculator::fits);
     Optional<JsonObject> applied = completed ? current : before.appliedSpec();
@@ -71,8 +74,7 @@ public final class StatusCalculator {
             .pods(PodStatusCalculator.of(input))
             .observedGeneration(resource.generation())
             .selector(resource.names().selectorText())
-            .aerospikeConfig(
-                completed ? config.filter(StatusCalculator::fits) : before.aerospikeConfig())
+            .aerospikeConfig(runningConfig(input.observed(), completed))
             .appliedSpec(applied)
             .acceptedSpec(valid.filter(spec -> !applied.equals(Optional.of(spec))))
             .operatorVersion(operatorVersion)
@@ -94,6 +96,33 @@ public final class StatusCalculator {
     return next.equals(before)
         ? before
         : next.withLastReconcileTime(Optional.of(input.now().truncatedTo(ChronoUnit.SECONDS)));
+  }
+
+  /**
+   * A dynamic change is recorded before the cluster is Completed, because the next one starts from
+   * it. The last valid spec covers an edit that arrives just after the pods were annotated.
+   */
+  private static Optional<JsonObject> runningConfig(ObservedCluster observed, boolean completed) {
+    ClusterSpec spec = observed.resource().spec();
+    ClusterStatus before = observed.resource().status();
+    if (completed) {
+      return spec.aerospikeConfig().filter(StatusCalculator::fits);
+    }
+    return Stream.concat(
+            Stream.of(spec),
+            before
+                .acceptedSpec()
+                .filter(one -> !one.equals(spec.document()))
+                .map(ClusterSpec::read)
+                .stream())
+        .filter(one -> !one.aerospikeConfig().equals(before.aerospikeConfig()))
+        .filter(
+            one ->
+                before.appliedSpec().isPresent()
+                    && ConfigUpdate.hasReachedAllNodes(one, observed.pods()))
+        .findFirst()
+        .map(one -> one.aerospikeConfig().filter(StatusCalculator::fits))
+        .orElse(before.aerospikeConfig());
   }
 
   /** Returns the changed status of a cluster whose deletion is waiting; otherwise empty. */

@@ -1,14 +1,11 @@
 package io.acko.domain.state.dynamicconfig;
 
 import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.aerospike.diff.ChangeImpact;
-import io.acko.domain.aerospike.diff.ConfigChangeSet;
 import io.acko.domain.aerospike.diff.ParameterChange;
 import io.acko.domain.aerospike.diff.SetConfigCommand;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonValue;
-import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
@@ -17,7 +14,6 @@ import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.RestartReason;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -38,15 +34,10 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
    * @param settings in an order that the server accepts
    * @param avoidsRestart whether these settings are the only difference, so that the pod needs no
    *     restart
-   * @param unanimous whether a setting must be equal on all nodes for them to form a cluster
    * @param configHash the hash of the desired configuration
    */
   public record Target(
-      ObservedPod pod,
-      List<DynamicSetting> settings,
-      boolean avoidsRestart,
-      boolean unanimous,
-      String configHash) {
+      ObservedPod pod, List<DynamicSetting> settings, boolean avoidsRestart, String configHash) {
     public Target {
       settings = List.copyOf(settings);
     }
@@ -70,16 +61,28 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
     SortedMap<String, Target> targets = new TreeMap<>();
     StringBuilder request = new StringBuilder();
     for (RackStatefulSet set : RackTopology.of(observed).statefulSets()) {
-      set.rack()
-          .flatMap(rack -> step(observed, applied, rack))
-          .ifPresent(
-              step -> {
-                request.append(set.id()).append(step.from()).append(step.to());
-                targets.putAll(step.targets(observed, revisions, set));
-              });
-      set.rack().stream()
-          .flatMap(rack -> superseded(observed, applied, set, rack).stream())
-          .forEach(target -> targets.putIfAbsent(target.pod().name(), target));
+      if (set.rack().isPresent()) {
+        Rack rack = set.rack().get();
+        String from = ServerConfig.of(applied, applied.rack(rack.id()).orElse(rack)).hash();
+        String to = ServerConfig.of(observed.resource().spec(), rack).hash();
+        if (!from.equals(to)) {
+          request.append(set.id()).append(from).append(to);
+        }
+        superseded(observed, applied, set, rack)
+            .forEach(target -> targets.put(target.pod().name(), target));
+        List<ObservedPod> ready =
+            observed.pods().stream()
+                .filter(pod -> set.pods().contains(pod.name()))
+                .filter(pod -> pod.isServerReady() && !pod.hasLostSettings())
+                .toList();
+        SortedMap<String, ConfigUpdate> updates =
+            ConfigUpdate.of(observed.resource(), observed.resource().spec(), rack, ready);
+        for (ObservedPod pod : ready) {
+          Optional.ofNullable(updates.get(pod.name()))
+              .flatMap(update -> target(observed, revisions, pod, update, to))
+              .ifPresent(target -> targets.put(pod.name(), target));
+        }
+      }
     }
     return targets.isEmpty()
         ? Optional.empty()
@@ -111,104 +114,59 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
         .filter(
             pod ->
                 !limits.isEmpty() && !List.of(before, desired.hash()).contains(pod.runningHash()))
-        .map(pod -> new Target(pod, limits, false, false, desired.hash()))
+        .map(pod -> new Target(pod, limits, false, desired.hash()))
         .toList();
   }
 
   private static Optional<DynamicSetting> limit(
       ServerConfig config, String name, int serverDefault) {
-    int value =
-        Step.number(config.document().flatMap(one -> one.text("service", name)), serverDefault);
+    int value = number(config.document().flatMap(one -> one.text("service", name)), serverDefault);
     return DynamicSetting.of(
             new SetConfigCommand("set-config:context=service;" + name + "=" + value))
         .filter(_ -> value > 0);
   }
 
-  private static Optional<Step> step(ObservedCluster observed, ClusterSpec applied, Rack rack) {
-    ClusterSpec spec = observed.resource().spec();
-    Optional<ServerConfig> before =
-        applied.rack(rack.id()).map(other -> ServerConfig.of(applied, other));
-    ServerConfig after = ServerConfig.of(spec, rack);
-    return before
-        .filter(config -> !config.hash().equals(after.hash()))
-        .map(
-            config ->
-                new Step(
-                    config.hash(),
-                    after.hash(),
-                    config.changeTo(after, observed.resource().names(), spec)));
+  /** A pod that restarts anyway gets only the settings that its restart depends on. */
+  private static Optional<Target> target(
+      ObservedCluster observed,
+      PodRevisionComparison revisions,
+      ObservedPod pod,
+      ConfigUpdate update,
+      String hash) {
+    boolean whole =
+        update.avoidsRestart()
+            && pod.containers().containerRunId().isPresent()
+            && revisions.outdated().get(pod.name()) == RestartReason.CONFIG_CHANGED;
+    List<ParameterChange> changes =
+        update.change().changes().stream()
+            .filter(
+                one ->
+                    whole
+                        || one.requiresAllNodes()
+                        || (speedsUpMigrations(one) && isMigrating(observed)))
+            .toList();
+    return DynamicSetting.allOf(update.change().commandsOf(changes))
+        .filter(settings -> whole || !settings.isEmpty())
+        .map(settings -> new Target(pod, settings, whole, hash));
   }
 
-  /** The change from the applied to the desired configuration of a rack. */
-  private record Step(String from, String to, ConfigChangeSet change) {
+  private static boolean isMigrating(ObservedCluster observed) {
+    return observed.servers().stream()
+        .flatMap(server -> observed.node(server.pod()).known().stream())
+        .anyMatch(node -> node.migrations().partitionsRemaining().map(left -> left > 0).is(true));
+  }
 
-    SortedMap<String, Target> targets(
-        ObservedCluster observed, PodRevisionComparison revisions, RackStatefulSet set) {
-      boolean migrating =
-          observed.servers().stream()
-              .flatMap(server -> observed.node(server.pod()).known().stream())
-              .anyMatch(
-                  node -> node.migrations().partitionsRemaining().map(left -> left > 0).is(true));
-      boolean allowed = observed.resource().spec().enableDynamicConfigUpdate();
-      Optional<List<DynamicSetting>> all = settings(change.commandsOf(change.changes()));
-      Optional<List<DynamicSetting>> shared =
-          settings(
-              change.commandsOf(
-                  change.changes().stream()
-                      .filter(
-                          one -> one.requiresAllNodes() || (migrating && speedsUpMigrations(one)))
-                      .toList()));
-      boolean live = allowed && change.impact() == ChangeImpact.DYNAMIC && all.isPresent();
-      SortedMap<String, Target> targets = new TreeMap<>();
-      for (ObservedPod pod : pods(observed, set)) {
-        boolean whole =
-            live
-                && pod.containers().containerRunId().isPresent()
-                && Optional.ofNullable(revisions.outdated().get(pod.name()))
-                    .equals(Optional.of(RestartReason.CONFIG_CHANGED));
-        Optional<List<DynamicSetting>> settings = whole ? all : shared;
-        settings
-            .filter(some -> !some.isEmpty())
-            .ifPresent(
-                some ->
-                    targets.put(
-                        pod.name(), new Target(pod, some, whole, change.requiresAllNodes(), to)));
-      }
-      return targets;
-    }
+  /** A restart waits for migrations, so it cannot apply the change that lets them finish. */
+  private static boolean speedsUpMigrations(ParameterChange change) {
+    return switch (change.path().substring(change.path().lastIndexOf(' ') + 1)) {
+      case "migrate-threads" -> number(change.after(), 1) > number(change.before(), 1);
+      case "migrate-max-num-incoming" -> number(change.after(), 4) > number(change.before(), 4);
+      case "migrate-sleep" -> number(change.after(), 1) < number(change.before(), 1);
+      default -> false;
+    };
+  }
 
-    /** A restart waits for migrations, so it cannot apply the change that lets them finish. */
-    private static boolean speedsUpMigrations(ParameterChange change) {
-      return switch (change.path().substring(change.path().lastIndexOf(' ') + 1)) {
-        case "migrate-threads" -> number(change.after(), 1) > number(change.before(), 1);
-        case "migrate-max-num-incoming" -> number(change.after(), 4) > number(change.before(), 4);
-        case "migrate-sleep" -> number(change.after(), 1) < number(change.before(), 1);
-        default -> false;
-      };
-    }
-
-    private static int number(Optional<String> value, int serverDefault) {
-      return value.map(JsonValue::of).flatMap(JsonValue::asInteger).orElse(serverDefault);
-    }
-
-    /**
-     * Returns the ready pods that run the previous configuration, or were created during the
-     * change.
-     */
-    private Collection<ObservedPod> pods(ObservedCluster observed, RackStatefulSet set) {
-      List<String> started = List.of(from, ConfigHash.of(from, to), ConfigHash.of(to, from));
-      return observed.pods().stream()
-          .filter(pod -> set.pods().contains(pod.name()))
-          .filter(ObservedPod::isServerReady)
-          .filter(pod -> started.contains(pod.revision().configHash()) && !pod.hasLostSettings())
-          .toList();
-    }
-
-    /** Returns all settings, or none if any of them cannot be read back. */
-    private static Optional<List<DynamicSetting>> settings(List<SetConfigCommand> commands) {
-      List<DynamicSetting> settings =
-          commands.stream().flatMap(command -> DynamicSetting.of(command).stream()).toList();
-      return settings.size() == commands.size() ? Optional.of(settings) : Optional.empty();
-    }
+  private static int number(Optional<String> value, int serverDefault) {
+    return value.map(JsonValue::of).flatMap(JsonValue::asInteger).orElse(serverDefault);
   }
 }

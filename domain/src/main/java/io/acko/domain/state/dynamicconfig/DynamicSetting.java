@@ -1,17 +1,25 @@
 package io.acko.domain.state.dynamicconfig;
 
+import io.acko.domain.aerospike.diff.LogLevels;
 import io.acko.domain.aerospike.diff.SetConfigCommand;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.GetConfigContext;
 import io.acko.domain.aerospike.info.InfoFields;
 import io.acko.domain.failure.Reading;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * A setting that is changed with {@code set-config} and read back with {@code get-config}.
+ * A setting that is changed with {@code set-config} and read back with {@code get-config}. All log
+ * levels of a sink are one setting, whose value is the text of its {@link LogLevels}.
  *
  * @param context the get-config context
  * @param commandPrefix the set-config command up to the value
@@ -22,11 +30,17 @@ public record DynamicSetting(
     GetConfigContext context, String commandPrefix, String name, String value) {
   private static final Pattern COMMAND =
       Pattern.compile("(set-config:context=(\\w+);(?:namespace=([^;=]+);)?([^;=]+)=)([^;=]+)");
+  private static final Pattern LOG_COMMAND = Pattern.compile("(log-set:id=(\\d{1,4});)([\\w=,-]+)");
   private static final String ENGINE = "storage-engine.";
   private static final String GEO = "geo2dsphere-within";
 
-  /** Parses a command; empty if it cannot be read back, as for set and log settings. */
+  /** Parses a command; empty if it cannot be read back, as for the settings of a set. */
   public static Optional<DynamicSetting> of(SetConfigCommand command) {
+    Matcher log = LOG_COMMAND.matcher(command.text());
+    if (log.matches()) {
+      GetConfigContext sink = new GetConfigContext.LogSink(Integer.parseInt(log.group(2)));
+      return Optional.of(new DynamicSetting(sink, log.group(1), "context", log.group(3)));
+    }
     Matcher match = COMMAND.matcher(command.text());
     return match.matches()
         ? context(match.group(2), Optional.ofNullable(match.group(3)))
@@ -34,6 +48,24 @@ public record DynamicSetting(
                 context ->
                     new DynamicSetting(context, match.group(1), match.group(4), match.group(5)))
         : Optional.empty();
+  }
+
+  /** Returns the settings that the commands change; empty if any of them cannot be read back. */
+  public static Optional<List<DynamicSetting>> allOf(List<SetConfigCommand> commands) {
+    Map<String, DynamicSetting> settings = new LinkedHashMap<>();
+    for (SetConfigCommand command : commands) {
+      Optional<DynamicSetting> setting = of(command);
+      if (setting.isEmpty()) {
+        return Optional.empty();
+      }
+      settings.merge(setting.get().commandPrefix, setting.get(), DynamicSetting::followedBy);
+    }
+    return Optional.of(List.copyOf(settings.values()));
+  }
+
+  /** Only the commands for one log sink share a prefix. */
+  private DynamicSetting followedBy(DynamicSetting next) {
+    return new DynamicSetting(context, commandPrefix, name, value + "," + next.value);
   }
 
   private static Optional<GetConfigContext> context(String word, Optional<String> namespace) {
@@ -50,6 +82,13 @@ public record DynamicSetting(
    * omits.
    */
   public Reading<String> in(InfoFields fields) {
+    if (context instanceof GetConfigContext.LogSink) {
+      SortedMap<String, String> levels = new TreeMap<>();
+      fields.all().forEach(field -> levels.put(field.key(), field.value()));
+      return levels.isEmpty()
+          ? new Reading.Unknown<>("the response has no log levels")
+          : new Reading.Known<>(LogLevels.of(levels).text());
+    }
     return List.of(name, ENGINE + name, name.replaceFirst("^" + GEO + "-", GEO + ".")).stream()
         .filter(key -> !fields.values(key).isEmpty())
         .findFirst()
@@ -57,9 +96,14 @@ public record DynamicSetting(
         .orElseGet(() -> new Reading.Unknown<>(name + " is missing"));
   }
 
-  /** Returns the command that sets the given value. */
-  public AdminCommand commandFor(String other) {
-    return new AdminCommand.SetConfig(new SetConfigCommand(commandPrefix + other));
+  /** Returns the commands that set the value, in order. */
+  public List<AdminCommand> commands() {
+    return (context instanceof GetConfigContext.LogSink
+            ? Arrays.stream(value.split(",", -1))
+            : Stream.of(value))
+        .<AdminCommand>map(
+            one -> new AdminCommand.SetConfig(new SetConfigCommand(commandPrefix + one)))
+        .toList();
   }
 
   /** Returns the path in ACKO's format, such as {@code namespaces.test.default-ttl}. */
@@ -68,6 +112,7 @@ public record DynamicSetting(
       case GetConfigContext.Service _ -> "service." + name;
       case GetConfigContext.Network _ -> "network." + name;
       case GetConfigContext.Namespace(String namespace) -> "namespaces." + namespace + "." + name;
+      case GetConfigContext.LogSink(int id) -> "logging." + id + "." + name;
     };
   }
 
@@ -77,6 +122,7 @@ public record DynamicSetting(
       case GetConfigContext.Service _ -> name;
       case GetConfigContext.Network _ -> "network " + name;
       case GetConfigContext.Namespace(String namespace) -> "namespace " + namespace + " " + name;
+      case GetConfigContext.LogSink(int id) -> "log sink " + id + " levels";
     };
   }
 }

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * <p>The pod spec hash covers {@code spec.image}. Image names alone show no change, because
  * mutating admission may rewrite them in the StatefulSet, in the pod or in both (ADR 0067).
  *
+ * @param templateHash see {@link ObjectNames#TEMPLATE_HASH}; empty if it is not known
  * @param revision the StatefulSet's {@code updateRevision}
  * @param adopted an ACKO pod spec hash that counts as equal to this one
  * @param blockedNodes the node block list; empty if there is none
@@ -28,6 +29,7 @@ public record DesiredRevision(
     String image,
     String configHash,
     String podSpecHash,
+    String templateHash,
     Optional<String> revision,
     Optional<AckoPodSpecHashAlias> adopted,
     String blockedNodes) {
@@ -49,6 +51,7 @@ public record DesiredRevision(
         image,
         annotation(set, ObjectNames.CONFIG_HASH).orElse(""),
         annotation(set, ObjectNames.POD_SPEC_HASH).orElse(""),
+        annotation(set, ObjectNames.TEMPLATE_HASH).orElse(""),
         set.text("status", "updateRevision"),
         AckoPodSpecHashAlias.on(set),
         annotation(set, ObjectNames.BLOCKED_NODES).orElse(""));
@@ -61,6 +64,7 @@ public record DesiredRevision(
         spec.image(),
         ServerConfig.of(spec, rack).hash(),
         PodSpecHash.digest(spec, rack),
+        "",
         Optional.empty(),
         AckoPodSpecHashAlias.of(resource, rack, set),
         String.join(",", spec.blockedNodes()));
@@ -124,11 +128,13 @@ public record DesiredRevision(
   }
 
   DesiredRevision withConfigHash(String other) {
-    return new DesiredRevision(image, other, podSpecHash, revision, adopted, blockedNodes);
+    return new DesiredRevision(
+        image, other, podSpecHash, templateHash, revision, adopted, blockedNodes);
   }
 
   DesiredRevision withImage(String other) {
-    return new DesiredRevision(other, configHash, podSpecHash, revision, adopted, blockedNodes);
+    return new DesiredRevision(
+        other, configHash, podSpecHash, templateHash, revision, adopted, blockedNodes);
   }
 
   /** Returns why the pod is outdated; empty if it is up to date. */
@@ -150,7 +156,15 @@ public record DesiredRevision(
     return restartReason(pod).isEmpty()
         && blockedNodes.equals(pod.revision().blockedNodes())
         && revision.isPresent()
-        && !revision.equals(pod.revision().name());
+        && !revision.equals(pod.revision().name())
+        && !differsOnlyByDynamicChange(pod);
+  }
+
+  /** The configuration hash is part of the template, so a dynamic change makes a new revision. */
+  private boolean differsOnlyByDynamicChange(ObservedPod pod) {
+    return pod.containers().dynamicConfigRunId().isPresent()
+        && !templateHash.isEmpty()
+        && templateHash.equals(pod.revision().templateHash());
   }
 
   private boolean isOfSameInputs(String hash) {

@@ -170,7 +170,7 @@ class ConfigDiffTest {
 
   @Test
   @Tag("F023")
-  void ignoresSeedsAndNodeIdsInRenderedFiles() {
+  void ignoresSeedsInRenderedFiles() {
     ObjectNames names = new ObjectNames(Clusters.KEY);
     assertThat(
             ConfigDiff.between(
@@ -178,12 +178,6 @@ class ConfigDiffTest {
                 read(rendered(names, Clusters.spec(5))),
                 TABLE))
         .isEqualTo(new ConfigChangeSet(List.of(), List.of()));
-    ConfFile renderedByAcko =
-        read(rendered(names, Clusters.spec(3)).replace("\tnode-id MY_NODE_ID\n", ""));
-    assertThat(
-            ConfigDiff.between(renderedByAcko, read(rendered(names, Clusters.spec(3))), TABLE)
-                .impact())
-        .isEqualTo(ChangeImpact.NONE);
   }
 
   private static String rendered(ObjectNames names, ClusterSpec spec) {

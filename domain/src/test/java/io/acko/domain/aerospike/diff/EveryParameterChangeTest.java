@@ -89,9 +89,6 @@ class EveryParameterChangeTest {
   }
 
   private static ChangeImpact expected(RawRow row) {
-    if (row.has("identity")) {
-      return ChangeImpact.NONE;
-    }
     if (row.has("parts")) {
       return ChangeImpact.FORBIDDEN;
     }

@@ -83,10 +83,12 @@ class SetConfigOrderTest {
       quoteCharacter = '^',
       nullValues = "-",
       value = {
-        "any info | [any info, misc debug] | log-set:id=1;misc=debug",
-        "[any info, misc debug] | any info | log-set:id=1;misc=info",
+        "any info | [any info, misc debug] | log-set:id=1;any=info,log-set:id=1;misc=debug",
+        "[any info, misc debug] | any info | log-set:id=1;any=info",
         "[any info, misc debug] | [any warning, misc debug] | log-set:id=1;any=warning,log-set:id=1;misc=debug",
-        "misc debug | rw detail | log-set:id=1;misc=critical,log-set:id=1;rw=detail",
+        "[any info, misc debug] | [misc debug, any info] | log-set:id=1;any=info",
+        "misc debug | rw detail | log-set:id=1;any=critical,log-set:id=1;rw=detail",
+        "any info | [misc debug, any info] | -",
         "any info | any INFO | -",
       })
   void setsLogLevelsBySinkId(String before, String after, String commands) {

@@ -39,6 +39,7 @@ class DynamicConfigPolicyTest {
   private static final String FILES = "set-config:context=service;proto-fd-max=";
   private static final String COPIES =
       "set-config:context=namespace;namespace=test;replication-factor=";
+  private static final String LOG = "log-set:id=0;";
   private static final Duration SOON = Duration.ofSeconds(6);
 
   /** Pods that reject every set-config. */
@@ -84,8 +85,12 @@ class DynamicConfigPolicyTest {
 
   private void execute(TestCluster cluster, String pod, AdminCommand order) {
     if (order instanceof AdminCommand.SetConfig(var change)) {
-      int end = change.text().lastIndexOf('=') + 1;
+      boolean log = change.text().startsWith(LOG);
+      int end = log ? LOG.length() : change.text().lastIndexOf('=') + 1;
       String value = change.text().substring(end);
+      if (log && !value.startsWith("any=")) {
+        value = cluster.pod(pod).setting(LOG) + "," + value;
+      }
       boolean back = value.equals("15000") && stuck.contains(pod);
       if (!refusing.contains(pod) && !back) {
         cluster.pod(pod).has(change.text().substring(0, end), value);
@@ -287,6 +292,48 @@ class DynamicConfigPolicyTest {
     runScenario(cluster, 10);
     assertThat(ofKind(WriteStep.SendInfoCommands.class)).as("not tried again").hasSize(output);
     assertThat(ofKind(WriteStep.RestartPod.class)).isEmpty();
+  }
+
+  /** The nodes have levels that a user set by hand, and one of them rejects log-set. */
+  @Test
+  void rollbackRestoresLogLevelsThatWereRead() {
+    TestCluster cluster = loggingWorld();
+    cluster.pod("demo-0-0").has(LOG, "any=info,hb=debug");
+    refusing.add("demo-0-1");
+    runScenario(cluster, 14);
+    assertThat(cluster.podNames().stream().map(pod -> cluster.pod(pod).setting(LOG)))
+        .containsExactly("any=info,hb=debug", "any=info", "any=info");
+    assertThat(degraded(cluster).message())
+        .contains("demo-0-1 did not apply log sink 0 levels any=warning,rw=debug");
+    assertThat(ofKind(WriteStep.RestartPod.class)).isEmpty();
+  }
+
+  @Test
+  void restartsPodOfAckoThatHasNoConsoleLog() {
+    TestCluster cluster = loggingWorld();
+    cluster.podNames().forEach(pod -> cluster.pod(pod).createdByAcko());
+    runScenario(cluster, 6);
+    assertThat(ofKind(WriteStep.SendInfoCommands.class)).isEmpty();
+    assertThat(ofKind(WriteStep.RestartPod.class)).isNotEmpty();
+  }
+
+  /** Returns a cluster without {@code logging} whose spec now sets the levels of the console. */
+  private static TestCluster loggingWorld() {
+    TestCluster cluster = world(true);
+    for (String pod : cluster.podNames()) {
+      cluster.pod(pod).has(LOG, "any=info");
+    }
+    JsonObject console =
+        JsonObject.build()
+            .put("name", "console")
+            .put("context", JsonArray.ofTexts(List.of("any warning", "rw debug")))
+            .build();
+    JsonObject spec = cluster.spec().document();
+    return cluster.withSpec(
+        ClusterSpec.read(
+            spec.with(
+                "aerospikeConfig",
+                spec.map("aerospikeConfig").with("logging", JsonArray.of(console)))));
   }
 
   @Test

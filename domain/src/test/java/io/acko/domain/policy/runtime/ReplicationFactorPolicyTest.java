@@ -73,6 +73,30 @@ class ReplicationFactorPolicyTest {
     return steps.stream().filter(WriteStep.Apply.class::isInstance).toList();
   }
 
+  /** Each node stores 55% now and would store 82%, above stop-writes-used-pct. */
+  private static TestCluster tooFullForThreeReplicas() {
+    TestCluster cluster = changing();
+    for (String pod : cluster.podNames()) {
+      cluster.pod(pod).responses().set("namespace/test/data_used_bytes", "295000000");
+    }
+    return cluster;
+  }
+
+  @Test
+  void higherFactorWaitsForRoom() {
+    TestCluster cluster = tooFullForThreeReplicas();
+    assertThat(steps(cluster)).isEmpty();
+    assertThat(cluster.status().phaseReason())
+        .contains("demo-0-0 has insufficient", "replication factor 3 in namespace test");
+  }
+
+  @Test
+  void partlySetFactorIsCompletedWithoutRoom() {
+    TestCluster cluster = tooFullForThreeReplicas();
+    cluster.pod("demo-0-0").has(COPIES, "3");
+    assertThat(sentTo(steps(cluster))).containsExactly("demo-0-1", "demo-0-2");
+  }
+
   @Test
   void setsFactorOnNodesBeforeConfigMap() {
     TestCluster cluster = changing();

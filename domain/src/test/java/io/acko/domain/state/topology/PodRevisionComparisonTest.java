@@ -53,6 +53,31 @@ class PodRevisionComparisonTest {
   }
 
   @Test
+  void dynamicallyChangedPodIsPendingOnlyWithAnOlderTemplate() {
+    TestCluster cluster = TestCluster.stable(3);
+    cluster
+        .pod("demo-0-0")
+        .marked(
+            "changed",
+            cluster.observed().pods().getFirst().containers().containerRunId().orElseThrow());
+    ObservedPod pod = cluster.observed().pods().getFirst();
+    ObservedPod.Revision made = pod.revision();
+    DesiredRevision desired =
+        new DesiredRevision(
+            made.image(),
+            "changed",
+            made.podSpecHash(),
+            made.templateHash(),
+            Optional.of("next"),
+            Optional.empty(),
+            "");
+
+    assertThat(desired.hasNewerTemplateThan(pod)).isFalse();
+    assertThat(desired.hasNewerTemplateThan(TestPod.from(pod).templateHash("older").build()))
+        .isTrue();
+  }
+
+  @Test
   @Tag("B046")
   @Tag("B115")
   void imageConfigOrPodSpecChangeOutdatesPod() {
@@ -82,7 +107,7 @@ class PodRevisionComparisonTest {
   void onlyAnotherServerVersionOutdatesAPodWithTheDesiredHashes(String image, boolean outdated) {
     DesiredRevision desired =
         new DesiredRevision(
-            "aerospike:ce-8.1.1.1", "c", "p", Optional.of("new"), Optional.empty(), "");
+            "aerospike:ce-8.1.1.1", "c", "p", "", Optional.of("new"), Optional.empty(), "");
     TestPod pod = TestPod.named("demo-0-0");
 
     assertThat(desired.restartReason(pod.revision("old", image, "c", "p").build()).isPresent())

@@ -27,7 +27,8 @@ final class WireServers implements ThreeNodeCluster {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private static final ServerConf CONF =
-      ServerConf.unchecked("service {\n cluster-name lab\n}\nnamespace test {\n}\n");
+      ServerConf.unchecked(
+          "service {\n cluster-name lab\n}\nlogging {\n console {\n }\n}\nnamespace test {\n}\n");
 
   private final SharedClusterModel fabric =
       new SharedClusterModel(ClusterTiming.immediate(), InstantSource.system(), 1);

@@ -8,6 +8,7 @@ import io.acko.domain.aerospike.diff.ChangeImpact;
 import io.acko.domain.aerospike.diff.ConfigChangeSet;
 import io.acko.domain.aerospike.diff.ParameterChange;
 import io.acko.domain.aerospike.diff.SetConfigCommand;
+import io.acko.domain.state.dynamicconfig.ConfigUpdate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,7 +50,7 @@ final class PodImpactPrinter {
     impact
         .change()
         .ifPresentOrElse(
-            change -> change(writer, change),
+            change -> change(writer, change, impact.avoidsRestart()),
             () ->
                 writer.text(
                     "  ",
@@ -57,7 +58,7 @@ final class PodImpactPrinter {
                         + "applied one"));
   }
 
-  private void change(TextWriter writer, ConfigChangeSet change) {
+  private void change(TextWriter writer, ConfigChangeSet change, boolean sent) {
     for (ParameterChange one : change.changes()) {
       writer.item(
           "  ",
@@ -66,15 +67,14 @@ final class PodImpactPrinter {
     if (change.changes().isEmpty()) {
       writer.line("  no effective change");
     }
-    boolean sent = change.impact() == ChangeImpact.DYNAMIC && preview.isDynamic();
     if (!change.commands().isEmpty()) {
       writer.line(
           sent
               ? "  commands sent to each running Aerospike node, in order"
-              : change.impact() == ChangeImpact.DYNAMIC
+              : ConfigUpdate.isDynamic(change) && !preview.desired().enableDynamicConfigUpdate()
                   ? "  with spec.enableDynamicConfigUpdate: true, these commands would replace "
                       + "the restart"
-                  : "  these changes are dynamic, but the others are not");
+                  : "  these changes are dynamic, but they are applied with the restart");
       change.commands().stream()
           .map(SetConfigCommand::text)
           .forEach(text -> writer.line("    " + text));

@@ -66,6 +66,7 @@ public final class PodMapper {
         server(pod).map(Container::getImage).orElse(""),
         ConfigHash.of(name -> annotation(meta, name), copiedConfigHash(pod)),
         text(meta.getAnnotations(), ObjectNames.POD_SPEC_HASH),
+        text(meta.getAnnotations(), ObjectNames.TEMPLATE_HASH),
         text(meta.getAnnotations(), ObjectNames.BLOCKED_NODES),
         server(pod).map(Container::getVolumeMounts).orElse(List.of()).stream()
             .map(PodMapper::mount)

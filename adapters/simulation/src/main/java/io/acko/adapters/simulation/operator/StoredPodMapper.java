@@ -48,6 +48,7 @@ final class StoredPodMapper {
             server.text("image").orElse(""),
             ConfigHash.of(pod::annotation, state.configFilesHash()),
             pod.annotation(ObjectNames.POD_SPEC_HASH).orElse(""),
+            pod.annotation(ObjectNames.TEMPLATE_HASH).orElse(""),
             pod.annotation(ObjectNames.BLOCKED_NODES).orElse(""),
             server.list("volumeMounts").maps().stream().map(StoredPodMapper::mount).toList()),
         new ObservedPod.Network(

@@ -6,6 +6,8 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Checks that every Aerospike node's runtime configuration matches the spec. */
@@ -33,6 +35,7 @@ public final class RuntimeConfigOracle implements Oracle {
             pod,
             config.text("service", FILES),
             server.flatMap(one -> one.settings().service().get(FILES)));
+        requireLogLevels(pod, config.list("logging").maps());
         for (JsonObject namespace : config.list("namespaces").maps()) {
           require(
               pod,
@@ -42,6 +45,24 @@ public final class RuntimeConfigOracle implements Oracle {
                   .flatMap(settings -> settings.get(COPIES)));
         }
       }
+    }
+  }
+
+  /** The workloads use only the console sink, whose default is {@code any info}. */
+  private void requireLogLevels(StoredObject pod, List<JsonObject> sinks) {
+    List<String> lines =
+        sinks.isEmpty() ? List.of("any info") : sinks.getFirst().list("context").texts();
+    for (String context : List.of("misc", "hb", "migrate")) {
+      String level =
+          lines.reversed().stream()
+              .filter(line -> line.startsWith("any ") || line.startsWith(context + " "))
+              .map(line -> line.substring(line.indexOf(' ') + 1))
+              .findFirst()
+              .orElse("critical");
+      require(
+          pod,
+          Optional.of(context + ":" + level.toUpperCase(Locale.ROOT)),
+          aerospike.info(pod.key(), "log/0/" + context));
     }
   }
 

@@ -193,7 +193,10 @@ public final class StatusAccuracyOracle implements Oracle {
     }
   }
 
-  /** Whether the pod has the labels and annotations of its template, ignoring blocked nodes. */
+  /**
+   * Whether the pod has the labels and annotations of its template, except those that restart no
+   * pod.
+   */
   private static boolean isAsTemplate(StoredObject pod, ObservedCluster view) {
     return view.objects().values().stream()
         .filter(object -> object.ref().kind() == ObjectKind.STATEFUL_SET)
@@ -204,7 +207,10 @@ public final class StatusAccuracyOracle implements Oracle {
                 containsAll(pod.metadata().map("labels"), desired.map("labels"))
                     && containsAll(
                         pod.metadata().map("annotations"),
-                        desired.map("annotations").without(ObjectNames.BLOCKED_NODES)));
+                        desired
+                            .map("annotations")
+                            .without(ObjectNames.BLOCKED_NODES)
+                            .without(ObjectNames.TEMPLATE_HASH)));
   }
 
   private static boolean containsAll(JsonObject all, JsonObject some) {

@@ -18,6 +18,13 @@ final class RandomSpecChanges {
   private static final int MOST_RACKS = 3;
   private static final List<String> ONE = List.of("test");
   private static final List<String> TWO = List.of("test", "more");
+  private static final List<List<String>> LOG_LEVELS =
+      List.of(
+          List.of(),
+          List.of("any warning", "hb debug"),
+          List.of("hb debug", "any warning"),
+          List.of("any info", "migrate detail"),
+          List.of("hb info"));
   private static final Duration MAX_REVERT_DELAY = Duration.ofMinutes(8);
 
   private final SimulationEnvironment env;
@@ -83,7 +90,10 @@ final class RandomSpecChanges {
       case FEWER_RACKS -> specBuilder.racks(Math.max(0, specBuilder.racks() - 1));
       case TOGGLE_RACKS -> specBuilder.racks(specBuilder.racks() == 0 ? 2 : 0);
       case CHANGE_LABELS -> specBuilder.label("team", "t" + turns);
-      case CHANGE_CONFIG -> specBuilder.protoFdMax(15_000 + turns);
+      case CHANGE_CONFIG ->
+          specBuilder
+              .protoFdMax(15_000 + turns)
+              .logLevels(LOG_LEVELS.get(turns % LOG_LEVELS.size()));
       // Never 1, which has no durability guarantee.
       case CHANGE_REPLICATION_FACTOR ->
           specBuilder.replicationFactor(specBuilder.replicationFactor() == 2 ? 3 : 2);

@@ -4,6 +4,7 @@ import io.acko.adapters.simulation.scenario.Scenario.Profile;
 import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -55,7 +56,8 @@ final class SingleChangeWorkload {
       case RACK_ADDITION -> specBuilder.racks(2);
       case RACK_REMOVAL -> specBuilder.racks(1);
       case REPLICATION_FACTOR_CHANGE -> specBuilder.replicationFactor(3);
-      case DYNAMIC_CONFIG_CHANGE -> specBuilder.protoFdMax(16_000);
+      case DYNAMIC_CONFIG_CHANGE ->
+          specBuilder.protoFdMax(16_000).logLevels(List.of("any warning", "hb debug"));
       case RESTART_ON_DEMAND -> specBuilder.operation("PodRestart", "all");
       case INVALID_SPEC_REVERTED -> specBuilder.enterprise(true);
       case PAUSED_CHANGE -> specBuilder.paused(true).image("aerospike:ce-8.1.2.0");

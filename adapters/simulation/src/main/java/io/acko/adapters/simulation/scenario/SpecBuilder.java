@@ -24,6 +24,7 @@ public final class SpecBuilder {
   private String serviceAddress = "";
   private Optional<String> clusterName = Optional.of("demo");
   private int protoFdMax = 15_000;
+  private List<String> logLevels = List.of();
   private int port = 3000;
   private boolean enterprise;
   private boolean paused;
@@ -121,6 +122,12 @@ public final class SpecBuilder {
   /** Sets {@code proto-fd-max}, as an example of any parameter. */
   public SpecBuilder protoFdMax(int count) {
     protoFdMax = count;
+    return this;
+  }
+
+  /** Sets the {@code context} lines of the console log; empty omits {@code logging}. */
+  public SpecBuilder logLevels(List<String> lines) {
+    logLevels = List.copyOf(lines);
     return this;
   }
 
@@ -344,10 +351,21 @@ public final class SpecBuilder {
                     .putText("cluster-name", clusterName)
                     .put("proto-fd-max", protoFdMax)
                     .build())
+            .putUnlessEmpty("logging", logging())
             .put("network", network())
             .put("namespaces", JsonArray.of(namespaces.stream().map(this::namespace).toList()))
             .build();
     return enterprise ? config.with("xdr", JsonObject.EMPTY) : config;
+  }
+
+  private JsonArray logging() {
+    return logLevels.isEmpty()
+        ? JsonArray.EMPTY
+        : JsonArray.of(
+            JsonObject.build()
+                .put("name", "console")
+                .put("context", JsonArray.ofTexts(logLevels))
+                .build());
   }
 
   private JsonObject network() {

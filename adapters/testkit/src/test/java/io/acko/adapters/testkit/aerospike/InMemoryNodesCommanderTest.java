@@ -19,7 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 /** Runs the port contract against in-memory simulated nodes. */
 class InMemoryNodesCommanderTest extends AerospikeCommanderContract {
   private static final ServerConf CONF =
-      ServerConf.unchecked("service {\n cluster-name lab\n}\nnamespace test {\n}\n");
+      ServerConf.unchecked(
+          "service {\n cluster-name lab\n}\nlogging {\n console {\n }\n}\nnamespace test {\n}\n");
 
   private final SharedClusterModel fabric =
       new SharedClusterModel(ClusterTiming.immediate(), InstantSource.system(), 1);

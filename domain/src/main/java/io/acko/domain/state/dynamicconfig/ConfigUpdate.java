@@ -1,0 +1,98 @@
+package io.acko.domain.state.dynamicconfig;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.diff.ChangeImpact;
+import io.acko.domain.aerospike.diff.ConfigChangeSet;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ConfigHash;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Rack;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The change from the configuration that a pod runs to the desired one. The reconcile, the
+ * preflight and {@code acko plan} all decide with it whether the pod restarts.
+ *
+ * @param avoidsRestart whether the operator applies the whole change to the running node
+ */
+public record ConfigUpdate(ServerConfig from, ConfigChangeSet change, boolean avoidsRestart) {
+
+  /**
+   * Returns the updates by pod name. A pod is omitted if it runs the desired configuration, or one
+   * that the status does not record.
+   *
+   * @param pods the pods of the rack
+   */
+  public static SortedMap<String, ConfigUpdate> of(
+      ClusterResource resource, ClusterSpec desired, Rack rack, List<ObservedPod> pods) {
+    ServerConfig next = ServerConfig.of(desired, rack);
+    SortedMap<String, ConfigUpdate> updates = new TreeMap<>();
+    for (ServerConfig from : recorded(resource, rack).filter(one -> !one.equals(next)).toList()) {
+      String before = from.hash();
+      String after = next.hash();
+      // A pod that was created during the change has the template of one and the file of the other.
+      List<String> hashes =
+          List.of(before, ConfigHash.of(before, after), ConfigHash.of(after, before));
+      Map<Boolean, ConfigUpdate> byConsoleLog = new TreeMap<>();
+      for (ObservedPod pod : pods) {
+        if (!before.equals(after) && hashes.contains(pod.revision().configHash())) {
+          updates.put(
+              pod.name(),
+              byConsoleLog.computeIfAbsent(
+                  // ACKO adds neither this annotation nor a console log.
+                  !pod.revision().templateHash().isEmpty(),
+                  added ->
+                      of(desired, from, from.changeTo(next, resource.names(), desired, added))));
+        }
+      }
+    }
+    return updates;
+  }
+
+  private static ConfigUpdate of(ClusterSpec desired, ServerConfig from, ConfigChangeSet change) {
+    return new ConfigUpdate(from, change, desired.enableDynamicConfigUpdate() && isDynamic(change));
+  }
+
+  /** Returns whether every difference can be set on a running node and read back. */
+  public static boolean isDynamic(ConfigChangeSet change) {
+    return change.impact().max(ChangeImpact.DYNAMIC) == ChangeImpact.DYNAMIC
+        && DynamicSetting.allOf(change.commands()).isPresent();
+  }
+
+  /**
+   * {@code status.aerospikeConfig} is ahead of the applied spec while the cluster is not Completed
+   * after a dynamic change, for example during the migrations for a higher replication factor.
+   */
+  private static Stream<ServerConfig> recorded(ClusterResource resource, Rack rack) {
+    Optional<ClusterSpec> applied = resource.appliedSpec();
+    if (applied.isEmpty()) {
+      return Stream.empty();
+    }
+    Rack before = applied.get().rack(rack.id()).orElse(rack);
+    return Stream.of(
+            ServerConfig.of(applied.get(), before),
+            ServerConfig.of(resource.status().aerospikeConfig(), before),
+            ServerConfig.of(resource.status().aerospikeConfig(), rack))
+        .distinct();
+  }
+
+  /** Returns whether the spec enables dynamic updates and all ready nodes run its configuration. */
+  public static boolean hasReachedAllNodes(ClusterSpec spec, List<ObservedPod> pods) {
+    List<ObservedPod> ready =
+        pods.stream().filter(pod -> pod.isServerReady() && !pod.hasLostSettings()).toList();
+    return spec.enableDynamicConfigUpdate()
+        && !ready.isEmpty()
+        && ready.stream()
+            .allMatch(
+                pod ->
+                    spec.rack(pod.rack())
+                        .map(rack -> ServerConfig.of(spec, rack).hash())
+                        .equals(Optional.of(pod.revision().configHash())));
+  }
+}
