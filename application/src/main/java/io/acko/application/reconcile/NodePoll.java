@@ -54,7 +54,7 @@ public final class NodePoll {
   /** Queries the nodes and returns whether the cluster needs a reconcile. */
   public boolean detectsChange(AerospikeInfoReader reader) {
     ObservedCluster now =
-        observed.withNodes(reader.read(observed.startedServers(), ReconcileTimeouts.NODE_REQUEST));
+        observed.withNodes(reader.read(observed.queriedServers(), ReconcileTimeouts.NODE_REQUEST));
     return !summary(now, reported).equals(summary);
   }
 

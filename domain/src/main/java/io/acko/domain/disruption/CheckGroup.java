@@ -1,5 +1,6 @@
 package io.acko.domain.disruption;
 
+import static io.acko.domain.disruption.SafetyCheckProfile.REPLACE_LOST_POD;
 import static io.acko.domain.disruption.SafetyCheckProfile.HIBERNATE;
 import static io.acko.domain.disruption.SafetyCheckProfile.HIBERNATE_UNCHECKED;
 import static io.acko.domain.disruption.SafetyCheckProfile.REPLACE_DEAD_POD;
@@ -18,7 +19,7 @@ enum CheckGroup {
   EVERY_DISRUPTION(
       RESTART,
       RESTART_STALLED_CLUSTER,
-      REPLACE_UNREADY_POD,
+      REPLACE_UNREADY_POD, REPLACE_LOST_POD,
       REPLACE_DEAD_POD,
       SCALE_DOWN,
       SCALE_DOWN_NEVER_JOINED,
@@ -32,7 +33,7 @@ enum CheckGroup {
       STABILITY,
       RESTART,
       RESTART_STALLED_CLUSTER,
-      REPLACE_UNREADY_POD,
+      REPLACE_UNREADY_POD, REPLACE_LOST_POD,
       SCALE_DOWN,
       SCALE_DOWN_NEVER_JOINED,
       HIBERNATE),
@@ -41,10 +42,10 @@ enum CheckGroup {
    * cluster never reports that it is rebalanced or stable.
    */
   CLUSTER_SETTLED(
-      STABILITY, RESTART, REPLACE_UNREADY_POD, SCALE_DOWN, SCALE_DOWN_NEVER_JOINED, HIBERNATE),
+      STABILITY, RESTART, REPLACE_UNREADY_POD, REPLACE_LOST_POD, SCALE_DOWN, SCALE_DOWN_NEVER_JOINED, HIBERNATE),
   /** Like {@link #CLUSTER_HEALTH}, except for removing a pod that never joined the cluster. */
   MEMBER_COUNT(
-      STABILITY, RESTART, RESTART_STALLED_CLUSTER, REPLACE_UNREADY_POD, SCALE_DOWN, HIBERNATE),
+      STABILITY, RESTART, RESTART_STALLED_CLUSTER, REPLACE_UNREADY_POD, REPLACE_LOST_POD, SCALE_DOWN, HIBERNATE),
   /**
    * Disruptions that wait for the previous one. A repair does not, because that one may need it.
    */
@@ -52,7 +53,7 @@ enum CheckGroup {
   /** Planned changes that take a node out of a running cluster. */
   PLANNED(RESTART, RESTART_STALLED_CLUSTER, SCALE_DOWN),
   /** Every disruption after which the pod is created again. */
-  POD_RECREATION(RESTART, RESTART_STALLED_CLUSTER, REPLACE_UNREADY_POD, REPLACE_DEAD_POD),
+  POD_RECREATION(RESTART, RESTART_STALLED_CLUSTER, REPLACE_UNREADY_POD, REPLACE_LOST_POD, REPLACE_DEAD_POD),
   /** Restarting a ready pod. */
   ROLLING_RESTART(RESTART, RESTART_STALLED_CLUSTER),
   /** Like {@link #PLANNED}, but pods may stay unready until stalled migrations resume. */
@@ -60,7 +61,10 @@ enum CheckGroup {
   /** Replacing a pod that is not ready. */
   POD_REPLACEMENT(REPLACE_UNREADY_POD, REPLACE_DEAD_POD),
   /** Replacing a pod whose server may hold data. */
-  UNREADY_POD_REPLACEMENT(REPLACE_UNREADY_POD),
+  UNREADY_POD_REPLACEMENT(REPLACE_UNREADY_POD, REPLACE_LOST_POD),
+
+  /** Replacing a pod whose Kubernetes node is lost. */
+  LOST_POD_REPLACEMENT(REPLACE_LOST_POD),
   /** Replacing a pod whose server is down or holds no data. */
   DEAD_POD_REPLACEMENT(REPLACE_DEAD_POD),
   /** Disruptions of a pod that may hold data and need not be ready. */

@@ -27,7 +27,7 @@ public final class DisruptionProgress {
           false; // Once it starts, the hibernation state replaces this record.
       case DisruptionType.Restart _, DisruptionType.Repair _ ->
           !disruption.pods().entrySet().stream()
-              .allMatch(pod -> isStillRunning(observed, pod.getKey(), pod.getValue()));
+              .allMatch(pod -> isUntouched(disruption, observed, pod.getKey(), pod.getValue()));
     };
   }
 
@@ -46,14 +46,15 @@ public final class DisruptionProgress {
               .toList();
       case DisruptionType.Restart _, DisruptionType.Repair _ ->
           disruption.pods().entrySet().stream()
-              .filter(pod -> isStillRunning(observed, pod.getKey(), pod.getValue()))
+              .filter(pod -> isUntouched(disruption, observed, pod.getKey(), pod.getValue()))
               .map(pod -> new ObjectRef(ObjectKind.POD, pod.getKey()))
               .toList();
     };
   }
 
-  private static boolean isStillRunning(ObservedCluster observed, String name, Uid uid) {
+  /** A pod on a lost Kubernetes node stays terminating until it is force-deleted. */
+  private static boolean isUntouched(CurrentDisruption disruption, ObservedCluster observed, String name, Uid uid) {
     return observed.pods().stream()
-        .anyMatch(pod -> pod.name().equals(name) && pod.uid().equals(uid) && !pod.terminating());
+        .anyMatch(pod -> pod.name().equals(name) && pod.uid().equals(uid) && (!pod.terminating() || disruption.type().replacesLostPod()));
   }
 }

@@ -203,7 +203,7 @@ final class MembershipChecks {
   }
 
   private static boolean wasQueriedWithOtherSize(SafetyContext context) {
-    int queried = context.observed().startedServers().size();
+    int queried = context.observed().queriedServers().size();
     return context.sizes().stream()
         .anyMatch(size -> size != queried && areAllOfSize(context, size));
   }

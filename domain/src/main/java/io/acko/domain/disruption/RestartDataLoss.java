@@ -33,6 +33,9 @@ final class RestartDataLoss {
     if (!LocalPvcs.release(context.observed(), List.of(pod)).isEmpty()) {
       return Optional.of("deleteLocalStorageOnRestart deletes the PVC");
     }
+    if (LostPodChecks.replacesPvcs(context, pod)) {
+      return Optional.of("replaceLostPodsAfter deletes the local PVC");
+    }
     if (ClusterPvcs.of(context.observed()).all().stream()
         .anyMatch(pvc -> pvc.pod().equals(pod) && pvc.object().terminating())) {
       return Optional.of("a PVC of the pod is being deleted");

@@ -42,7 +42,13 @@ public enum SafetyCheck {
   /** An unready pod may hold the last replica, so removing it requires {@code maxIgnorablePods}. */
   UNREADY_POD_IGNORABLE(
       "UnreadyPodMayHoldData", PodChecks::checkUnreadyPodIgnorable, CheckGroup.MEMBER_REMOVAL),
-  /** Every other server is ready and not terminating. */
+  /** The server of a lost pod does not respond and is not a member of the cluster. */
+  LOST_SERVER_GONE("LostServerStillRunning", LostPodChecks::checkServerGone, CheckGroup.LOST_POD_REPLACEMENT),
+  /** The replacement of a lost pod gets no volume that the old server may still write to. */
+  VOLUMES_EXCLUSIVE("VolumeOnLostNode", LostPodChecks::checkVolumesExclusive, CheckGroup.LOST_POD_REPLACEMENT),
+  /** The Kubernetes node has been lost for {@code replaceLostPodsAfter}. */
+  LOST_LONG_ENOUGH("WaitingForLostNode", LostPodChecks::checkLostLongEnough, CheckGroup.LOST_POD_REPLACEMENT),
+/** Every other server is ready and not terminating. */
   OTHER_PODS_READY("PodNotReady", PodChecks::checkOtherPodsReady, CheckGroup.CLUSTER_HEALTH),
   /** Pods that were scaled down no longer exist. */
   REMOVED_PODS_GONE("PodTerminating", PodChecks::checkRemovedPodsGone, CheckGroup.CLUSTER_HEALTH),
@@ -112,7 +118,9 @@ public enum SafetyCheck {
       "TooManyNodesLost",
       NamespaceHealthChecks::checkNodeLosses,
       CheckGroup.UNREADY_POD_REPLACEMENT),
-  /** A target that formed a separate cluster holds no data that a restart would lose. */
+  /** The last stable cluster had more replicas than nodes were lost since. */
+  WAS_REPLICATED("RecordsOnLostNode", LostPodChecks::checkWasReplicated, CheckGroup.LOST_POD_REPLACEMENT),
+/** A target that formed a separate cluster holds no data that a restart would lose. */
   ISOLATED_NODE_EMPTY(
       "IsolatedNodeHasData",
       SplitBrainNodes::checkIsolatedNodeEmpty,

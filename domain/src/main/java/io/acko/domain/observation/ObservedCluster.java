@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import java.util.stream.Stream;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
@@ -78,12 +79,27 @@ public record ObservedCluster(
         .toList();
   }
 
-  /** Returns the endpoints to query: a server can serve requests long before it is ready. */
+  /** Returns the endpoints of the started servers, because a server can serve requests long before it is ready. */
   public List<AerospikeEndpoint> startedServers() {
     return pods().stream().flatMap(pod -> pod.node().stream()).toList();
   }
 
-  public ObservedPreflight preflight() {
+  /**
+   * Returns the endpoints to query: the started servers and, if the operator may replace lost pods,
+   * those on lost Kubernetes nodes, which may still respond.
+   */
+  public List<AerospikeEndpoint> queriedServers() {
+    if (resource.spec().lifecycle().replaceLostPodsAfter().isEmpty()) {
+      return startedServers();
+    }
+    Stream<AerospikeEndpoint> lost =
+        NodeOutage.of(this).stream()
+            .filter(outage -> outage.node().isLost() && !outage.pod().isServerStarted())
+            .flatMap(outage -> outage.pod().endpoint().stream());
+    return Stream.concat(startedServers().stream(), lost).toList();
+  }
+
+public ObservedPreflight preflight() {
     return kubernetes.preflight();
   }
 

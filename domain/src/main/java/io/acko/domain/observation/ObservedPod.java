@@ -241,9 +241,11 @@ public record ObservedPod(
 
   /** Returns the endpoint for info commands; absent unless the server has started. */
   public Optional<AerospikeEndpoint> node() {
-    return network
-        .podIp()
-        .filter(_ -> isServerStarted())
-        .map(ip -> new AerospikeEndpoint(name, ip, network.servicePort()));
+    return endpoint().filter(_ -> isServerStarted());
+  }
+
+  /** Returns the server's endpoint, whatever the kubelet last reported about it. */
+  Optional<AerospikeEndpoint> endpoint() {
+    return network.podIp().map(ip -> new AerospikeEndpoint(name, ip, network.servicePort()));
   }
 }

@@ -21,13 +21,14 @@ import java.util.stream.Stream;
  * @param volumes the PersistentVolumes whose node affinity is needed
  * @param eventsOf the objects whose Events are needed
  * @param nodeAddresses whether the addresses of all Kubernetes nodes are needed
+ * @param healthOf the Kubernetes nodes whose health is needed
  */
 public record UnwatchedResourceQuery(
     SortedSet<ObjectRef> objects,
     boolean listNodes,
     SortedSet<String> volumes,
     List<Uid> eventsOf,
-    boolean nodeAddresses) {
+    boolean nodeAddresses, SortedSet<String> healthOf) {
 
   /** Reads nothing. */
   public static final UnwatchedResourceQuery NOTHING =
@@ -37,6 +38,12 @@ public record UnwatchedResourceQuery(
     objects = Collections.unmodifiableSortedSet(new TreeSet<>(objects));
     volumes = Collections.unmodifiableSortedSet(new TreeSet<>(volumes));
     eventsOf = List.copyOf(eventsOf);
+    healthOf = Collections.unmodifiableSortedSet(new TreeSet<>(healthOf));
+  }
+
+  /** Creates a query without the health of Kubernetes nodes. */
+  public UnwatchedResourceQuery(SortedSet<ObjectRef> objects, boolean listNodes, SortedSet<String> volumes, List<Uid> eventsOf, boolean nodeAddresses) {
+    this(objects, listNodes, volumes, eventsOf, nodeAddresses, new TreeSet<>());
   }
 
   /** Creates a query without Events. */
@@ -57,12 +64,20 @@ public record UnwatchedResourceQuery(
   /**
    * Returns the query for a cluster: its desired or last applied Prometheus objects, the node
    * addresses that its pods may advertise, and the scheduling options of pods that are on blocked
-   * nodes or may have lost a local volume.
+   * nodes or may have lost a local volume. The nodes of unready pods are read in every mode.
    */
   public static UnwatchedResourceQuery of(ObservedCluster cluster) {
     ClusterResource resource = cluster.resource();
+    TreeSet<String> nodes = new TreeSet<>();
+    TreeSet<String> volumes = new TreeSet<>();
+    for (ObservedPod pod : cluster.pods()) {
+      pod.nodeName().filter(_ -> NodeOutage.mayAffect(pod)).ifPresent(nodes::add);
+      if (pod.awaitsNode() && pod.problem().isPresent()) {
+        volumes.addAll(ReschedulingEstimator.volumes(cluster, pod.name()).values());
+      }
+    }
     if (resource.deleting() || resource.spec().paused()) {
-      return NOTHING;
+      return new UnwatchedResourceQuery(new TreeSet<>(), !volumes.isEmpty(), volumes, List.of(), /* nodeAddresses= */ false, nodes);
     }
     List<ObservedPod> moving =
         cluster.pods().stream()
@@ -71,7 +86,6 @@ public record UnwatchedResourceQuery(
                     pod.isOnAnyNodeOf(resource.spec().blockedNodes())
                         || mayHaveLostVolume(resource, pod))
             .toList();
-    TreeSet<String> volumes = new TreeSet<>();
     moving.forEach(
         pod -> volumes.addAll(ReschedulingEstimator.volumes(cluster, pod.name()).values()));
     ClusterSpec spec = resource.spec();
@@ -80,7 +94,7 @@ public record UnwatchedResourceQuery(
             .flatMap(rack -> ServerConfig.of(spec, rack).injectedAddresses(spec).stream())
             .anyMatch(AccessAddressSource::isReadFromNode);
     return new UnwatchedResourceQuery(
-        forPrometheus(resource), !moving.isEmpty(), volumes, List.of(), nodeAddresses);
+        forPrometheus(resource), !moving.isEmpty() || !volumes.isEmpty(), volumes, List.of(), nodeAddresses, nodes);
   }
 
   /** Without deleteLocalStorageOnRestart the operator would not act on the result. */
@@ -115,6 +129,6 @@ public record UnwatchedResourceQuery(
         && !listNodes
         && volumes.isEmpty()
         && eventsOf.isEmpty()
-        && !nodeAddresses;
+        && healthOf.isEmpty() && !nodeAddresses;
   }
 }

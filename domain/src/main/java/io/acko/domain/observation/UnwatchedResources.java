@@ -20,13 +20,15 @@ import java.util.TreeSet;
  *     if all can
  * @param events the Events of each object; no entry if they could not be read
  * @param nodeAddresses the addresses of all Kubernetes nodes
+ * @param nodeHealth the health of the requested Kubernetes nodes and of those in {@code volumeHosts}
+ * @param volumeHosts for each PersistentVolume that only one Kubernetes node can access, that node
  */
 public record UnwatchedResources(
     SortedMap<ObjectRef, ObjectLookup> objects,
     Reading<SortedSet<String>> schedulableNodes,
     SortedMap<String, Reading<SortedSet<String>>> volumeNodes,
     Map<Uid, List<ObservedEvent>> events,
-    Reading<List<KubernetesNodeAddresses>> nodeAddresses) {
+    Reading<List<KubernetesNodeAddresses>> nodeAddresses, SortedMap<String, Reading<KubernetesNodeHealth>> nodeHealth, SortedMap<String, String> volumeHosts) {
 
   /** Nothing was read. */
   public static final UnwatchedResources NOT_QUERIED =
@@ -42,6 +44,18 @@ public record UnwatchedResources(
     volumeNodes = ImmutableSortedMap.copyOf(volumeNodes);
     nodeAddresses = nodeAddresses.map(List::copyOf);
     events = Map.copyOf(events);
+    nodeHealth = ImmutableSortedMap.copyOf(nodeHealth);
+    volumeHosts = ImmutableSortedMap.copyOf(volumeHosts);
+  }
+
+  /** Creates a result without the health of Kubernetes nodes. */
+  public UnwatchedResources(
+      SortedMap<ObjectRef, ObjectLookup> objects,
+      Reading<SortedSet<String>> schedulableNodes,
+      SortedMap<String, Reading<SortedSet<String>>> volumeNodes,
+      Map<Uid, List<ObservedEvent>> events,
+      Reading<List<KubernetesNodeAddresses>> nodeAddresses) {
+    this(objects, schedulableNodes, volumeNodes, events, nodeAddresses, Collections.emptySortedMap(), Collections.emptySortedMap());
   }
 
   /** Creates a result without Events and node addresses. */
@@ -55,5 +69,10 @@ public record UnwatchedResources(
   /** Returns the result of a lookup, which is unclear if there was none. */
   public ObjectLookup of(ObjectRef ref) {
     return objects.getOrDefault(ref, new ObjectLookup.Failed("not queried"));
+  }
+
+  /** Returns a copy with the health of Kubernetes nodes and the node of each local volume. */
+  public UnwatchedResources withNodeHealth(SortedMap<String, Reading<KubernetesNodeHealth>> health, SortedMap<String, String> hosts) {
+    return new UnwatchedResources(objects, schedulableNodes, volumeNodes, events, nodeAddresses, health, hosts);
   }
 }

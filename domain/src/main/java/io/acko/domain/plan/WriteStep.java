@@ -154,7 +154,9 @@ public sealed interface WriteStep {
     /** Uses the eviction API, which respects a PDB that the user manages. */
     EVICT,
     /** Deletes the pod directly, because the operator's own PDB blocks all evictions by then. */
-    DELETE
+    DELETE,
+    /** Removes the pod object without waiting for the kubelet. Its containers may still run. */
+    FORCE
   }
 
   /**

@@ -71,7 +71,7 @@ public final class ReconcilePlanner {
   public List<AerospikeEndpoint> nodesToQuery(ObservedCluster observed) {
     return observed.resource().deleting() && !DeletionPolicy.keepsRunning(observed)
         ? List.of()
-        : observed.startedServers();
+        : observed.queriedServers();
   }
 
   /** Returns the runtime configuration to read before planning; empty without a dynamic change. */

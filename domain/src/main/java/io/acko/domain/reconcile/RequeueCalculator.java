@@ -1,5 +1,8 @@
 package io.acko.domain.reconcile;
 
+import io.acko.domain.disruption.LostPodChecks;
+import io.acko.domain.observation.NodeOutage;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
@@ -97,6 +100,7 @@ final class RequeueCalculator {
                 : Requeue.ON_CHANGE;
         yield recheck(waits, now)
             .or(postponedWork)
+            .or(lostPodDue(decision, status, now))
             .or(nextDisruptionPhase(decision, outcomes, status, now))
             .or(
                 StepOutcomes.failure(StepOutcomes.withoutMonitoring(decision, outcomes)).isPresent()
@@ -184,6 +188,14 @@ final class RequeueCalculator {
             .map(_ -> now.plus(AFTER_WRITE)));
   }
 
+  private static Requeue lostPodDue(ReconcileDecision decision, ClusterStatus status, Instant now) {
+    return new Requeue(
+        LostPodChecks.candidates(decision.observed(), status.operatorState()).stream()
+            .flatMap(one -> LostPodChecks.dueAt(decision.observed(), status.operatorState(), one).stream())
+            .filter(now::isBefore)
+            .min(Instant::compareTo));
+  }
+
   private static Requeue recheck(List<WaitReason> waits, Instant now) {
     Requeue earliest = Requeue.ON_CHANGE;
     for (WaitReason one : waits) {
@@ -209,6 +221,7 @@ final class RequeueCalculator {
     }
     return decision.observed().pods().stream().anyMatch(RequeueCalculator::needsPolling)
             || new PendingPods(decision.observed()).needsPolling()
+            || !NodeOutage.of(decision.observed()).isEmpty()
         ? Requeue.at(
             now.plus(
                 migrationTimeLeft(decision.observed().resource().status(), status)
@@ -231,9 +244,9 @@ final class RequeueCalculator {
         && status.size() == status.pods().size();
   }
 
-  /** No watch event reports a change of an Aerospike node or of a Kubernetes node's addresses. */
+  /** No watch event reports a change of an Aerospike node or of a Kubernetes node. */
   private static boolean needsPolling(ObservedPod pod) {
-    return pod.ready() || pod.isServerStarted() || pod.awaitsAddresses();
+    return pod.ready() || pod.isServerStarted() || pod.awaitsAddresses() || pod.server() == ServerContainerState.UNKNOWN;
   }
 
   /** Batches reconciles, because a CPU wake-up costs several times more than one reconcile. */

@@ -1,5 +1,6 @@
 package io.acko.domain.spec;
 
+import java.time.Duration;
 import io.acko.domain.json.JsonObject;
 import java.util.Optional;
 
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param refillsOnRestart whether {@code onPlannedRestart} is {@code Refill}: a pod that the
  *     operator restarts returns empty and is filled from the other replicas
  * @param allowDowngradeTo the minor server version to which stored data may be downgraded
+ * @param replaceLostPodsAfter how long a Kubernetes node must be lost before its pod is replaced
  */
 public record LifecycleSettings(
     boolean isProtected,
@@ -20,7 +22,7 @@ public record LifecycleSettings(
     boolean isHibernated,
     boolean hasPreflight,
     boolean refillsOnRestart,
-    Optional<String> allowDowngradeTo) {
+    Optional<String> allowDowngradeTo, Optional<Duration> replaceLostPodsAfter) {
 
   /** Parses the section of a spec, merged or not: a template cannot set it. */
   public static LifecycleSettings in(JsonObject spec) {
@@ -31,6 +33,6 @@ public record LifecycleSettings(
         lifecycle.isTrue("hibernated"),
         !lifecycle.text("preflight").equals(Optional.of("false")),
         lifecycle.text("onPlannedRestart").equals(Optional.of("Refill")),
-        lifecycle.nonEmptyText("allowDowngradeTo"));
+        lifecycle.nonEmptyText("allowDowngradeTo"), lifecycle.text("replaceLostPodsAfter").flatMap(CircuitBreakerOverrides::duration));
   }
 }

@@ -12,16 +12,17 @@ import java.util.Optional;
  * @param classesDeletedOnRestart the storage classes whose PVCs are deleted on a planned restart,
  *     so that the pod can move to another Kubernetes node; empty unless {@code
  *     deleteLocalStorageOnRestart} is set
+ * @param localClasses the storage classes whose volumes exist on one Kubernetes node only
  */
 public record Storage(
-    List<Volume> volumes, int cleanupThreads, List<String> classesDeletedOnRestart) {
+    List<Volume> volumes, int cleanupThreads, List<String> classesDeletedOnRestart, List<String> localClasses) {
 
   /** No volumes. */
-  public static final Storage NONE = new Storage(List.of(), 1, List.of());
+  public static final Storage NONE = new Storage(List.of(), 1, List.of(), List.of());
 
   public Storage {
     volumes = List.copyOf(volumes);
-    classesDeletedOnRestart = List.copyOf(classesDeletedOnRestart);
+    classesDeletedOnRestart = List.copyOf(classesDeletedOnRestart); localClasses = List.copyOf(localClasses);
   }
 
   static Storage read(JsonObject storage) {
@@ -32,7 +33,7 @@ public record Storage(
         storage.integer("cleanupThreads").filter(threads -> threads > 0).orElse(1),
         storage.isTrue("deleteLocalStorageOnRestart")
             ? storage.list("localStorageClasses").texts()
-            : List.of());
+            : List.of(), storage.list("localStorageClasses").texts());
   }
 
   /** Returns the volumes that are backed by PVCs, in spec order. */

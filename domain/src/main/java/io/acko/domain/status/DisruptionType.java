@@ -7,7 +7,12 @@ import java.util.SortedMap;
 /** The kind of a disruption, both when a policy requests it and when the status records it. */
 public sealed interface DisruptionType {
 
-  /** Returns whether both describe the same disruption. Record counts are ignored. */
+  /** Returns whether this replaces a pod whose Kubernetes node is lost. */
+  default boolean replacesLostPod() {
+    return this instanceof Repair(RestartReason reason) && reason == RestartReason.NODE_LOST;
+  }
+
+/** Returns whether both describe the same disruption. Record counts are ignored. */
   default boolean isSameAs(DisruptionType other) {
     return this instanceof ScaleDown(String set, int replicas, var _)
         ? other instanceof ScaleDown scaleDown

@@ -3,7 +3,7 @@ package io.acko.domain.status;
 import io.acko.domain.spec.OperationKind;
 import java.util.Optional;
 
-/** Why the operator restarts a pod. All names but the last two come from ACKO. */
+/** Why the operator restarts a pod. All names but the last three come from ACKO. */
 public enum RestartReason {
   IMAGE_CHANGED("ImageChanged"),
   CONFIG_CHANGED("ConfigChanged"),
@@ -11,7 +11,8 @@ public enum RestartReason {
   MANUAL_RESTART("ManualRestart"),
   WARM_RESTART("WarmRestart"),
   NODE_BLOCKED("NodeBlocked"),
-  NODE_GONE("NodeGone");
+  NODE_GONE("NodeGone"),
+  NODE_LOST("NodeLost");
 
   private final String text;
 

@@ -35,7 +35,7 @@ public final class RuleCatalog {
               MonitoringRules.ALL,
               OperationRules.ALL,
               HibernationRules.ALL,
-              RefillRules.ALL,
+              RefillRules.ALL, LostPodRules.ALL,
               CircuitBreakerRules.ALL,
               TemplateReferenceRules.ALL,
               TemplateRules.ALL,

@@ -1,5 +1,10 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.observation.NodeOutage;
+import io.acko.domain.disruption.FailedSafetyCheck;
+import io.acko.domain.disruption.SafetyResult;
+import io.acko.domain.disruption.DisruptionGuard;
+import io.acko.domain.disruption.LostPodChecks;
 import io.acko.domain.disruption.DisruptionProgress;
 import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.observation.ObservedPod;
@@ -40,6 +45,28 @@ record BlockedDisruption(String reason, String message) {
           "ConfirmingStability", "ApplyingDynamicConfig", "OperationInProgress", Preflight.RUNNING);
 
   static Optional<BlockedDisruption> of(StatusInput input) {
+    return lostPod(input).or(() -> waiting(input));
+  }
+
+  /** Reported first, because every other disruption waits for the lost pod. */
+  static Optional<BlockedDisruption> lostPod(StatusInput input) {
+    for (NodeOutage outage : LostPodChecks.candidates(input.observed(), input.operatorState())) {
+      if (DisruptionGuard.check(input.observed(), input.operatorState(), LostPodChecks.request(outage), input.now())
+          instanceof SafetyResult.Unsafe(List<FailedSafetyCheck> blockers)) {
+        return Optional.of(
+            new BlockedDisruption(
+                blockers.getFirst().check().reason(),
+                "Replacement of %s is waiting: %s. %s"
+                    .formatted(
+                        outage.pod().name(),
+                        blockers.getFirst().message(),
+                        outage.describe(input.observed().resource().key().namespace()))));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<BlockedDisruption> waiting(StatusInput input) {
     Optional<CurrentDisruption> started =
         input
             .operatorState()

@@ -112,6 +112,9 @@ public final class EventFactory {
       WriteStep step, ResourceVersion version, ObservedCluster observed) {
     return switch (step) {
       case WriteStep.Apply apply -> applied(apply, version, observed);
+      case WriteStep.RestartPod(String pod, var seen, String why, var method)
+          when method == WriteStep.RemovalMethod.FORCE ->
+          Optional.of(new ClusterEvent(Severity.WARNING, "LostPodReplaced", pod + " was force-deleted and is created again: " + why, "lost/" + seen.uid().text()));
       case WriteStep.RestartPod(String pod, var _, String why, var _) ->
           Optional.of(
               new ClusterEvent(

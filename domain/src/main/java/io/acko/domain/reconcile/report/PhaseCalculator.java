@@ -84,6 +84,10 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
     if (unwritten.isPresent()) {
       return new PhaseCalculator(busy, unwritten.get().message());
     }
+    Optional<BlockedDisruption> lostPod = BlockedDisruption.lostPod(input);
+    if (lostPod.isPresent()) {
+      return new PhaseCalculator(busy, lostPod.get().message());
+    }
     if (!waits.isEmpty()) {
       return new PhaseCalculator(busy, waits.getFirst().message());
     }

@@ -1,5 +1,6 @@
 package io.acko.domain.state.topology;
 
+import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.Leftovers;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.ObservedCluster;
@@ -78,7 +79,7 @@ public final class PendingPods {
           .ifPresent(events::add);
     }
     return new UnwatchedResourceQuery(
-        objects, query.listNodes(), query.volumes(), events, query.nodeAddresses());
+        objects, query.listNodes(), query.volumes(), events, query.nodeAddresses(), query.healthOf());
   }
 
   /** Returns whether the cause of a wait may appear or change without a watch event. */
@@ -93,6 +94,7 @@ public final class PendingPods {
         .pods()
         .forEach(
             pod -> pod.problem().ifPresent(text -> causes.put(pod.name(), withRemedy(pod, text))));
+    observed.pods().forEach(pod -> unreadNode(pod).ifPresent(text -> causes.put(pod.name(), text)));
     for (RackStatefulSet set : topology.statefulSets()) {
       nextToCreate(set)
           .ifPresent(name -> notCreated(set, name).ifPresent(text -> causes.put(name, text)));
@@ -100,7 +102,21 @@ public final class PendingPods {
           .flatMap(name -> observed.pod(name).stream())
           .forEach(pod -> notStarted(set, pod).ifPresent(text -> causes.put(pod.name(), text)));
     }
+    // Last, because the kubelet's and the scheduler's messages are outdated or less precise.
+    String namespace = observed.resource().key().namespace();
+    NodeOutage.of(observed).forEach(one -> causes.put(one.pod().name(), one.describe(namespace)));
     return causes.entrySet().stream().map(one -> new Cause(one.getKey(), one.getValue())).toList();
+  }
+
+  /** Names the node even if the operator may not read it. */
+  private Optional<String> unreadNode(ObservedPod pod) {
+    return pod.nodeName()
+        .filter(_ -> pod.server() == ServerContainerState.UNKNOWN)
+        .flatMap(
+            node ->
+                Optional.ofNullable(observed.kubernetes().unwatched().nodeHealth().get(node))
+                    .flatMap(health -> health.unknownReason())
+                    .map(why -> "Kubernetes node %s does not report on the pod, and the operator cannot read the Node (%s); check it with: kubectl describe node %s".formatted(node, why, node)));
   }
 
   private String withRemedy(ObservedPod pod, String problem) {

@@ -1,5 +1,7 @@
 package io.acko.adapters.kubernetes.read;
 
+import java.util.concurrent.ConcurrentHashMap;
+import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
 import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
@@ -41,6 +43,9 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
   /** Every reconcile of some clusters needs the node addresses, and they rarely change. */
   private static final Duration ADDRESS_CACHE_TIME = Duration.ofMinutes(1);
 
+  /** Every reconcile with a starting pod asks for its node. Only Ready is cached. */
+  private static final Duration READY_CACHE_TIME = Duration.ofSeconds(10);
+
   private final RestClient api;
   private final UncachedReader reader;
 
@@ -49,6 +54,9 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
 
   private Reading<List<KubernetesNodeAddresses>> addresses = new Reading.Unknown<>("not listed");
   private long addressesExpireAt = System.nanoTime();
+  private final Map<String, ReadyNode> readyNodes = new ConcurrentHashMap<>();
+
+  private record ReadyNode(KubernetesNodeHealth health, long expiresAt) {}
 
   public KubernetesUnwatchedResourceReader(RestClient api, UncachedReader reader) {
     this.api = api;
@@ -62,9 +70,18 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
     Reading<List<JsonObject>> nodes =
         query.listNodes() ? listNodesThrottled() : new Reading.Unknown<>("not requested");
     TreeMap<String, Reading<SortedSet<String>>> reach = new TreeMap<>();
+    TreeMap<String, String> hosts = new TreeMap<>();
     for (String volume : query.volumes()) {
-      reach(volume, nodes).ifPresent(from -> reach.put(volume, from));
+      Reading<NodeAffinityMatcher> affinity = affinity(volume);
+      if (affinity.map(NodeAffinityMatcher::isEmpty).is(true)) {
+        continue;
+      }
+      reach.put(volume, affinity.flatMap(terms -> nodes.map(terms::matching)));
+      affinity.known().flatMap(terms -> nodes.known().flatMap(terms::onlyNode)).ifPresent(host -> hosts.put(volume, host));
     }
+    TreeMap<String, Reading<KubernetesNodeHealth>> health = new TreeMap<>();
+    query.healthOf().forEach(node -> health.put(node, health(node)));
+    hosts.values().forEach(node -> health.computeIfAbsent(node, this::health));
     Map<Uid, List<ObservedEvent>> events = new LinkedHashMap<>();
     for (Uid object : query.eventsOf()) {
       events(cluster, object).known().ifPresent(found -> events.put(object, found));
@@ -74,7 +91,26 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
         nodes.map(KubernetesUnwatchedResourceReader::schedulable),
         reach,
         events,
-        query.nodeAddresses() ? nodeAddresses() : new Reading.Unknown<>("not requested"));
+        query.nodeAddresses() ? nodeAddresses() : new Reading.Unknown<>("not requested"), health, hosts);
+  }
+
+  private Reading<KubernetesNodeHealth> health(String node) {
+    readyNodes.values().removeIf(one -> System.nanoTime() - one.expiresAt() >= 0);
+    ReadyNode cached = readyNodes.get(node);
+    if (cached != null) {
+      return new Reading.Known<>(cached.health());
+    }
+    return switch (reader.object(ApiPath.clusterScoped("v1", "nodes", node), "Nodes")) {
+      case ReadResult.Unknown<JsonObject>(String why) -> new Reading.Unknown<>(why);
+      case ReadResult.NotFound<JsonObject> _ -> new Reading.Known<>(KubernetesNodeHealth.deleted(node));
+      case ReadResult.Found(JsonObject body) -> {
+        KubernetesNodeHealth health = KubernetesNodeHealth.read(body);
+        if (health.state() == KubernetesNodeHealth.State.READY) {
+          readyNodes.put(node, new ReadyNode(health, System.nanoTime() + READY_CACHE_TIME.toNanos()));
+        }
+        yield new Reading.Known<>(health);
+      }
+    };
   }
 
   private Reading<List<ObservedEvent>> events(ClusterKey cluster, Uid object) {
@@ -177,18 +213,14 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
             .anyMatch(condition -> condition.text("status").equals(Optional.of("True")));
   }
 
-  /** Returns the Kubernetes nodes that can access a PV, or empty if it has no node affinity. */
-  private Optional<Reading<SortedSet<String>>> reach(
-      String volume, Reading<List<JsonObject>> nodes) {
+  private Reading<NodeAffinityMatcher> affinity(String volume) {
     ApiPath path = new ApiPath("/api/v1/persistentvolumes").below(volume);
     return switch (reader.object(path, "PersistentVolumes")) {
-      case ReadResult.Unknown<JsonObject>(String why) -> Optional.of(new Reading.Unknown<>(why));
+      case ReadResult.Unknown<JsonObject>(String why) -> new Reading.Unknown<>(why);
       case ReadResult.NotFound<JsonObject> _ ->
-          Optional.of(new Reading.Unknown<>("PersistentVolume " + volume + " does not exist"));
+          new Reading.Unknown<>("PersistentVolume " + volume + " does not exist");
       case ReadResult.Found(JsonObject body) ->
-          Optional.of(NodeAffinityMatcher.of(body.map("spec").map("nodeAffinity").map("required")))
-              .filter(terms -> !terms.isEmpty())
-              .map(terms -> nodes.map(terms::matching));
+          new Reading.Known<>(NodeAffinityMatcher.of(body.map("spec").map("nodeAffinity").map("required")));
     };
   }
 }

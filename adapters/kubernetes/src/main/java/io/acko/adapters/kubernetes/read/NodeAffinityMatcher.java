@@ -1,5 +1,7 @@
 package io.acko.adapters.kubernetes.read;
 
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import java.math.BigDecimal;
@@ -15,6 +17,8 @@ import java.util.function.Function;
  */
 record NodeAffinityMatcher(List<JsonObject> terms) {
 
+  private static final Pattern HOST_KEY = Pattern.compile("metadata\\.name|.*/(hostname|node|nodename)");
+
   static NodeAffinityMatcher of(JsonObject selector) {
     return new NodeAffinityMatcher(selector.list("nodeSelectorTerms").maps());
   }
@@ -27,6 +31,22 @@ record NodeAffinityMatcher(List<JsonObject> terms) {
     TreeSet<String> names = new TreeSet<>();
     nodes.stream().filter(this::matches).map(NodeAffinityMatcher::name).forEach(names::add);
     return names;
+  }
+
+  /**
+   * Returns the only node that matches or, if none does, the only host that the terms name. Local
+   * provisioners use different keys for it; one that selects a zone names no host.
+   */
+  Optional<String> onlyNode(List<JsonObject> nodes) {
+    SortedSet<String> names = matching(nodes);
+    if (names.isEmpty()) {
+      terms.stream()
+          .flatMap(term -> Stream.of("matchExpressions", "matchFields").flatMap(list -> term.list(list).maps().stream()))
+          .filter(one -> one.text("operator").equals(Optional.of("In")))
+          .filter(one -> HOST_KEY.matcher(one.text("key").orElse("")).matches())
+          .forEach(one -> names.addAll(one.list("values").texts()));
+    }
+    return names.size() == 1 ? Optional.of(names.first()) : Optional.empty();
   }
 
   static String name(JsonObject node) {

@@ -64,7 +64,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
         case WriteStep.PatchMetadata(_, var metadataPatch, var seen) ->
             patchMetadata(owner, metadataPatch, seen);
         case WriteStep.Delete(var target, var seen, _) ->
-            remove(ApiPath.of(owner.key(), target), seen);
+            remove(ApiPath.of(owner.key(), target), seen, deleteOptions(seen));
         case WriteStep.Scale(_, _, int replicas, var seen, _) -> scale(owner, step, replicas, seen);
         case WriteStep.RecordConfigHash recordConfigHash ->
             recordConfigHash(owner, recordConfigHash);
@@ -75,7 +75,8 @@ public final class KubernetesResourceWriter implements ResourceWriter {
         case WriteStep.RestartPod(var pod, var seen, _, WriteStep.RemovalMethod method) ->
             switch (method) {
               case EVICT -> evict(owner, pod, seen);
-              case DELETE -> delete(owner, pod, seen);
+              case DELETE -> delete(owner, pod, seen, deleteOptions(seen));
+ case FORCE -> delete(owner, pod, seen, deleteOptions(seen).withGracePeriodSeconds(0L));
             };
       };
     } catch (RuntimeException e) {
@@ -204,8 +205,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
         : written(answer);
   }
 
-  private StepOutcome remove(ApiPath path, WritePrecondition seen) {
-    DeleteOptions options = deleteOptions(seen).withPropagationPolicy("Background").build();
+  private StepOutcome remove(ApiPath path, WritePrecondition seen, DeleteOptionsBuilder builder) { DeleteOptions options = builder.withPropagationPolicy("Background").build();
     return switch (api.delete(path, JsonConverter.fromModel(options))) {
       case Accepted done -> new StepOutcome.Done(done.version().orElse(seen.version()));
       case Rejected gone when gone.code() == 404 -> new StepOutcome.Unchanged();
@@ -298,9 +298,9 @@ public final class KubernetesResourceWriter implements ResourceWriter {
   }
 
   /** A pod that is already gone is a conflict, because something else deleted it. */
-  private StepOutcome delete(ClusterResource owner, String pod, WritePrecondition seen) {
+  private StepOutcome delete(ClusterResource owner, String pod, WritePrecondition seen, DeleteOptionsBuilder options) {
     ApiPath path = ApiPath.pod(owner.key(), pod);
-    StepOutcome outcome = remove(path, seen);
+    StepOutcome outcome = remove(path, seen, options);
     return outcome instanceof StepOutcome.Unchanged
         ? new StepOutcome.Conflict("pod " + pod + " is gone")
         : outcome;

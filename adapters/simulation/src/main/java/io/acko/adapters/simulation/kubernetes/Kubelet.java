@@ -30,7 +30,7 @@ final class Kubelet implements StoreChange.Listener {
 
   private final SimulationEngine world;
   private final ObjectStore store;
-  private final RandomStream random;
+  private final RandomStream random; private final Scheduler scheduler;
   private final InitContainers initContainers;
   private final Set<String> begun = new TreeSet<>();
   private final Set<String> ending = new TreeSet<>();
@@ -41,15 +41,14 @@ final class Kubelet implements StoreChange.Listener {
   private int addresses;
   private boolean ipv6Only;
 
-  Kubelet(SimulationEngine world, ObjectStore store) {
+  Kubelet(SimulationEngine world, ObjectStore store, Scheduler scheduler) { this.scheduler = scheduler;
     this.world = world;
     this.store = store;
     this.initContainers = new InitContainers(store);
     this.random = world.seed().stream("kubelet");
   }
 
-  void setPodBehavior(PodBehavior scheduler) {
-    behavior = scheduler;
+  void setPodBehavior(PodBehavior next) { behavior = next;
   }
 
   void setStartupCheck(Function<StoredObject, Optional<ContainerExit>> server) {
@@ -229,9 +228,11 @@ final class Kubelet implements StoreChange.Listener {
 
   /**
    * Simulates a Kubernetes node failure: the pod looks healthy until the heartbeat times out, then
-   * is unknown, and finally is force-deleted.
+   * is unknown, and finally is force-deleted by a user who has shut the node down.
+   *
+   * @param outage if present, the node instead reboots after being unreachable for this long
    */
-  void failNodeOf(ObjectKey key) {
+  void failNodeOf(ObjectKey key, Optional<Duration> outage) {
     store
         .get(key)
         .filter(pod -> pod.pod().running())
@@ -241,12 +242,21 @@ final class Kubelet implements StoreChange.Listener {
               world.after(NODE_GRACE_PERIOD, () -> markUnreachable(pod));
               Duration forced = random.between(Duration.ofSeconds(10), Duration.ofMinutes(4));
               world.after(
-                  NODE_GRACE_PERIOD.plus(forced),
-                  () -> store.finish(StoreWriter.KUBELET, pod.key(), pod.uid()));
+                  NODE_GRACE_PERIOD.plus(outage.orElse(forced)), () -> endOutage(pod, outage.isPresent()));
             });
   }
 
-  private void markUnreachable(StoredObject pod) {
+  private void endOutage(StoredObject pod, boolean reboots) {
+    scheduler.markReachable(pod.pod().node());
+    if (reboots && living(pod).isPresent()) {
+      ending.remove(pod.uid().text());
+      crash(pod.key());
+    } else {
+      store.finish(StoreWriter.KUBELET, pod.key(), pod.uid());
+    }
+  }
+
+  private void markUnreachable(StoredObject pod) { scheduler.markUnreachable(pod.pod().node(), world.now());
     WriteCondition same = new WriteCondition(Optional.of(pod.uid()), Optional.empty());
     store
         .get(pod.key())

@@ -223,6 +223,12 @@ public final class ObjectStore {
         : accept(StoreChange.Kind.MODIFIED, by, live, live.deleted(world.now(), ++version));
   }
 
+  /** Deletes a pod with a grace period of zero, so without waiting for its kubelet. */
+  public WriteResponse deleteByForce(StoreWriter by, ObjectKey key, WriteCondition expected) {
+    Optional<Rejected> rejection = rejection(key, expected);
+    return rejection.isPresent() ? rejection.get() : remove(by, get(key).orElseThrow());
+  }
+
   /** Removes a pod whose containers have terminated. */
   public void finish(StoreWriter by, ObjectKey key, Uid uid) {
     get(key).filter(live -> live.uid().equals(uid)).ifPresent(live -> remove(by, live));

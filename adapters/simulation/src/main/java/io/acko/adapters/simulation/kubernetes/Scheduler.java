@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.kubernetes;
 
+import java.time.Instant;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.domain.json.JsonObject;
 import java.time.Duration;
@@ -18,6 +19,7 @@ final class Scheduler implements StoreChange.Listener {
   private final ObjectStore store;
   private List<String> nodes;
   private final TreeSet<String> closed = new TreeSet<>();
+ private final TreeMap<String, Instant> unreachable = new TreeMap<>();
   private final TreeMap<String, NodeCapacity> rooms = new TreeMap<>();
   private final ControllerQueue<ObjectKey> queue;
 
@@ -54,6 +56,20 @@ final class Scheduler implements StoreChange.Listener {
     }
   }
 
+  /** Keeps new pods off a node, as the taint {@code node.kubernetes.io/unreachable} does. */
+  void markUnreachable(String host, Instant now) {
+    unreachable.putIfAbsent(host, now);
+  }
+
+  void markReachable(String host) {
+    unreachable.remove(host);
+    requeueUnscheduled();
+  }
+
+  Optional<Instant> unreachableSince(String host) {
+    return Optional.ofNullable(unreachable.get(host));
+  }
+
   /** Sets a node's capacity. Running pods are not affected. */
   void setCapacity(String host, NodeCapacity room) {
     rooms.put(host, room);
@@ -62,7 +78,7 @@ final class Scheduler implements StoreChange.Listener {
 
   SortedSet<String> schedulableNodes() {
     TreeSet<String> open = new TreeSet<>(nodes);
-    open.removeAll(closed);
+    open.removeAll(closed); open.removeAll(unreachable.keySet());
     return open;
   }
 
@@ -105,7 +121,7 @@ final class Scheduler implements StoreChange.Listener {
   private Optional<String> choose(StoredObject pod) {
     boolean alone = isAloneOnItsHost(pod.spec());
     return nodes.stream()
-        .filter(host -> !closed.contains(host) && mayRunOn(pod.spec(), host))
+        .filter(host -> !closed.contains(host) && !unreachable.containsKey(host) && mayRunOn(pod.spec(), host))
         .filter(host -> !alone || podsOn(host).allMatch(StoredObject::isPreflightPod))
         .filter(host -> rooms.getOrDefault(host, NodeCapacity.DEFAULT).fits(pod.spec(), load(host)))
         .min(Comparator.comparingLong(this::load));

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.kubernetes;
 
+import java.time.Instant;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import java.time.Duration;
 import java.util.List;
@@ -29,8 +30,8 @@ public final class SimulatedKubernetes {
     store = new ObjectStore(world);
     watches = new WatchHub(world, store);
     api = new FaultInjectingApi(store);
-    kubelet = new Kubelet(world, store);
     scheduler = new Scheduler(world, store, HOSTS);
+ kubelet = new Kubelet(world, store, scheduler);
     claims = new PvcController(world, store);
     if (controlled) {
       control(world);
@@ -104,7 +105,17 @@ public final class SimulatedKubernetes {
 
   /** Fails the Kubernetes node of a pod. The control plane detects this after a delay. */
   public void failNodeOf(ObjectKey pod) {
-    kubelet.failNodeOf(pod);
+    kubelet.failNodeOf(pod, Optional.empty());
+  }
+
+  /** Cuts the kubelet of a pod off. Its node reboots after the outage; nobody deletes the pod. */
+  public void failNodeOf(ObjectKey pod, Duration outage) {
+    kubelet.failNodeOf(pod, Optional.of(outage));
+  }
+
+  /** Returns since when the control plane has considered a Kubernetes node unreachable. */
+  public Optional<Instant> unreachableSince(String node) {
+    return scheduler.unreachableSince(node);
   }
 
   /** Replaces the eight default Kubernetes nodes. */

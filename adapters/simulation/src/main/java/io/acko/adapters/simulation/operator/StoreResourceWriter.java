@@ -188,7 +188,13 @@ final class StoreResourceWriter implements ResourceWriter {
     return switch (method) {
       case EVICT -> deferIfProtected(evict(key, precondition));
       case DELETE -> WriteResponseMapper.of(delete(key, precondition));
+      case FORCE -> WriteResponseMapper.of(deleteByForce(key, precondition));
     };
+  }
+
+  private WriteResponse deleteByForce(ObjectKey key, WritePrecondition precondition) {
+    WriteCondition expected = WriteCondition.of(precondition);
+    return api.write(Verb.DELETE, key, expected, () -> api.store().deleteByForce(StoreWriter.OPERATOR, key, expected));
   }
 
   private WriteResponse evict(ObjectKey key, WritePrecondition precondition) {

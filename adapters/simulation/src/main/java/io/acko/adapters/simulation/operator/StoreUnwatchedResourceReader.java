@@ -1,5 +1,7 @@
 package io.acko.adapters.simulation.operator;
 
+import java.time.Instant;
+import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
@@ -35,6 +37,8 @@ final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
     inquiry.objects().forEach(ref -> objects.put(ref, lookup(cluster, ref)));
     Map<Uid, List<ObservedEvent>> events = new TreeMap<>(Comparator.comparing(Uid::text));
     inquiry.eventsOf().forEach(object -> events.put(object, events(object)));
+    TreeMap<String, Reading<KubernetesNodeHealth>> health = new TreeMap<>();
+    inquiry.healthOf().forEach(node -> health.put(node, new Reading.Known<>(health(node))));
     return new UnwatchedResources(
         objects,
         inquiry.listNodes()
@@ -45,7 +49,12 @@ final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
         inquiry.nodeAddresses()
             ? new Reading.Known<>(
                 kubernetes.nodes().stream().map(CachedClusterObserver::addressesOf).toList())
-            : new Reading.Unknown<>("not requested"));
+            : new Reading.Unknown<>("not requested"), health, Collections.emptySortedMap());
+  }
+
+  private KubernetesNodeHealth health(String node) {
+    Optional<Instant> since = kubernetes.unreachableSince(node);
+    return new KubernetesNodeHealth(node, since.isPresent() ? KubernetesNodeHealth.State.UNREACHABLE : KubernetesNodeHealth.State.READY, since, /* outOfService= */ false);
   }
 
   private List<ObservedEvent> events(Uid object) {

@@ -59,7 +59,7 @@ final class DurabilityWorkload {
   }
 
   private void run(ClientLoad load) {
-    chooseSpec();
+    chooseSpec(); NodeFaults.chooseReplacement(env);
     EnvironmentFaults.installMutatingAdmission(env);
     RandomSpecChanges specChanges = new RandomSpecChanges(env);
     PodFaults podFaults = new PodFaults(env);

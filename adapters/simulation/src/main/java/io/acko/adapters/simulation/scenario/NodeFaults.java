@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.scenario;
 
+import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.EvictionApi;
 import io.acko.adapters.simulation.kubernetes.NodeCapacity;
@@ -106,5 +107,13 @@ final class NodeFaults {
   private void takesEffectWithin(Duration time) {
     Instant then = world.now().plus(time);
     effectiveAt = then.isAfter(effectiveAt) ? then : effectiveAt;
+  }
+
+  /** Sets {@code replaceLostPodsAfter} in about one of three runs. */
+  static void chooseReplacement(SimulationEnvironment env) {
+    RandomStream random = env.engine().seed().stream("lost-pods");
+    if (env.faultScheduler().flag("cluster", "replaces lost pods", random.happens(0.3))) {
+      env.user().spec().replaceLostPods("20s", env.faultScheduler().flag("cluster", "local PVCs", random.happens(0.5)));
+    }
   }
 }

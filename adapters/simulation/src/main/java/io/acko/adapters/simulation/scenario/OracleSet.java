@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.scenario;
 
+import io.acko.adapters.simulation.oracle.SingleWriterOracle;
 import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
 import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.engine.SimulationEngine;
@@ -94,7 +95,7 @@ final class OracleSet {
         new ConfirmationOracle(world, store, env.operator().clock(), late, violations),
         new NoDisruptionOnUnknownOracle(violations),
         new StatusAccuracyOracle(store, views, violations),
-        new PdbOracle(store, violations),
+        new PdbOracle(store, violations), new SingleWriterOracle(env.kubernetes(), violations),
         new FencingOracle(env.operator().lease(), violations));
   }
 

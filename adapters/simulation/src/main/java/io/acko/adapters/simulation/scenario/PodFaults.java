@@ -36,7 +36,7 @@ final class PodFaults {
   private final SimulationEngine world;
   private final TrueClusterHealth health;
   private final ReconcileInProgress reconcileRun;
-  private final RandomStream random;
+  private final RandomStream random; private final RandomStream hosts;
   private final Set<String> silent = new TreeSet<>();
   private boolean over;
   private boolean concurrent;
@@ -56,7 +56,7 @@ final class PodFaults {
     this.env = env;
     this.world = env.engine();
     this.health = new TrueClusterHealth(env);
-    this.random = world.seed().stream("mishaps");
+    this.random = world.seed().stream("mishaps"); this.hosts = world.seed().stream("host-outages");
     this.reconcileRun = new ReconcileInProgress(env.operator());
     env.aerospike().mute(pod -> silent.contains(pod.uid().text()));
     env.kubernetes().store().listen(change -> unnoticed = unnoticed && !closesBudget(change));
@@ -137,8 +137,7 @@ final class PodFaults {
       }
       case HOST_LOST -> {
         hostLost = true;
-        env.aerospike().kill(pod.key());
-        env.kubernetes().failNodeOf(pod.key());
+        loseHost(scheduled, pod);
       }
       case SERVER_UNRESPONSIVE -> {
         silent.add(pod.uid().text());
@@ -146,6 +145,20 @@ final class PodFaults {
             scheduled.time("for", () -> random.between(Duration.ofSeconds(1), LONGEST_SILENCE));
         world.after(silence, () -> silent.remove(pod.uid().text()));
       }
+    }
+  }
+
+  /** The node is shut down, or it returns; then its server may also have run all the time. */
+  private void loseHost(ScheduledAction scheduled, StoredObject pod) {
+    Duration outage =
+        scheduled.time("returns after", () -> hosts.happens(0.5) ? hosts.between(Duration.ofSeconds(1), Duration.ofMinutes(4)) : Duration.ZERO);
+    if (outage.isZero() || outage.toSeconds() % 3 != 0) {
+      env.aerospike().kill(pod.key());
+    }
+    if (outage.isZero()) {
+      env.kubernetes().failNodeOf(pod.key());
+    } else {
+      env.kubernetes().failNodeOf(pod.key(), outage);
     }
   }
 }

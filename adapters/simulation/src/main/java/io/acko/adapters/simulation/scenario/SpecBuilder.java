@@ -29,7 +29,7 @@ public final class SpecBuilder {
   private boolean enterprise;
   private boolean paused;
   private boolean pvcs;
-  private boolean hibernated;
+  private boolean hibernated; private Optional<String> replaceLostPodsAfter = Optional.empty(); private boolean localPvcs;
   private boolean retainPvcs;
   private boolean unschedulable;
   private int rackInEmptyZone;
@@ -307,7 +307,7 @@ public final class SpecBuilder {
             "lifecycle",
             JsonObject.build()
                 .put("hibernated", Optional.of(JsonValue.of(true)).filter(_ -> hibernated))
-                .putText("onPlannedRestart", Optional.of("Refill").filter(_ -> refill))
+                .putText("replaceLostPodsAfter", replaceLostPodsAfter) .putText("onPlannedRestart", Optional.of("Refill").filter(_ -> refill))
                 .put("preflight", Optional.of(JsonValue.of(false)).filter(_ -> !preflight))
                 .build())
         .build();
@@ -390,7 +390,7 @@ public final class SpecBuilder {
 
   private JsonObject storage() {
     JsonObject claim =
-        JsonObject.build().put("size", "10Gi").put("volumeMode", "Filesystem").build();
+        JsonObject.build().put("size", "10Gi").put("volumeMode", "Filesystem").putText("storageClass", Optional.of("local").filter(_ -> localPvcs)).build();
     JsonValue volume =
         JsonObject.build()
             .put("name", "data-vol")
@@ -398,12 +398,22 @@ public final class SpecBuilder {
             .put("aerospike", JsonObject.build().put("path", "/opt/aerospike/data").build())
             .put("cascadeDelete", !retainPvcs)
             .build();
-    return JsonObject.build().put("volumes", JsonArray.of(volume)).build();
+    JsonObject storage = JsonObject.build().put("volumes", JsonArray.of(volume)).build();
+    return localPvcs
+        ? storage.with("localStorageClasses", JsonArray.ofTexts(List.of("local"))).with("deleteLocalStorageOnRestart", JsonValue.of(false))
+        : storage;
   }
 
   /** Overrides parameters of each namespace's storage engine. */
   public SpecBuilder storageEngine(JsonObject overrides) {
     storageEngine = overrides;
+    return this;
+  }
+
+  /** Sets {@code replaceLostPodsAfter}, and whether the PVCs are of a local storage class. */
+  public SpecBuilder replaceLostPods(String after, boolean local) {
+    replaceLostPodsAfter = Optional.of(after);
+    localPvcs = local;
     return this;
   }
 }

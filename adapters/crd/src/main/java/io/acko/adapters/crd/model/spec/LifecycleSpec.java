@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import org.jspecify.annotations.Nullable;
 
-/** Deletion protection, canary restarts, downgrades, hibernation, refills and the preflight. */
+/** Deletion protection, canary restarts, downgrades, hibernation, refills, preflight, lost pods. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record LifecycleSpec(
     @JsonPropertyDescription(
@@ -40,4 +40,10 @@ record LifecycleSpec(
             "Test a new image, static configuration or container in a short-lived pod "
                 + "with scratch storage before any pod is restarted. If false, a bad change stops "
                 + "the rolling restart after its first pod. Defaults to true.")
-        @Nullable Boolean preflight) {}
+        @Nullable Boolean preflight,
+    @JsonPropertyDescription(
+            "Replace a pod once its Kubernetes node has been unreachable for this long, such as 5m, "
+                + "and the other Aerospike nodes are stable and hold every record. PVCs of "
+                + "storage.localStorageClasses are deleted with the pod; other PVCs and hostPath volumes "
+                + "require the out-of-service taint on the node. By default, no pod is replaced.")
+        @Nullable String replaceLostPodsAfter) {}

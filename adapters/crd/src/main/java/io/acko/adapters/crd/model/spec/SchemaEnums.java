@@ -162,7 +162,9 @@ public final class SchemaEnums {
     @JsonProperty("NodeBlocked")
     NODE_BLOCKED,
     @JsonProperty("NodeGone")
-    NODE_GONE
+    NODE_GONE,
+    @JsonProperty("NodeLost")
+    NODE_LOST
   }
 
   public enum DisruptionType {

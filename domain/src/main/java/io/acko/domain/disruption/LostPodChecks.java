@@ -1,0 +1,135 @@
+package io.acko.domain.disruption;
+
+import io.acko.domain.observation.NodeOutage;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.LostNode;
+import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.RestartReason;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The checks that {@code spec.lifecycle.replaceLostPodsAfter} adds to those of every repair. */
+public final class LostPodChecks {
+  private LostPodChecks() {}
+
+  /** Returns the pods that the option applies to. Lost nodes are not tracked during a resume. */
+  public static List<NodeOutage> candidates(
+      ObservedCluster observed, PersistedOperatorState state) {
+    return observed.resource().spec().lifecycle().replaceLostPodsAfter().isEmpty()
+            || state.hibernation().isPresent()
+        ? List.of()
+        : NodeOutage.of(observed).stream()
+            .filter(outage -> outage.node().isLost())
+            .filter(outage -> RackTopology.of(observed).pods().contains(outage.pod().name()))
+            .toList();
+  }
+
+  /** Returns the request to replace the pod. */
+  public static DisruptionRequest request(NodeOutage outage) {
+    return DisruptionRequest.repair(outage.pod().name(), RestartReason.NODE_LOST);
+  }
+
+  /**
+   * Returns when the pod may be replaced; empty if the start of the outage is unknown. The latest
+   * sign of life counts, so that neither a wrong clock on the node nor an earlier failure of the
+   * server shortens the wait.
+   */
+  public static Optional<Instant> dueAt(
+      ObservedCluster observed, PersistedOperatorState state, NodeOutage outage) {
+    ObservedPod pod = outage.pod();
+    Optional<Instant> left =
+        Optional.ofNullable(state.disruption().lostNodes().get(pod.name())).map(LostNode::since);
+    Optional<Instant> created =
+        pod.creationTime().filter(_ -> !pod.awaitsNode() || left.isEmpty());
+    return Stream.of(outage.node().since(), left, created)
+        .flatMap(Optional::stream)
+        .max(Instant::compareTo)
+        .flatMap(
+            since -> observed.resource().spec().lifecycle().replaceLostPodsAfter().map(since::plus));
+  }
+
+  static List<String> checkVolumesExclusive(SafetyContext context) {
+    return outage(context)
+        .map(outage -> LostPodVolumes.obstacles(context.observed(), outage))
+        .orElse(List.of());
+  }
+
+  static List<String> checkLostLongEnough(SafetyContext context) {
+    Optional<Instant> due =
+        outage(context)
+            .flatMap(outage -> dueAt(context.observed(), context.operatorState(), outage));
+    if (due.isEmpty()) {
+      return List.of("it is unknown since when the Kubernetes node has been lost");
+    }
+    return context.now().isBefore(due.get())
+        ? List.of(
+            "spec.lifecycle.replaceLostPodsAfter ends at "
+                + due.get().truncatedTo(ChronoUnit.SECONDS))
+        : List.of();
+  }
+
+  /**
+   * A kubelet can be cut off while its server runs. That server may hold writes that no other node
+   * has, and it would keep the replacement, which has the same node ID, out of the cluster.
+   */
+  static List<String> checkServerGone(SafetyContext context) {
+    String pod = context.targets().getFirst();
+    if (context.node(pod).known().isPresent()) {
+      return List.of("the server of " + pod + " still responds");
+    }
+    int size = context.members().size();
+    return context.nodes().stream().anyMatch(node -> node.membership().size().is(size + 1))
+        ? List.of("the other Aerospike nodes still count " + pod + " as a member")
+        : List.of();
+  }
+
+  /**
+   * The configured replication factor overstates the replicas if the node was lost while they were
+   * still being created, as after a scale-up from one node.
+   */
+  static List<String> checkWasReplicated(SafetyContext context) {
+    Set<String> lost = new TreeSet<>(context.operatorState().disruption().lostNodes().keySet());
+    lost.addAll(context.targets());
+    SortedMap<String, String> risks = new TreeMap<>();
+    for (String name : NamespaceHealthChecks.names(context)) {
+      Optional<Integer> replicas =
+          context
+              .operatorState()
+              .disruption()
+              .lastStable()
+              .map(stable -> stable.storage().replicas().get(name));
+      if (replicas.filter(count -> lost.size() < count).isEmpty()
+          && RestartDataLoss.cause(context, name).isPresent()) {
+        risks.put(
+            name,
+            "namespace %s had %s replicas when the cluster was last stable, and %s left since then"
+                .formatted(
+                    name,
+                    replicas.map(String::valueOf).orElse("an unknown number of"),
+                    String.join(", ", lost)));
+      }
+    }
+    return context.dataLossOverride().failures(risks);
+  }
+
+  /** Returns whether the replacement of this pod gets new local PVCs. */
+  static boolean replacesPvcs(SafetyContext context, String pod) {
+    return outage(context).filter(outage -> outage.pod().name().equals(pod)).isPresent()
+        && !LostPodVolumes.replaced(context.observed(), pod).isEmpty();
+  }
+
+  private static Optional<NodeOutage> outage(SafetyContext context) {
+    return candidates(context.observed(), context.operatorState()).stream()
+        .filter(outage -> context.targets().contains(outage.pod().name()))
+        .findFirst();
+  }
+}

@@ -1,0 +1,78 @@
+package io.acko.domain.observation;
+
+import io.acko.domain.json.JsonObject;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+
+/**
+ * The health of a Kubernetes node.
+ *
+ * @param since when its condition Ready last changed
+ * @param outOfService whether it has the taint with which an administrator confirms that the
+ *     machine is shut down
+ */
+public record KubernetesNodeHealth(
+    String name, State state, Optional<Instant> since, boolean outOfService) {
+  /** The taint of a non-graceful node shutdown. */
+  public static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
+
+  /** What the control plane knows about the kubelet. */
+  public enum State {
+    READY,
+    /** The kubelet reports that it cannot run pods. */
+    NOT_READY,
+    /** The kubelet does not report. Its containers may still run. */
+    UNREACHABLE,
+    /** The Node object does not exist. That does not stop the machine. */
+    DELETED
+  }
+
+  /** Reads a Node object. One that has never reported is not ready. */
+  public static KubernetesNodeHealth read(JsonObject node) {
+    JsonObject ready =
+        node.map("status").list("conditions").maps().stream()
+            .filter(one -> one.text("type").equals(Optional.of("Ready")))
+            .findFirst()
+            .orElse(JsonObject.EMPTY);
+    String status = ready.text("status").orElse("");
+    return new KubernetesNodeHealth(
+        node.text("metadata", "name").orElse(""),
+        status.equals("True")
+            ? State.READY
+            : status.equals("Unknown") ? State.UNREACHABLE : State.NOT_READY,
+        ready.text("lastTransitionTime").flatMap(KubernetesNodeHealth::time),
+        node.map("spec").list("taints").maps().stream()
+            .anyMatch(taint -> taint.text("key").equals(Optional.of(OUT_OF_SERVICE))));
+  }
+
+  /** Returns the health of a node whose Node object does not exist. */
+  public static KubernetesNodeHealth deleted(String name) {
+    return new KubernetesNodeHealth(name, State.DELETED, Optional.empty(), false);
+  }
+
+  /** Returns whether no kubelet reports for this node. */
+  public boolean isLost() {
+    return state == State.UNREACHABLE || state == State.DELETED;
+  }
+
+  /** Describes the node and its state for a message. */
+  public String text() {
+    return "Kubernetes node "
+        + name
+        + switch (state) {
+          case READY -> " is Ready";
+          case NOT_READY -> " is NotReady";
+          case UNREACHABLE -> outOfService ? " is out of service" : " is unreachable";
+          case DELETED -> " was deleted";
+        };
+  }
+
+  private static Optional<Instant> time(String text) {
+    try {
+      return Optional.of(Instant.parse(text));
+    } catch (DateTimeParseException _) {
+      return Optional.empty();
+    }
+  }
+}

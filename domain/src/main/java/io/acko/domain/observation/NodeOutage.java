@@ -1,0 +1,86 @@
+package io.acko.domain.observation;
+
+import io.acko.domain.failure.Reading;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A pod that depends on a Kubernetes node that is not Ready: it is scheduled on that node, or it is
+ * Pending because only that node can access one of its volumes.
+ *
+ * @param pvcs the PVCs that keep the pod Pending; empty if it is scheduled
+ */
+public record NodeOutage(ObservedPod pod, KubernetesNodeHealth node, List<String> pvcs) {
+  public NodeOutage {
+    pvcs = List.copyOf(pvcs);
+  }
+
+  /** Returns the outage of each affected pod. */
+  public static List<NodeOutage> of(ObservedCluster observed) {
+    return observed.kubernetes().unwatched().nodeHealth().isEmpty()
+        ? List.of()
+        : observed.pods().stream().flatMap(pod -> of(observed, pod).stream()).toList();
+  }
+
+  /** Returns the outage of a pod; empty if its node is Ready or was not read. */
+  public static Optional<NodeOutage> of(ObservedCluster observed, ObservedPod pod) {
+    if (!pod.awaitsNode()) {
+      return pod.nodeName()
+          .filter(_ -> mayAffect(pod))
+          .flatMap(name -> unhealthy(observed, name))
+          .map(node -> new NodeOutage(pod, node, List.of()));
+    }
+    SortedMap<String, KubernetesNodeHealth> byPvc = new TreeMap<>();
+    Map<String, String> hosts = observed.kubernetes().unwatched().volumeHosts();
+    ReschedulingEstimator.volumes(observed, pod.name())
+        .forEach(
+            (pvc, volume) ->
+                Optional.ofNullable(hosts.get(volume))
+                    .flatMap(name -> unhealthy(observed, name))
+                    .ifPresent(node -> byPvc.put(pvc, node)));
+    return byPvc.values().stream()
+        .findFirst()
+        .map(node -> new NodeOutage(pod, node, List.copyOf(byPvc.keySet())));
+  }
+
+  /** Kubernetes marks every pod of a failed node as not ready, so a ready pod needs no read. */
+  static boolean mayAffect(ObservedPod pod) {
+    return !pod.ready() || pod.terminating();
+  }
+
+  /** Names the node and what the user can do. */
+  public String describe(String namespace) {
+    if (!pvcs.isEmpty()) {
+      return ("%s, and no other node can access PVC %s; restore the node or, once the other"
+              + " Aerospike nodes hold all its records, run: kubectl delete -n %s pvc/%s pod/%s")
+          .formatted(
+              node.text(),
+              String.join(", ", pvcs),
+              namespace,
+              String.join(" pvc/", pvcs),
+              pod.name());
+    }
+    String force = "kubectl delete -n " + namespace + " pod " + pod.name() + " --force";
+    return node.text()
+        + "; "
+        + switch (node.state()) {
+          case READY, NOT_READY -> "repair the node, or drain it to move the pod";
+          case UNREACHABLE ->
+              node.outOfService()
+                  ? "if Kubernetes does not remove the pod, run: " + force
+                  : "restore the node, or shut it down and then run: kubectl taint node %s %s=nodeshutdown:NoExecute"
+                      .formatted(node.name(), KubernetesNodeHealth.OUT_OF_SERVICE);
+          case DELETED ->
+              "make sure that the machine is shut down, because Kubernetes removes the pod and starts a new one";
+        };
+  }
+
+  private static Optional<KubernetesNodeHealth> unhealthy(ObservedCluster observed, String node) {
+    return Optional.ofNullable(observed.kubernetes().unwatched().nodeHealth().get(node))
+        .flatMap(Reading::known)
+        .filter(health -> health.state() != KubernetesNodeHealth.State.READY);
+  }
+}

@@ -1,0 +1,70 @@
+package io.acko.domain.policy.rollout;
+
+import io.acko.domain.disruption.DisruptionGuard;
+import io.acko.domain.disruption.LostPodChecks;
+import io.acko.domain.disruption.LostPodVolumes;
+import io.acko.domain.disruption.SafetyResult;
+import io.acko.domain.observation.NodeOutage;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.DisruptionPlanner;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.state.storage.Pvc;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Implements {@code spec.lifecycle.replaceLostPodsAfter}: force-deletes a pod whose Kubernetes node
+ * is lost, so that its StatefulSet creates it on another node (ADR 0081).
+ *
+ * <p>It does not wait while a safety check fails, because a wait would block the changes and
+ * repairs that can make the check pass. The condition {@code DisruptionBlocked} reports the check.
+ */
+public final class LostPodPolicy implements ReconcilePolicy {
+  @Override
+  public PolicyResult evaluate(ReconcileContext context) {
+    return LostPodChecks.candidates(context.observed(), context.operatorState()).stream()
+        .filter(outage -> isSafe(context, outage))
+        .findFirst()
+        .map(outage -> replace(context, outage))
+        .orElseGet(PolicyResult.InSync::new);
+  }
+
+  private static boolean isSafe(ReconcileContext context, NodeOutage outage) {
+    return DisruptionGuard.check(
+            context.observed(),
+            context.operatorState(),
+            LostPodChecks.request(outage),
+            context.now())
+        instanceof SafetyResult.Safe;
+  }
+
+  /**
+   * The PVCs go first. No new pod can mount a terminating PVC, so a crash between the writes cannot
+   * put the replacement on the old volume.
+   */
+  private static PolicyResult replace(ReconcileContext context, NodeOutage outage) {
+    ObservedPod pod = outage.pod();
+    List<Pvc> pvcs = LostPodVolumes.replaced(context.observed(), pod.name());
+    String why = outage.node().text();
+    List<WriteStep> steps = new ArrayList<>();
+    pvcs.stream()
+        .map(Pvc::object)
+        .filter(pvc -> !pvc.terminating())
+        .map(
+            pvc ->
+                new WriteStep.Delete(pvc.ref(), new WritePrecondition(pvc.uid(), pvc.version()), why))
+        .forEach(steps::add);
+    steps.add(
+        new WriteStep.RestartPod(
+            pod.name(),
+            new WritePrecondition(pod.uid(), pod.version()),
+            pvcs.isEmpty() ? why : why + "; its local PVCs are replaced too",
+            WriteStep.RemovalMethod.FORCE));
+    return DisruptionPlanner.plan(
+        context, LostPodChecks.request(outage), "Replacement of " + pod.name(), steps);
+  }
+}
