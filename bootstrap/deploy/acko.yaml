@@ -71,7 +71,7 @@ rules:
   - apiGroups: [acko.io]
     resources: [aerospikeclustertemplates]
     verbs: [list, watch]
-  # Reads the external address of a pod's Kubernetes node.
+  # Reads the external address and the health of a pod's Kubernetes node.
   - apiGroups: [""]
     resources: [nodes]
     verbs: [get]

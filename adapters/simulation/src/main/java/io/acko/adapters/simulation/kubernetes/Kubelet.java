@@ -230,9 +230,10 @@ final class Kubelet implements StoreChange.Listener {
    * Simulates a Kubernetes node failure: the pod looks healthy until the heartbeat times out, then
    * is unknown, and finally is force-deleted by a user who has shut the node down.
    *
-   * @param outage if present, the node instead reboots after being unreachable for this long
+   * @param outage if present, the node instead returns after being unreachable for this long
+   * @param reboots whether it returns by a reboot; otherwise its containers keep running
    */
-  void failNodeOf(ObjectKey key, Optional<Duration> outage) {
+  void failNodeOf(ObjectKey key, Optional<Duration> outage, boolean reboots) {
     store
         .get(key)
         .filter(pod -> pod.pod().running())
@@ -242,17 +243,22 @@ final class Kubelet implements StoreChange.Listener {
               world.after(NODE_GRACE_PERIOD, () -> markUnreachable(pod));
               Duration forced = random.between(Duration.ofSeconds(10), Duration.ofMinutes(4));
               world.after(
-                  NODE_GRACE_PERIOD.plus(outage.orElse(forced)), () -> endOutage(pod, outage.isPresent()));
+                  NODE_GRACE_PERIOD.plus(outage.orElse(forced)), () -> endOutage(pod, outage.isPresent(), reboots));
             });
   }
 
-  private void endOutage(StoredObject pod, boolean reboots) {
+  private void endOutage(StoredObject pod, boolean returns, boolean reboots) {
     scheduler.markReachable(pod.pod().node());
-    if (reboots && living(pod).isPresent()) {
-      ending.remove(pod.uid().text());
-      crash(pod.key());
-    } else {
+    Optional<StoredObject> back = living(pod).filter(_ -> returns);
+    if (back.isEmpty()) {
       store.finish(StoreWriter.KUBELET, pod.key(), pod.uid());
+      return;
+    }
+    ending.remove(pod.uid().text());
+    if (reboots) {
+      crash(pod.key());
+    } else if (back.get().pod().running()) {
+      update(back.get(), state -> state.started(state.address(), world.now()).probed(state.containersReady(), isGated(pod), world.now()));
     }
   }
 

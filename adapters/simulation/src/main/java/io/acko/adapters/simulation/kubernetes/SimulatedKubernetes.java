@@ -105,12 +105,17 @@ public final class SimulatedKubernetes {
 
   /** Fails the Kubernetes node of a pod. The control plane detects this after a delay. */
   public void failNodeOf(ObjectKey pod) {
-    kubelet.failNodeOf(pod, Optional.empty());
+    kubelet.failNodeOf(pod, Optional.empty(), /* reboots= */ false);
   }
 
-  /** Cuts the kubelet of a pod off. Its node reboots after the outage; nobody deletes the pod. */
+  /** Fails the Kubernetes node of a pod, which reboots after the outage. */
   public void failNodeOf(ObjectKey pod, Duration outage) {
-    kubelet.failNodeOf(pod, Optional.of(outage));
+    kubelet.failNodeOf(pod, Optional.of(outage), /* reboots= */ true);
+  }
+
+  /** Disconnects the kubelet of a pod from the API server. The pod's server keeps running. */
+  public void cutOffKubeletOf(ObjectKey pod, Duration outage) {
+    kubelet.failNodeOf(pod, Optional.of(outage), /* reboots= */ false);
   }
 
   /** Returns since when the control plane has considered a Kubernetes node unreachable. */

@@ -1,5 +1,7 @@
 package io.acko.adapters.simulation.oracle;
 
+import java.util.TreeSet;
+import java.util.Set;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
@@ -33,6 +35,9 @@ public final class WriteBudgetOracle implements Oracle {
   private final SortedMap<String, Integer> counts = new TreeMap<>();
   private final Map<ClusterKey, ClusterResource> seen = new TreeMap<>();
 
+  /** The UIDs of the pods whose Kubernetes node has been unreachable. */
+  private final Set<String> lostPods = new TreeSet<>();
+
   public WriteBudgetOracle(ObjectStore store, OracleViolations violations) {
     this.store = store;
     this.violations = violations;
@@ -52,6 +57,9 @@ public final class WriteBudgetOracle implements Oracle {
 
   @Override
   public void changed(StoreChange change) {
+    if (change.isOfDatabasePod() && change.after().pod().nodeUnreachable()) {
+      lostPods.add(change.after().uid().text());
+    }
     if (change.by() != StoreWriter.OPERATOR || change.isOf(Kinds.EVENT)) {
       return;
     }
@@ -71,7 +79,7 @@ public final class WriteBudgetOracle implements Oracle {
     if (key.kind().equals(Kinds.PVC)) {
       pods()
           .filter(pod -> key.name().endsWith("-" + pod))
-          .filter(pod -> !isReleased(object, pod))
+          .filter(pod -> !isReleased(object, pod) && !isOfLostPod(object, pod))
           .forEach(
               pod ->
                   violations.report(this, key + " was deleted although pod " + pod + " remains"));
@@ -94,6 +102,18 @@ public final class WriteBudgetOracle implements Oracle {
             .get(claim.key().sibling(Kinds.POD, pod))
             .filter(StoredObject::terminating)
             .isPresent();
+  }
+
+  /** Whether replaceLostPodsAfter applies to the PVC, and the node of its pod was lost. */
+  private boolean isOfLostPod(StoredObject claim, String pod) {
+    boolean asked =
+        seen.values().stream()
+            .map(cluster -> cluster.spec().document())
+            .filter(spec -> spec.at("lifecycle", "replaceLostPodsAfter").isPresent())
+            .flatMap(spec -> spec.map("storage").list("localStorageClasses").texts().stream())
+            .anyMatch(name -> claim.spec().text("storageClassName").equals(Optional.of(name)));
+    return asked
+        && store.get(claim.key().sibling(Kinds.POD, pod)).filter(one -> lostPods.contains(one.uid().text())).isPresent();
   }
 
   /** Returns the desired pod names of all clusters that are not being deleted. */

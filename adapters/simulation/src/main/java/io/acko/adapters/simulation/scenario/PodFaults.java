@@ -152,12 +152,14 @@ final class PodFaults {
   private void loseHost(ScheduledAction scheduled, StoredObject pod) {
     Duration outage =
         scheduled.time("returns after", () -> hosts.happens(0.5) ? hosts.between(Duration.ofSeconds(1), Duration.ofMinutes(4)) : Duration.ZERO);
-    if (outage.isZero() || outage.toSeconds() % 3 != 0) {
-      env.aerospike().kill(pod.key());
-    }
     if (outage.isZero()) {
+      env.aerospike().kill(pod.key());
       env.kubernetes().failNodeOf(pod.key());
+    } else if (outage.toSeconds() % 3 == 0) {
+      // Derived from the duration, so that a replay needs no further value.
+      env.kubernetes().cutOffKubeletOf(pod.key(), outage);
     } else {
+      env.aerospike().kill(pod.key());
       env.kubernetes().failNodeOf(pod.key(), outage);
     }
   }

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.scenario;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LostNodeTest {
   private static final Duration OUTAGE = Duration.ofMinutes(8);
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void replacesThePodWhateverWriteTheOperatorCrashesAt(boolean localPvcs) {
@@ -45,7 +47,7 @@ class LostNodeTest {
   @Test
   void keepsThePodWhileOnlyItsKubeletIsCutOff() {
     Run run = new Run(false, false);
-    run.env.kubernetes().failNodeOf(run.pod.key(), OUTAGE);
+    run.env.kubernetes().cutOffKubeletOf(run.pod.key(), OUTAGE);
 
     run.requireKeptAndRecovered("still responds");
   }
