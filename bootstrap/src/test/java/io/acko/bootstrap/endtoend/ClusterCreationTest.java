@@ -70,7 +70,8 @@ class ClusterCreationTest {
   /** The operator sends these reads if a reconcile happens to run before a pod has started. */
   private static boolean explainsPendingPod(AuditEntry entry) {
     return (entry.verb().equals("list") && entry.resource().equals("events"))
-        || (entry.verb().equals("get") && (entry.resource().equals("pods") || entry.resource().equals("nodes")));
+        || (entry.verb().equals("get")
+            && (entry.resource().equals("pods") || entry.resource().equals("nodes")));
   }
 
   private static void matchesAckoLayout(OperatorFixture rig) {

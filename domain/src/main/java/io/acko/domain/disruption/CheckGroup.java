@@ -1,9 +1,9 @@
 package io.acko.domain.disruption;
 
-import static io.acko.domain.disruption.SafetyCheckProfile.REPLACE_LOST_POD;
 import static io.acko.domain.disruption.SafetyCheckProfile.HIBERNATE;
 import static io.acko.domain.disruption.SafetyCheckProfile.HIBERNATE_UNCHECKED;
 import static io.acko.domain.disruption.SafetyCheckProfile.REPLACE_DEAD_POD;
+import static io.acko.domain.disruption.SafetyCheckProfile.REPLACE_LOST_POD;
 import static io.acko.domain.disruption.SafetyCheckProfile.REPLACE_UNREADY_POD;
 import static io.acko.domain.disruption.SafetyCheckProfile.RESTART;
 import static io.acko.domain.disruption.SafetyCheckProfile.RESTART_STALLED_CLUSTER;
@@ -19,7 +19,8 @@ enum CheckGroup {
   EVERY_DISRUPTION(
       RESTART,
       RESTART_STALLED_CLUSTER,
-      REPLACE_UNREADY_POD, REPLACE_LOST_POD,
+      REPLACE_UNREADY_POD,
+      REPLACE_LOST_POD,
       REPLACE_DEAD_POD,
       SCALE_DOWN,
       SCALE_DOWN_NEVER_JOINED,
@@ -33,7 +34,8 @@ enum CheckGroup {
       STABILITY,
       RESTART,
       RESTART_STALLED_CLUSTER,
-      REPLACE_UNREADY_POD, REPLACE_LOST_POD,
+      REPLACE_UNREADY_POD,
+      REPLACE_LOST_POD,
       SCALE_DOWN,
       SCALE_DOWN_NEVER_JOINED,
       HIBERNATE),
@@ -42,10 +44,22 @@ enum CheckGroup {
    * cluster never reports that it is rebalanced or stable.
    */
   CLUSTER_SETTLED(
-      STABILITY, RESTART, REPLACE_UNREADY_POD, REPLACE_LOST_POD, SCALE_DOWN, SCALE_DOWN_NEVER_JOINED, HIBERNATE),
+      STABILITY,
+      RESTART,
+      REPLACE_UNREADY_POD,
+      REPLACE_LOST_POD,
+      SCALE_DOWN,
+      SCALE_DOWN_NEVER_JOINED,
+      HIBERNATE),
   /** Like {@link #CLUSTER_HEALTH}, except for removing a pod that never joined the cluster. */
   MEMBER_COUNT(
-      STABILITY, RESTART, RESTART_STALLED_CLUSTER, REPLACE_UNREADY_POD, REPLACE_LOST_POD, SCALE_DOWN, HIBERNATE),
+      STABILITY,
+      RESTART,
+      RESTART_STALLED_CLUSTER,
+      REPLACE_UNREADY_POD,
+      REPLACE_LOST_POD,
+      SCALE_DOWN,
+      HIBERNATE),
   /**
    * Disruptions that wait for the previous one. A repair does not, because that one may need it.
    */
@@ -53,7 +67,8 @@ enum CheckGroup {
   /** Planned changes that take a node out of a running cluster. */
   PLANNED(RESTART, RESTART_STALLED_CLUSTER, SCALE_DOWN),
   /** Every disruption after which the pod is created again. */
-  POD_RECREATION(RESTART, RESTART_STALLED_CLUSTER, REPLACE_UNREADY_POD, REPLACE_LOST_POD, REPLACE_DEAD_POD),
+  POD_RECREATION(
+      RESTART, RESTART_STALLED_CLUSTER, REPLACE_UNREADY_POD, REPLACE_LOST_POD, REPLACE_DEAD_POD),
   /** Restarting a ready pod. */
   ROLLING_RESTART(RESTART, RESTART_STALLED_CLUSTER),
   /** Like {@link #PLANNED}, but pods may stay unready until stalled migrations resume. */

@@ -83,7 +83,8 @@ public final class DisruptionGuard {
               case STABILITY,
                   RESTART,
                   RESTART_STALLED_CLUSTER,
-                  REPLACE_UNREADY_POD, REPLACE_LOST_POD,
+                  REPLACE_UNREADY_POD,
+                  REPLACE_LOST_POD,
                   SCALE_DOWN,
                   SCALE_DOWN_NEVER_JOINED,
                   HIBERNATE ->

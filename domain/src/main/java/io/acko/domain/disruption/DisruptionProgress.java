@@ -53,8 +53,13 @@ public final class DisruptionProgress {
   }
 
   /** A pod on a lost Kubernetes node stays terminating until it is force-deleted. */
-  private static boolean isUntouched(CurrentDisruption disruption, ObservedCluster observed, String name, Uid uid) {
+  private static boolean isUntouched(
+      CurrentDisruption disruption, ObservedCluster observed, String name, Uid uid) {
     return observed.pods().stream()
-        .anyMatch(pod -> pod.name().equals(name) && pod.uid().equals(uid) && (!pod.terminating() || disruption.type().replacesLostPod()));
+        .anyMatch(
+            pod ->
+                pod.name().equals(name)
+                    && pod.uid().equals(uid)
+                    && (!pod.terminating() || disruption.type().replacesLostPod()));
   }
 }

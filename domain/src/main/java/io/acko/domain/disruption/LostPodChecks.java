@@ -48,13 +48,13 @@ public final class LostPodChecks {
     ObservedPod pod = outage.pod();
     Optional<Instant> left =
         Optional.ofNullable(state.disruption().lostNodes().get(pod.name())).map(LostNode::since);
-    Optional<Instant> created =
-        pod.creationTime().filter(_ -> !pod.awaitsNode() || left.isEmpty());
+    Optional<Instant> created = pod.creationTime().filter(_ -> !pod.awaitsNode() || left.isEmpty());
     return Stream.of(outage.node().since(), left, created)
         .flatMap(Optional::stream)
         .max(Instant::compareTo)
         .flatMap(
-            since -> observed.resource().spec().lifecycle().replaceLostPodsAfter().map(since::plus));
+            since ->
+                observed.resource().spec().lifecycle().replaceLostPodsAfter().map(since::plus));
   }
 
   static List<String> checkVolumesExclusive(SafetyContext context) {

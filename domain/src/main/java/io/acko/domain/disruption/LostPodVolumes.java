@@ -58,7 +58,8 @@ public final class LostPodVolumes {
   /** Reads the StatefulSet, so that a PVC that was not observed counts too. */
   private static Stream<String> pvcNames(ObservedCluster observed, String pod) {
     return RackTopology.of(observed).forPod(pod).stream()
-        .flatMap(set -> set.object().body().map("spec").list("volumeClaimTemplates").maps().stream())
+        .flatMap(
+            set -> set.object().body().map("spec").list("volumeClaimTemplates").maps().stream())
         .flatMap(template -> template.text("metadata", "name").stream())
         .map(volume -> ObjectNames.pvc(volume, pod).name());
   }

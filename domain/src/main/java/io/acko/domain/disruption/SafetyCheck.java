@@ -43,12 +43,15 @@ public enum SafetyCheck {
   UNREADY_POD_IGNORABLE(
       "UnreadyPodMayHoldData", PodChecks::checkUnreadyPodIgnorable, CheckGroup.MEMBER_REMOVAL),
   /** The server of a lost pod does not respond and is not a member of the cluster. */
-  LOST_SERVER_GONE("LostServerStillRunning", LostPodChecks::checkServerGone, CheckGroup.LOST_POD_REPLACEMENT),
+  LOST_SERVER_GONE(
+      "LostServerStillRunning", LostPodChecks::checkServerGone, CheckGroup.LOST_POD_REPLACEMENT),
   /** The replacement of a lost pod gets no volume that the old server may still write to. */
-  VOLUMES_EXCLUSIVE("VolumeOnLostNode", LostPodChecks::checkVolumesExclusive, CheckGroup.LOST_POD_REPLACEMENT),
+  VOLUMES_EXCLUSIVE(
+      "VolumeOnLostNode", LostPodChecks::checkVolumesExclusive, CheckGroup.LOST_POD_REPLACEMENT),
   /** The Kubernetes node has been lost for {@code replaceLostPodsAfter}. */
-  LOST_LONG_ENOUGH("WaitingForLostNode", LostPodChecks::checkLostLongEnough, CheckGroup.LOST_POD_REPLACEMENT),
-/** Every other server is ready and not terminating. */
+  LOST_LONG_ENOUGH(
+      "WaitingForLostNode", LostPodChecks::checkLostLongEnough, CheckGroup.LOST_POD_REPLACEMENT),
+  /** Every other server is ready and not terminating. */
   OTHER_PODS_READY("PodNotReady", PodChecks::checkOtherPodsReady, CheckGroup.CLUSTER_HEALTH),
   /** Pods that were scaled down no longer exist. */
   REMOVED_PODS_GONE("PodTerminating", PodChecks::checkRemovedPodsGone, CheckGroup.CLUSTER_HEALTH),
@@ -119,8 +122,9 @@ public enum SafetyCheck {
       NamespaceHealthChecks::checkNodeLosses,
       CheckGroup.UNREADY_POD_REPLACEMENT),
   /** The last stable cluster had more replicas than nodes were lost since. */
-  WAS_REPLICATED("RecordsOnLostNode", LostPodChecks::checkWasReplicated, CheckGroup.LOST_POD_REPLACEMENT),
-/** A target that formed a separate cluster holds no data that a restart would lose. */
+  WAS_REPLICATED(
+      "RecordsOnLostNode", LostPodChecks::checkWasReplicated, CheckGroup.LOST_POD_REPLACEMENT),
+  /** A target that formed a separate cluster holds no data that a restart would lose. */
   ISOLATED_NODE_EMPTY(
       "IsolatedNodeHasData",
       SplitBrainNodes::checkIsolatedNodeEmpty,

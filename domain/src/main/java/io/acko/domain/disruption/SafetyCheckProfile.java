@@ -26,7 +26,7 @@ enum SafetyCheckProfile {
   REPLACE_DEAD_POD,
   /** Replaces a pod whose Kubernetes node is lost, without confirmation that its server ended. */
   REPLACE_LOST_POD,
-/** Removes a pod permanently. */
+  /** Removes a pod permanently. */
   SCALE_DOWN,
   /** Removes a pod that holds no data: it never joined, or is down and has no persistent volume. */
   SCALE_DOWN_NEVER_JOINED,
@@ -43,7 +43,7 @@ enum SafetyCheckProfile {
       case DisruptionType.Restart _ ->
           StalledMigrations.isStalledWithAllReplicas(context) ? RESTART_STALLED_CLUSTER : RESTART;
       case DisruptionType.Repair repair when repair.replacesLostPod() -> REPLACE_LOST_POD;
-case DisruptionType.Repair _ ->
+      case DisruptionType.Repair _ ->
           isDead(request.pod(), context) ? REPLACE_DEAD_POD : REPLACE_UNREADY_POD;
       case DisruptionType.Hibernation _ ->
           context.neverFormed() || context.allowsTotalDataLoss() ? HIBERNATE_UNCHECKED : HIBERNATE;

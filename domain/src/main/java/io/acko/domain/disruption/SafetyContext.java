@@ -60,7 +60,8 @@ record SafetyContext(
         switch (type) {
           case DisruptionType.Restart _, DisruptionType.Hibernation _ -> false;
           case DisruptionType.Repair _ ->
-              type.replacesLostPod() || !isReady(observed, request.pod())
+              type.replacesLostPod()
+                  || !isReady(observed, request.pod())
                   || SplitBrainNodes.isIsolated(observed, request.pod())
                   || OrphanNodes.isOrphan(observed, request.pod())
                   || blocksNewCluster(observed, storedState, request.pod());

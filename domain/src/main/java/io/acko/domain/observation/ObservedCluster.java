@@ -1,6 +1,5 @@
 package io.acko.domain.observation;
 
-import java.util.stream.Stream;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Everything that one reconcile has observed of a cluster. */
 public record ObservedCluster(
@@ -79,7 +79,10 @@ public record ObservedCluster(
         .toList();
   }
 
-  /** Returns the endpoints of the started servers, because a server can serve requests long before it is ready. */
+  /**
+   * Returns the endpoints of the started servers, because a server can serve requests long before
+   * it is ready.
+   */
   public List<AerospikeEndpoint> startedServers() {
     return pods().stream().flatMap(pod -> pod.node().stream()).toList();
   }
@@ -99,7 +102,7 @@ public record ObservedCluster(
     return Stream.concat(startedServers().stream(), lost).toList();
   }
 
-public ObservedPreflight preflight() {
+  public ObservedPreflight preflight() {
     return kubernetes.preflight();
   }
 

@@ -28,7 +28,8 @@ public record UnwatchedResourceQuery(
     boolean listNodes,
     SortedSet<String> volumes,
     List<Uid> eventsOf,
-    boolean nodeAddresses, SortedSet<String> healthOf) {
+    boolean nodeAddresses,
+    SortedSet<String> healthOf) {
 
   /** Reads nothing. */
   public static final UnwatchedResourceQuery NOTHING =
@@ -42,7 +43,12 @@ public record UnwatchedResourceQuery(
   }
 
   /** Creates a query without the health of Kubernetes nodes. */
-  public UnwatchedResourceQuery(SortedSet<ObjectRef> objects, boolean listNodes, SortedSet<String> volumes, List<Uid> eventsOf, boolean nodeAddresses) {
+  public UnwatchedResourceQuery(
+      SortedSet<ObjectRef> objects,
+      boolean listNodes,
+      SortedSet<String> volumes,
+      List<Uid> eventsOf,
+      boolean nodeAddresses) {
     this(objects, listNodes, volumes, eventsOf, nodeAddresses, new TreeSet<>());
   }
 
@@ -77,7 +83,13 @@ public record UnwatchedResourceQuery(
       }
     }
     if (resource.deleting() || resource.spec().paused()) {
-      return new UnwatchedResourceQuery(new TreeSet<>(), !volumes.isEmpty(), volumes, List.of(), /* nodeAddresses= */ false, nodes);
+      return new UnwatchedResourceQuery(
+          new TreeSet<>(),
+          !volumes.isEmpty(),
+          volumes,
+          List.of(),
+          /* nodeAddresses= */ false,
+          nodes);
     }
     List<ObservedPod> moving =
         cluster.pods().stream()
@@ -94,7 +106,12 @@ public record UnwatchedResourceQuery(
             .flatMap(rack -> ServerConfig.of(spec, rack).injectedAddresses(spec).stream())
             .anyMatch(AccessAddressSource::isReadFromNode);
     return new UnwatchedResourceQuery(
-        forPrometheus(resource), !moving.isEmpty() || !volumes.isEmpty(), volumes, List.of(), nodeAddresses, nodes);
+        forPrometheus(resource),
+        !moving.isEmpty() || !volumes.isEmpty(),
+        volumes,
+        List.of(),
+        nodeAddresses,
+        nodes);
   }
 
   /** Without deleteLocalStorageOnRestart the operator would not act on the result. */
@@ -129,6 +146,7 @@ public record UnwatchedResourceQuery(
         && !listNodes
         && volumes.isEmpty()
         && eventsOf.isEmpty()
-        && healthOf.isEmpty() && !nodeAddresses;
+        && healthOf.isEmpty()
+        && !nodeAddresses;
   }
 }

@@ -20,7 +20,8 @@ import java.util.TreeSet;
  *     if all can
  * @param events the Events of each object; no entry if they could not be read
  * @param nodeAddresses the addresses of all Kubernetes nodes
- * @param nodeHealth the health of the requested Kubernetes nodes and of those in {@code volumeHosts}
+ * @param nodeHealth the health of the requested Kubernetes nodes and of those in {@code
+ *     volumeHosts}
  * @param volumeHosts for each PersistentVolume that only one Kubernetes node can access, that node
  */
 public record UnwatchedResources(
@@ -28,7 +29,9 @@ public record UnwatchedResources(
     Reading<SortedSet<String>> schedulableNodes,
     SortedMap<String, Reading<SortedSet<String>>> volumeNodes,
     Map<Uid, List<ObservedEvent>> events,
-    Reading<List<KubernetesNodeAddresses>> nodeAddresses, SortedMap<String, Reading<KubernetesNodeHealth>> nodeHealth, SortedMap<String, String> volumeHosts) {
+    Reading<List<KubernetesNodeAddresses>> nodeAddresses,
+    SortedMap<String, Reading<KubernetesNodeHealth>> nodeHealth,
+    SortedMap<String, String> volumeHosts) {
 
   /** Nothing was read. */
   public static final UnwatchedResources NOT_QUERIED =
@@ -55,7 +58,14 @@ public record UnwatchedResources(
       SortedMap<String, Reading<SortedSet<String>>> volumeNodes,
       Map<Uid, List<ObservedEvent>> events,
       Reading<List<KubernetesNodeAddresses>> nodeAddresses) {
-    this(objects, schedulableNodes, volumeNodes, events, nodeAddresses, Collections.emptySortedMap(), Collections.emptySortedMap());
+    this(
+        objects,
+        schedulableNodes,
+        volumeNodes,
+        events,
+        nodeAddresses,
+        Collections.emptySortedMap(),
+        Collections.emptySortedMap());
   }
 
   /** Creates a result without Events and node addresses. */
@@ -72,7 +82,9 @@ public record UnwatchedResources(
   }
 
   /** Returns a copy with the health of Kubernetes nodes and the node of each local volume. */
-  public UnwatchedResources withNodeHealth(SortedMap<String, Reading<KubernetesNodeHealth>> health, SortedMap<String, String> hosts) {
-    return new UnwatchedResources(objects, schedulableNodes, volumeNodes, events, nodeAddresses, health, hosts);
+  public UnwatchedResources withNodeHealth(
+      SortedMap<String, Reading<KubernetesNodeHealth>> health, SortedMap<String, String> hosts) {
+    return new UnwatchedResources(
+        objects, schedulableNodes, volumeNodes, events, nodeAddresses, health, hosts);
   }
 }

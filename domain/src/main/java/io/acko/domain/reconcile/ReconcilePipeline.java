@@ -1,6 +1,5 @@
 package io.acko.domain.reconcile;
 
-import io.acko.domain.policy.rollout.LostPodPolicy;
 import static io.acko.domain.reconcile.Dependency.CONFIG_MAP;
 import static io.acko.domain.reconcile.Dependency.FENCE;
 import static io.acko.domain.reconcile.Dependency.FINALIZER;
@@ -36,6 +35,7 @@ import io.acko.domain.policy.resources.PodDependenciesPolicy;
 import io.acko.domain.policy.resources.PvcPolicy;
 import io.acko.domain.policy.resources.ServicePolicy;
 import io.acko.domain.policy.resources.StatefulSetPolicy;
+import io.acko.domain.policy.rollout.LostPodPolicy;
 import io.acko.domain.policy.rollout.NodeBlockListPolicy;
 import io.acko.domain.policy.rollout.OnDemandRestartPolicy;
 import io.acko.domain.policy.rollout.RollingRestartPolicy;
@@ -114,10 +114,12 @@ final class ReconcilePipeline {
           // A delayed write of a cancelled disruption must fail before another disruption starts.
           PipelineStage.protecting(
               "Fencing", Set.of(ACTIVE, BREAKER_OPEN, PAUSED), new LateWriteFencingPolicy()),
-          // Before every stage that can wait for the lost pod. The StatefulSet recreates it as it is.
-          new PipelineStage("LostPod", Set.of(ACTIVE), Set.of(INVALID_SPEC, WAIT), new LostPodPolicy())
+          // Before every stage that can wait for the lost pod. The StatefulSet recreates it as it
+          // is.
+          new PipelineStage(
+                  "LostPod", Set.of(ACTIVE), Set.of(INVALID_SPEC, WAIT), new LostPodPolicy())
               .dependingOn(FINALIZER, PDB, FENCE),
-// Blocks a spec that is incomplete or would lose data. Any recreated pod would use it.
+          // Blocks a spec that is incomplete or would lose data. Any recreated pod would use it.
           new PipelineStage(
               "SpecGuards",
               Set.of(ACTIVE, HIBERNATED),

@@ -1,16 +1,15 @@
 package io.acko.domain.reconcile;
 
-import io.acko.domain.disruption.LostPodChecks;
-import io.acko.domain.observation.NodeOutage;
-import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.disruption.LostPodChecks;
 import io.acko.domain.disruption.PdbEvictionState;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.PlannedStep;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
@@ -191,7 +190,9 @@ final class RequeueCalculator {
   private static Requeue lostPodDue(ReconcileDecision decision, ClusterStatus status, Instant now) {
     return new Requeue(
         LostPodChecks.candidates(decision.observed(), status.operatorState()).stream()
-            .flatMap(one -> LostPodChecks.dueAt(decision.observed(), status.operatorState(), one).stream())
+            .flatMap(
+                one ->
+                    LostPodChecks.dueAt(decision.observed(), status.operatorState(), one).stream())
             .filter(now::isBefore)
             .min(Instant::compareTo));
   }
@@ -246,7 +247,10 @@ final class RequeueCalculator {
 
   /** No watch event reports a change of an Aerospike node or of a Kubernetes node. */
   private static boolean needsPolling(ObservedPod pod) {
-    return pod.ready() || pod.isServerStarted() || pod.awaitsAddresses() || pod.server() == ServerContainerState.UNKNOWN;
+    return pod.ready()
+        || pod.isServerStarted()
+        || pod.awaitsAddresses()
+        || pod.server() == ServerContainerState.UNKNOWN;
   }
 
   /** Batches reconciles, because a CPU wake-up costs several times more than one reconcile. */

@@ -1,7 +1,7 @@
 package io.acko.domain.spec;
 
-import java.time.Duration;
 import io.acko.domain.json.JsonObject;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -22,7 +22,8 @@ public record LifecycleSettings(
     boolean isHibernated,
     boolean hasPreflight,
     boolean refillsOnRestart,
-    Optional<String> allowDowngradeTo, Optional<Duration> replaceLostPodsAfter) {
+    Optional<String> allowDowngradeTo,
+    Optional<Duration> replaceLostPodsAfter) {
 
   /** Parses the section of a spec, merged or not: a template cannot set it. */
   public static LifecycleSettings in(JsonObject spec) {
@@ -33,6 +34,7 @@ public record LifecycleSettings(
         lifecycle.isTrue("hibernated"),
         !lifecycle.text("preflight").equals(Optional.of("false")),
         lifecycle.text("onPlannedRestart").equals(Optional.of("Refill")),
-        lifecycle.nonEmptyText("allowDowngradeTo"), lifecycle.text("replaceLostPodsAfter").flatMap(CircuitBreakerOverrides::duration));
+        lifecycle.nonEmptyText("allowDowngradeTo"),
+        lifecycle.text("replaceLostPodsAfter").flatMap(CircuitBreakerOverrides::duration));
   }
 }

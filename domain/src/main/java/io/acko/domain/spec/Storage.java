@@ -15,14 +15,18 @@ import java.util.Optional;
  * @param localClasses the storage classes whose volumes exist on one Kubernetes node only
  */
 public record Storage(
-    List<Volume> volumes, int cleanupThreads, List<String> classesDeletedOnRestart, List<String> localClasses) {
+    List<Volume> volumes,
+    int cleanupThreads,
+    List<String> classesDeletedOnRestart,
+    List<String> localClasses) {
 
   /** No volumes. */
   public static final Storage NONE = new Storage(List.of(), 1, List.of(), List.of());
 
   public Storage {
     volumes = List.copyOf(volumes);
-    classesDeletedOnRestart = List.copyOf(classesDeletedOnRestart); localClasses = List.copyOf(localClasses);
+    classesDeletedOnRestart = List.copyOf(classesDeletedOnRestart);
+    localClasses = List.copyOf(localClasses);
   }
 
   static Storage read(JsonObject storage) {
@@ -33,7 +37,8 @@ public record Storage(
         storage.integer("cleanupThreads").filter(threads -> threads > 0).orElse(1),
         storage.isTrue("deleteLocalStorageOnRestart")
             ? storage.list("localStorageClasses").texts()
-            : List.of(), storage.list("localStorageClasses").texts());
+            : List.of(),
+        storage.list("localStorageClasses").texts());
   }
 
   /** Returns the volumes that are backed by PVCs, in spec order. */

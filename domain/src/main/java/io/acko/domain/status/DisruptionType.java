@@ -12,7 +12,7 @@ public sealed interface DisruptionType {
     return this instanceof Repair(RestartReason reason) && reason == RestartReason.NODE_LOST;
   }
 
-/** Returns whether both describe the same disruption. Record counts are ignored. */
+  /** Returns whether both describe the same disruption. Record counts are ignored. */
   default boolean isSameAs(DisruptionType other) {
     return this instanceof ScaleDown(String set, int replicas, var _)
         ? other instanceof ScaleDown scaleDown

@@ -18,14 +18,20 @@ class KubernetesNodeHealthTest {
     "Unknown, node.kubernetes.io/unreachable, UNREACHABLE, false",
     "Unknown, node.kubernetes.io/out-of-service, UNREACHABLE, true"
   })
-  void readsTheReadyConditionAndTheTaint(String ready, String taint, KubernetesNodeHealth.State state, boolean outOfService) {
-    JsonObject condition = JsonObject.ofTexts(Map.of("type", "Ready", "status", ready, "lastTransitionTime", Clusters.NOON.toString()));
+  void readsTheReadyConditionAndTheTaint(
+      String ready, String taint, KubernetesNodeHealth.State state, boolean outOfService) {
+    JsonObject condition =
+        JsonObject.ofTexts(
+            Map.of(
+                "type", "Ready", "status", ready, "lastTransitionTime", Clusters.NOON.toString()));
     JsonObject node =
         JsonObject.EMPTY
             .with("metadata", JsonObject.of("name", "c"))
-            .with("spec", JsonObject.EMPTY.with("taints", JsonArray.of(JsonObject.of("key", taint))))
+            .with(
+                "spec", JsonObject.EMPTY.with("taints", JsonArray.of(JsonObject.of("key", taint))))
             .with("status", JsonObject.EMPTY.with("conditions", JsonArray.of(condition)));
 
-    assertThat(KubernetesNodeHealth.read(node)).isEqualTo(new KubernetesNodeHealth("c", state, Optional.of(Clusters.NOON), outOfService));
+    assertThat(KubernetesNodeHealth.read(node))
+        .isEqualTo(new KubernetesNodeHealth("c", state, Optional.of(Clusters.NOON), outOfService));
   }
 }

@@ -56,7 +56,8 @@ public final class LostPodPolicy implements ReconcilePolicy {
         .filter(pvc -> !pvc.terminating())
         .map(
             pvc ->
-                new WriteStep.Delete(pvc.ref(), new WritePrecondition(pvc.uid(), pvc.version()), why))
+                new WriteStep.Delete(
+                    pvc.ref(), new WritePrecondition(pvc.uid(), pvc.version()), why))
         .forEach(steps::add);
     steps.add(
         new WriteStep.RestartPod(

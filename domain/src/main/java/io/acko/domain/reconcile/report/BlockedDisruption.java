@@ -1,12 +1,12 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.observation.NodeOutage;
-import io.acko.domain.disruption.FailedSafetyCheck;
-import io.acko.domain.disruption.SafetyResult;
 import io.acko.domain.disruption.DisruptionGuard;
-import io.acko.domain.disruption.LostPodChecks;
 import io.acko.domain.disruption.DisruptionProgress;
+import io.acko.domain.disruption.FailedSafetyCheck;
+import io.acko.domain.disruption.LostPodChecks;
 import io.acko.domain.disruption.SafetyCheck;
+import io.acko.domain.disruption.SafetyResult;
+import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ReconcileMode;
@@ -51,7 +51,8 @@ record BlockedDisruption(String reason, String message) {
   /** Reported first, because every other disruption waits for the lost pod. */
   static Optional<BlockedDisruption> lostPod(StatusInput input) {
     for (NodeOutage outage : LostPodChecks.candidates(input.observed(), input.operatorState())) {
-      if (DisruptionGuard.check(input.observed(), input.operatorState(), LostPodChecks.request(outage), input.now())
+      if (DisruptionGuard.check(
+              input.observed(), input.operatorState(), LostPodChecks.request(outage), input.now())
           instanceof SafetyResult.Unsafe(List<FailedSafetyCheck> blockers)) {
         return Optional.of(
             new BlockedDisruption(

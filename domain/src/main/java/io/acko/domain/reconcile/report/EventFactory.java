@@ -114,7 +114,12 @@ public final class EventFactory {
       case WriteStep.Apply apply -> applied(apply, version, observed);
       case WriteStep.RestartPod(String pod, var seen, String why, var method)
           when method == WriteStep.RemovalMethod.FORCE ->
-          Optional.of(new ClusterEvent(Severity.WARNING, "LostPodReplaced", pod + " was force-deleted and is created again: " + why, "lost/" + seen.uid().text()));
+          Optional.of(
+              new ClusterEvent(
+                  Severity.WARNING,
+                  "LostPodReplaced",
+                  pod + " was force-deleted and is created again: " + why,
+                  "lost/" + seen.uid().text()));
       case WriteStep.RestartPod(String pod, var _, String why, var _) ->
           Optional.of(
               new ClusterEvent(

@@ -1,7 +1,7 @@
 package io.acko.domain.state.topology;
 
-import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.Leftovers;
+import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedEvent;
@@ -79,7 +79,12 @@ public final class PendingPods {
           .ifPresent(events::add);
     }
     return new UnwatchedResourceQuery(
-        objects, query.listNodes(), query.volumes(), events, query.nodeAddresses(), query.healthOf());
+        objects,
+        query.listNodes(),
+        query.volumes(),
+        events,
+        query.nodeAddresses(),
+        query.healthOf());
   }
 
   /** Returns whether the cause of a wait may appear or change without a watch event. */
@@ -116,7 +121,10 @@ public final class PendingPods {
             node ->
                 Optional.ofNullable(observed.kubernetes().unwatched().nodeHealth().get(node))
                     .flatMap(health -> health.unknownReason())
-                    .map(why -> "Kubernetes node %s does not report on the pod, and the operator cannot read the Node (%s); check it with: kubectl describe node %s".formatted(node, why, node)));
+                    .map(
+                        why ->
+                            "Kubernetes node %s does not report on the pod, and the operator cannot read the Node (%s); check it with: kubectl describe node %s"
+                                .formatted(node, why, node)));
   }
 
   private String withRemedy(ObservedPod pod, String problem) {

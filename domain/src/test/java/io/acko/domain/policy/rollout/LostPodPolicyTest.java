@@ -68,7 +68,8 @@ class LostPodPolicyTest {
   void pausedClusterNamesTheNodeAndKeepsThePod() {
     JsonObject spec = enabled(TestCluster.spec(3)).document();
     TestCluster cluster =
-        lost(ClusterSpec.read(spec)).withSpec(ClusterSpec.read(spec.with("paused", JsonValue.of(true))));
+        lost(ClusterSpec.read(spec))
+            .withSpec(ClusterSpec.read(spec.with("paused", JsonValue.of(true))));
 
     assertThat(UnwatchedResourceQuery.of(cluster.observed()).healthOf()).containsExactly("c");
     assertThat(ScaleDowns.next(cluster, LONG)).isEmpty();
@@ -129,9 +130,26 @@ class LostPodPolicyTest {
   @Test
   void keepsThePodWithTheOnlyReplica() {
     TestCluster cluster = lost(enabled(TestCluster.withReplicationFactor(TestCluster.spec(3), 1)));
+    for (String pod : List.of("demo-0-0", "demo-0-1")) {
+      cluster.pod(pod).responses().set("namespace/test/replication-factor", "1");
+    }
 
     assertThat(ScaleDowns.next(cluster, LONG)).isEmpty();
     assertThat(blocked(cluster)).isEqualTo("TooManyNodesLost");
+  }
+
+  @Test
+  void keepsThePodIfTheSecondReplicaWasNotComplete() {
+    TestCluster cluster = TestCluster.stable(enabled(TestCluster.spec(3)));
+    for (String pod : cluster.podNames()) {
+      cluster.pod(pod).responses().set("namespace/test/effective_replication_factor", "1");
+    }
+    cluster.reconcile();
+    cluster.pod(POD).on("c").server(ServerContainerState.UNKNOWN);
+    node(cluster.joined("AB1"), State.UNREACHABLE, false);
+
+    assertThat(ScaleDowns.next(cluster, LONG)).isEmpty();
+    assertThat(blocked(cluster)).isEqualTo("RecordsOnLostNode");
   }
 
   @ParameterizedTest
@@ -147,7 +165,10 @@ class LostPodPolicyTest {
   @Test
   void hostPathNeedsTheOutOfServiceTaint() {
     JsonObject volume =
-        PvcFixtures.storage("1Gi", false).list("volumes").maps().getFirst()
+        PvcFixtures.storage("1Gi", false)
+            .list("volumes")
+            .maps()
+            .getFirst()
             .without("cascadeDelete")
             .with("source", JsonObject.EMPTY.with("hostPath", JsonObject.of("path", "/mnt/data")));
     JsonObject storage = JsonObject.EMPTY.with("volumes", JsonArray.of(volume));
@@ -160,14 +181,16 @@ class LostPodPolicyTest {
 
   @Test
   void deletesLocalPvcBeforeThePod() {
-    assertThat(targets(lost(enabled(PvcFixtures.local(3, "local", false))))).containsExactly(PVC, POD);
+    assertThat(targets(lost(enabled(PvcFixtures.local(3, "local", false)))))
+        .containsExactly(PVC, POD);
   }
 
   @Test
   void continuesAfterACrashBetweenPvcAndPod() {
     TestCluster cluster = lost(enabled(PvcFixtures.local(3, "local", false)));
 
-    assertThat(targets(cluster.withObject(PvcFixtures.terminating(pvc(cluster))))).containsExactly(POD);
+    assertThat(targets(cluster.withObject(PvcFixtures.terminating(pvc(cluster)))))
+        .containsExactly(POD);
   }
 
   @Test
@@ -209,7 +232,8 @@ class LostPodPolicyTest {
   }
 
   private static ClusterSpec enabled(ClusterSpec spec) {
-    return ClusterSpec.read(spec.document().with("lifecycle", JsonObject.of("replaceLostPodsAfter", "5m")));
+    return ClusterSpec.read(
+        spec.document().with("lifecycle", JsonObject.of("replaceLostPodsAfter", "5m")));
   }
 
   /** Kubernetes node c is unreachable, and the other servers have formed a new cluster. */
@@ -220,11 +244,14 @@ class LostPodPolicyTest {
   }
 
   private static TestCluster node(TestCluster cluster, State state, boolean outOfService) {
-    return health(cluster, new Reading.Known<>(new KubernetesNodeHealth("c", state, Optional.empty(), outOfService)));
+    return health(
+        cluster,
+        new Reading.Known<>(new KubernetesNodeHealth("c", state, Optional.empty(), outOfService)));
   }
 
   private static TestCluster health(TestCluster cluster, Reading<KubernetesNodeHealth> health) {
     return cluster.withUnwatched(
-        UnwatchedResources.NOT_QUERIED.withNodeHealth(new TreeMap<>(Map.of("c", health)), new TreeMap<>(Map.of("pv-2", "c"))));
+        UnwatchedResources.NOT_QUERIED.withNodeHealth(
+            new TreeMap<>(Map.of("c", health)), new TreeMap<>(Map.of("pv-2", "c"))));
   }
 }

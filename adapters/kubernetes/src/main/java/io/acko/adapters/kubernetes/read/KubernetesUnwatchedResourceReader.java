@@ -1,7 +1,5 @@
 package io.acko.adapters.kubernetes.read;
 
-import java.util.concurrent.ConcurrentHashMap;
-import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
 import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
@@ -13,6 +11,7 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.KubernetesNodeAddresses;
+import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.ObservedEvent;
 import io.acko.domain.observation.ObservedObject;
@@ -31,6 +30,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
 /** Reads resources that have no informer directly from the API server. */
@@ -77,7 +77,10 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
         continue;
       }
       reach.put(volume, affinity.flatMap(terms -> nodes.map(terms::matching)));
-      affinity.known().flatMap(terms -> nodes.known().flatMap(terms::onlyNode)).ifPresent(host -> hosts.put(volume, host));
+      affinity
+          .known()
+          .flatMap(terms -> nodes.known().flatMap(terms::onlyNode))
+          .ifPresent(host -> hosts.put(volume, host));
     }
     TreeMap<String, Reading<KubernetesNodeHealth>> health = new TreeMap<>();
     query.healthOf().forEach(node -> health.put(node, health(node)));
@@ -91,7 +94,9 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
         nodes.map(KubernetesUnwatchedResourceReader::schedulable),
         reach,
         events,
-        query.nodeAddresses() ? nodeAddresses() : new Reading.Unknown<>("not requested"), health, hosts);
+        query.nodeAddresses() ? nodeAddresses() : new Reading.Unknown<>("not requested"),
+        health,
+        hosts);
   }
 
   private Reading<KubernetesNodeHealth> health(String node) {
@@ -102,11 +107,13 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
     }
     return switch (reader.object(ApiPath.clusterScoped("v1", "nodes", node), "Nodes")) {
       case ReadResult.Unknown<JsonObject>(String why) -> new Reading.Unknown<>(why);
-      case ReadResult.NotFound<JsonObject> _ -> new Reading.Known<>(KubernetesNodeHealth.deleted(node));
+      case ReadResult.NotFound<JsonObject> _ ->
+          new Reading.Known<>(KubernetesNodeHealth.deleted(node));
       case ReadResult.Found(JsonObject body) -> {
         KubernetesNodeHealth health = KubernetesNodeHealth.read(body);
         if (health.state() == KubernetesNodeHealth.State.READY) {
-          readyNodes.put(node, new ReadyNode(health, System.nanoTime() + READY_CACHE_TIME.toNanos()));
+          readyNodes.put(
+              node, new ReadyNode(health, System.nanoTime() + READY_CACHE_TIME.toNanos()));
         }
         yield new Reading.Known<>(health);
       }
@@ -220,7 +227,8 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
       case ReadResult.NotFound<JsonObject> _ ->
           new Reading.Unknown<>("PersistentVolume " + volume + " does not exist");
       case ReadResult.Found(JsonObject body) ->
-          new Reading.Known<>(NodeAffinityMatcher.of(body.map("spec").map("nodeAffinity").map("required")));
+          new Reading.Known<>(
+              NodeAffinityMatcher.of(body.map("spec").map("nodeAffinity").map("required")));
     };
   }
 }

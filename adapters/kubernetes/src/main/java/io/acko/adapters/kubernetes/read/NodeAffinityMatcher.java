@@ -1,7 +1,5 @@
 package io.acko.adapters.kubernetes.read;
 
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import java.math.BigDecimal;
@@ -10,6 +8,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Evaluates a required node affinity as Kubernetes does: terms are ORed, and the requirements
@@ -17,7 +17,8 @@ import java.util.function.Function;
  */
 record NodeAffinityMatcher(List<JsonObject> terms) {
 
-  private static final Pattern HOST_KEY = Pattern.compile("metadata\\.name|.*/(hostname|node|nodename)");
+  private static final Pattern HOST_KEY =
+      Pattern.compile("metadata\\.name|.*/(hostname|node|nodename)");
 
   static NodeAffinityMatcher of(JsonObject selector) {
     return new NodeAffinityMatcher(selector.list("nodeSelectorTerms").maps());
@@ -41,7 +42,10 @@ record NodeAffinityMatcher(List<JsonObject> terms) {
     SortedSet<String> names = matching(nodes);
     if (names.isEmpty()) {
       terms.stream()
-          .flatMap(term -> Stream.of("matchExpressions", "matchFields").flatMap(list -> term.list(list).maps().stream()))
+          .flatMap(
+              term ->
+                  Stream.of("matchExpressions", "matchFields")
+                      .flatMap(list -> term.list(list).maps().stream()))
           .filter(one -> one.text("operator").equals(Optional.of("In")))
           .filter(one -> HOST_KEY.matcher(one.text("key").orElse("")).matches())
           .forEach(one -> names.addAll(one.list("values").texts()));

@@ -76,7 +76,8 @@ public final class KubernetesResourceWriter implements ResourceWriter {
             switch (method) {
               case EVICT -> evict(owner, pod, seen);
               case DELETE -> delete(owner, pod, seen, deleteOptions(seen));
- case FORCE -> delete(owner, pod, seen, deleteOptions(seen).withGracePeriodSeconds(0L));
+              case FORCE ->
+                  delete(owner, pod, seen, deleteOptions(seen).withGracePeriodSeconds(0L));
             };
       };
     } catch (RuntimeException e) {
@@ -205,7 +206,8 @@ public final class KubernetesResourceWriter implements ResourceWriter {
         : written(answer);
   }
 
-  private StepOutcome remove(ApiPath path, WritePrecondition seen, DeleteOptionsBuilder builder) { DeleteOptions options = builder.withPropagationPolicy("Background").build();
+  private StepOutcome remove(ApiPath path, WritePrecondition seen, DeleteOptionsBuilder builder) {
+    DeleteOptions options = builder.withPropagationPolicy("Background").build();
     return switch (api.delete(path, JsonConverter.fromModel(options))) {
       case Accepted done -> new StepOutcome.Done(done.version().orElse(seen.version()));
       case Rejected gone when gone.code() == 404 -> new StepOutcome.Unchanged();
@@ -298,7 +300,8 @@ public final class KubernetesResourceWriter implements ResourceWriter {
   }
 
   /** A pod that is already gone is a conflict, because something else deleted it. */
-  private StepOutcome delete(ClusterResource owner, String pod, WritePrecondition seen, DeleteOptionsBuilder options) {
+  private StepOutcome delete(
+      ClusterResource owner, String pod, WritePrecondition seen, DeleteOptionsBuilder options) {
     ApiPath path = ApiPath.pod(owner.key(), pod);
     StepOutcome outcome = remove(path, seen, options);
     return outcome instanceof StepOutcome.Unchanged

@@ -30,7 +30,8 @@ final class Kubelet implements StoreChange.Listener {
 
   private final SimulationEngine world;
   private final ObjectStore store;
-  private final RandomStream random; private final Scheduler scheduler;
+  private final RandomStream random;
+  private final Scheduler scheduler;
   private final InitContainers initContainers;
   private final Set<String> begun = new TreeSet<>();
   private final Set<String> ending = new TreeSet<>();
@@ -41,14 +42,16 @@ final class Kubelet implements StoreChange.Listener {
   private int addresses;
   private boolean ipv6Only;
 
-  Kubelet(SimulationEngine world, ObjectStore store, Scheduler scheduler) { this.scheduler = scheduler;
+  Kubelet(SimulationEngine world, ObjectStore store, Scheduler scheduler) {
+    this.scheduler = scheduler;
     this.world = world;
     this.store = store;
     this.initContainers = new InitContainers(store);
     this.random = world.seed().stream("kubelet");
   }
 
-  void setPodBehavior(PodBehavior next) { behavior = next;
+  void setPodBehavior(PodBehavior next) {
+    behavior = next;
   }
 
   void setStartupCheck(Function<StoredObject, Optional<ContainerExit>> server) {
@@ -243,7 +246,8 @@ final class Kubelet implements StoreChange.Listener {
               world.after(NODE_GRACE_PERIOD, () -> markUnreachable(pod));
               Duration forced = random.between(Duration.ofSeconds(10), Duration.ofMinutes(4));
               world.after(
-                  NODE_GRACE_PERIOD.plus(outage.orElse(forced)), () -> endOutage(pod, outage.isPresent(), reboots));
+                  NODE_GRACE_PERIOD.plus(outage.orElse(forced)),
+                  () -> endOutage(pod, outage.isPresent(), reboots));
             });
   }
 
@@ -258,11 +262,17 @@ final class Kubelet implements StoreChange.Listener {
     if (reboots) {
       crash(pod.key());
     } else if (back.get().pod().running()) {
-      update(back.get(), state -> state.started(state.address(), world.now()).probed(state.containersReady(), isGated(pod), world.now()));
+      update(
+          back.get(),
+          state ->
+              state
+                  .started(state.address(), world.now())
+                  .probed(state.containersReady(), isGated(pod), world.now()));
     }
   }
 
-  private void markUnreachable(StoredObject pod) { scheduler.markUnreachable(pod.pod().node(), world.now());
+  private void markUnreachable(StoredObject pod) {
+    scheduler.markUnreachable(pod.pod().node(), world.now());
     WriteCondition same = new WriteCondition(Optional.of(pod.uid()), Optional.empty());
     store
         .get(pod.key())

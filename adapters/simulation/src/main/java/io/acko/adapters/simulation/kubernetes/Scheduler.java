@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import java.time.Instant;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.domain.json.JsonObject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ final class Scheduler implements StoreChange.Listener {
   private final ObjectStore store;
   private List<String> nodes;
   private final TreeSet<String> closed = new TreeSet<>();
- private final TreeMap<String, Instant> unreachable = new TreeMap<>();
+  private final TreeMap<String, Instant> unreachable = new TreeMap<>();
   private final TreeMap<String, NodeCapacity> rooms = new TreeMap<>();
   private final ControllerQueue<ObjectKey> queue;
 
@@ -78,7 +78,8 @@ final class Scheduler implements StoreChange.Listener {
 
   SortedSet<String> schedulableNodes() {
     TreeSet<String> open = new TreeSet<>(nodes);
-    open.removeAll(closed); open.removeAll(unreachable.keySet());
+    open.removeAll(closed);
+    open.removeAll(unreachable.keySet());
     return open;
   }
 
@@ -121,7 +122,11 @@ final class Scheduler implements StoreChange.Listener {
   private Optional<String> choose(StoredObject pod) {
     boolean alone = isAloneOnItsHost(pod.spec());
     return nodes.stream()
-        .filter(host -> !closed.contains(host) && !unreachable.containsKey(host) && mayRunOn(pod.spec(), host))
+        .filter(
+            host ->
+                !closed.contains(host)
+                    && !unreachable.containsKey(host)
+                    && mayRunOn(pod.spec(), host))
         .filter(host -> !alone || podsOn(host).allMatch(StoredObject::isPreflightPod))
         .filter(host -> rooms.getOrDefault(host, NodeCapacity.DEFAULT).fits(pod.spec(), load(host)))
         .min(Comparator.comparingLong(this::load));

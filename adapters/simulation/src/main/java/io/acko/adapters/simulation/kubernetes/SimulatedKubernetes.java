@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import java.time.Instant;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -31,7 +31,7 @@ public final class SimulatedKubernetes {
     watches = new WatchHub(world, store);
     api = new FaultInjectingApi(store);
     scheduler = new Scheduler(world, store, HOSTS);
- kubelet = new Kubelet(world, store, scheduler);
+    kubelet = new Kubelet(world, store, scheduler);
     claims = new PvcController(world, store);
     if (controlled) {
       control(world);

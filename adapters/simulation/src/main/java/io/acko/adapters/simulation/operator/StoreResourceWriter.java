@@ -194,7 +194,11 @@ final class StoreResourceWriter implements ResourceWriter {
 
   private WriteResponse deleteByForce(ObjectKey key, WritePrecondition precondition) {
     WriteCondition expected = WriteCondition.of(precondition);
-    return api.write(Verb.DELETE, key, expected, () -> api.store().deleteByForce(StoreWriter.OPERATOR, key, expected));
+    return api.write(
+        Verb.DELETE,
+        key,
+        expected,
+        () -> api.store().deleteByForce(StoreWriter.OPERATOR, key, expected));
   }
 
   private WriteResponse evict(ObjectKey key, WritePrecondition precondition) {

@@ -1,13 +1,12 @@
 package io.acko.adapters.simulation.operator;
 
-import java.time.Instant;
-import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.ObservedEvent;
 import io.acko.domain.observation.ObservedObject;
@@ -16,6 +15,7 @@ import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -49,12 +49,20 @@ final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
         inquiry.nodeAddresses()
             ? new Reading.Known<>(
                 kubernetes.nodes().stream().map(CachedClusterObserver::addressesOf).toList())
-            : new Reading.Unknown<>("not requested"), health, Collections.emptySortedMap());
+            : new Reading.Unknown<>("not requested"),
+        health,
+        Collections.emptySortedMap());
   }
 
   private KubernetesNodeHealth health(String node) {
     Optional<Instant> since = kubernetes.unreachableSince(node);
-    return new KubernetesNodeHealth(node, since.isPresent() ? KubernetesNodeHealth.State.UNREACHABLE : KubernetesNodeHealth.State.READY, since, /* outOfService= */ false);
+    return new KubernetesNodeHealth(
+        node,
+        since.isPresent()
+            ? KubernetesNodeHealth.State.UNREACHABLE
+            : KubernetesNodeHealth.State.READY,
+        since,
+        /* outOfService= */ false);
   }
 
   private List<ObservedEvent> events(Uid object) {

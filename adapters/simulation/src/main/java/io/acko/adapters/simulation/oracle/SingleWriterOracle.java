@@ -13,8 +13,8 @@ import java.util.TreeMap;
 
 /**
  * Checks that the operator never puts two writers on one volume. A pod that it force-deletes counts
- * as a writer of its PVCs for as long as its Kubernetes node stays unreachable, because the operator
- * cannot know whether the server has ended.
+ * as a writer of its PVCs for as long as its Kubernetes node stays unreachable, because the
+ * operator cannot know whether the server has ended.
  */
 public final class SingleWriterOracle implements Oracle {
   private final SimulatedKubernetes kubernetes;
@@ -47,7 +47,9 @@ public final class SingleWriterOracle implements Oracle {
       for (StoredObject pvc : pvcs(pod)) {
         Writer old = writers.get(pvc.uid().text());
         if (old != null
-            && kubernetes.unreachableSince(old.node()).equals(Optional.of(old.unreachableSince()))) {
+            && kubernetes
+                .unreachableSince(old.node())
+                .equals(Optional.of(old.unreachableSince()))) {
           violations.report(
               this, pvc.key() + " is mounted on " + node + " and on the unreachable " + old.node());
         }

@@ -1,7 +1,5 @@
 package io.acko.adapters.simulation.oracle;
 
-import java.util.TreeSet;
-import java.util.Set;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
@@ -20,8 +18,10 @@ import io.acko.domain.spec.Rack;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -113,7 +113,10 @@ public final class WriteBudgetOracle implements Oracle {
             .flatMap(spec -> spec.map("storage").list("localStorageClasses").texts().stream())
             .anyMatch(name -> claim.spec().text("storageClassName").equals(Optional.of(name)));
     return asked
-        && store.get(claim.key().sibling(Kinds.POD, pod)).filter(one -> lostPods.contains(one.uid().text())).isPresent();
+        && store
+            .get(claim.key().sibling(Kinds.POD, pod))
+            .filter(one -> lostPods.contains(one.uid().text()))
+            .isPresent();
   }
 
   /** Returns the desired pod names of all clusters that are not being deleted. */

@@ -59,7 +59,8 @@ final class DurabilityWorkload {
   }
 
   private void run(ClientLoad load) {
-    chooseSpec(); NodeFaults.chooseReplacement(env);
+    chooseSpec();
+    NodeFaults.chooseReplacement(env);
     EnvironmentFaults.installMutatingAdmission(env);
     RandomSpecChanges specChanges = new RandomSpecChanges(env);
     PodFaults podFaults = new PodFaults(env);

@@ -113,7 +113,10 @@ final class NodeFaults {
   static void chooseReplacement(SimulationEnvironment env) {
     RandomStream random = env.engine().seed().stream("lost-pods");
     if (env.faultScheduler().flag("cluster", "replaces lost pods", random.happens(0.3))) {
-      env.user().spec().replaceLostPods("20s", env.faultScheduler().flag("cluster", "local PVCs", random.happens(0.5)));
+      env.user()
+          .spec()
+          .replaceLostPods(
+              "20s", env.faultScheduler().flag("cluster", "local PVCs", random.happens(0.5)));
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.oracle.SingleWriterOracle;
 import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
 import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.engine.SimulationEngine;
@@ -31,6 +30,7 @@ import io.acko.adapters.simulation.oracle.ReconcileObservations;
 import io.acko.adapters.simulation.oracle.ResurrectionOracle;
 import io.acko.adapters.simulation.oracle.RevertOracle;
 import io.acko.adapters.simulation.oracle.RuntimeConfigOracle;
+import io.acko.adapters.simulation.oracle.SingleWriterOracle;
 import io.acko.adapters.simulation.oracle.StatusAccuracyOracle;
 import io.acko.adapters.simulation.oracle.TransientFailureOracle;
 import io.acko.adapters.simulation.oracle.WipeOracle;
@@ -95,7 +95,8 @@ final class OracleSet {
         new ConfirmationOracle(world, store, env.operator().clock(), late, violations),
         new NoDisruptionOnUnknownOracle(violations),
         new StatusAccuracyOracle(store, views, violations),
-        new PdbOracle(store, violations), new SingleWriterOracle(env.kubernetes(), violations),
+        new PdbOracle(store, violations),
+        new SingleWriterOracle(env.kubernetes(), violations),
         new FencingOracle(env.operator().lease(), violations));
   }
 

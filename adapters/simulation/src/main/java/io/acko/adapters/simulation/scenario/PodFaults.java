@@ -36,7 +36,8 @@ final class PodFaults {
   private final SimulationEngine world;
   private final TrueClusterHealth health;
   private final ReconcileInProgress reconcileRun;
-  private final RandomStream random; private final RandomStream hosts;
+  private final RandomStream random;
+  private final RandomStream hosts;
   private final Set<String> silent = new TreeSet<>();
   private boolean over;
   private boolean concurrent;
@@ -56,7 +57,8 @@ final class PodFaults {
     this.env = env;
     this.world = env.engine();
     this.health = new TrueClusterHealth(env);
-    this.random = world.seed().stream("mishaps"); this.hosts = world.seed().stream("host-outages");
+    this.random = world.seed().stream("mishaps");
+    this.hosts = world.seed().stream("host-outages");
     this.reconcileRun = new ReconcileInProgress(env.operator());
     env.aerospike().mute(pod -> silent.contains(pod.uid().text()));
     env.kubernetes().store().listen(change -> unnoticed = unnoticed && !closesBudget(change));
@@ -151,7 +153,12 @@ final class PodFaults {
   /** The node is shut down, or it returns; then its server may also have run all the time. */
   private void loseHost(ScheduledAction scheduled, StoredObject pod) {
     Duration outage =
-        scheduled.time("returns after", () -> hosts.happens(0.5) ? hosts.between(Duration.ofSeconds(1), Duration.ofMinutes(4)) : Duration.ZERO);
+        scheduled.time(
+            "returns after",
+            () ->
+                hosts.happens(0.5)
+                    ? hosts.between(Duration.ofSeconds(1), Duration.ofMinutes(4))
+                    : Duration.ZERO);
     if (outage.isZero()) {
       env.aerospike().kill(pod.key());
       env.kubernetes().failNodeOf(pod.key());

@@ -29,7 +29,9 @@ public final class SpecBuilder {
   private boolean enterprise;
   private boolean paused;
   private boolean pvcs;
-  private boolean hibernated; private Optional<String> replaceLostPodsAfter = Optional.empty(); private boolean localPvcs;
+  private boolean hibernated;
+  private Optional<String> replaceLostPodsAfter = Optional.empty();
+  private boolean localPvcs;
   private boolean retainPvcs;
   private boolean unschedulable;
   private int rackInEmptyZone;
@@ -307,7 +309,8 @@ public final class SpecBuilder {
             "lifecycle",
             JsonObject.build()
                 .put("hibernated", Optional.of(JsonValue.of(true)).filter(_ -> hibernated))
-                .putText("replaceLostPodsAfter", replaceLostPodsAfter) .putText("onPlannedRestart", Optional.of("Refill").filter(_ -> refill))
+                .putText("replaceLostPodsAfter", replaceLostPodsAfter)
+                .putText("onPlannedRestart", Optional.of("Refill").filter(_ -> refill))
                 .put("preflight", Optional.of(JsonValue.of(false)).filter(_ -> !preflight))
                 .build())
         .build();
@@ -390,7 +393,11 @@ public final class SpecBuilder {
 
   private JsonObject storage() {
     JsonObject claim =
-        JsonObject.build().put("size", "10Gi").put("volumeMode", "Filesystem").putText("storageClass", Optional.of("local").filter(_ -> localPvcs)).build();
+        JsonObject.build()
+            .put("size", "10Gi")
+            .put("volumeMode", "Filesystem")
+            .putText("storageClass", Optional.of("local").filter(_ -> localPvcs))
+            .build();
     JsonValue volume =
         JsonObject.build()
             .put("name", "data-vol")
@@ -400,7 +407,9 @@ public final class SpecBuilder {
             .build();
     JsonObject storage = JsonObject.build().put("volumes", JsonArray.of(volume)).build();
     return localPvcs
-        ? storage.with("localStorageClasses", JsonArray.ofTexts(List.of("local"))).with("deleteLocalStorageOnRestart", JsonValue.of(false))
+        ? storage
+            .with("localStorageClasses", JsonArray.ofTexts(List.of("local")))
+            .with("deleteLocalStorageOnRestart", JsonValue.of(false))
         : storage;
   }
 

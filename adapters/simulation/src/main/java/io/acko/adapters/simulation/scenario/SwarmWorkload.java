@@ -44,7 +44,8 @@ final class SwarmWorkload {
 
   private void run(Scenario scenario) {
     RandomStream random = world.seed().stream("course");
-    chooseSpec(random); NodeFaults.chooseReplacement(env);
+    chooseSpec(random);
+    NodeFaults.chooseReplacement(env);
     EnvironmentFaults.installMutatingAdmission(env);
     SwarmFaults faults = new SwarmFaults(world.seed(), scheduler);
     env.kubernetes().api().add(faults);

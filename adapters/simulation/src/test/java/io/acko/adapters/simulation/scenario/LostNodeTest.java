@@ -1,20 +1,20 @@
 package io.acko.adapters.simulation.scenario;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
 import io.acko.adapters.simulation.oracle.DurabilityOracle;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,7 +58,11 @@ class LostNodeTest {
     run.loseNode();
     run.env.engine().run(Duration.ofMinutes(1));
 
-    var _ = run.env.kubernetes().store().deleteByForce(StoreWriter.OPERATOR, run.pod.key(), WriteCondition.ANY);
+    var _ =
+        run.env
+            .kubernetes()
+            .store()
+            .deleteByForce(StoreWriter.OPERATOR, run.pod.key(), WriteCondition.ANY);
     run.env.engine().run(Duration.ofMinutes(1));
 
     assertThat(run.oracles.violations().all().toString()).contains("and on the unreachable");
@@ -68,7 +72,9 @@ class LostNodeTest {
   private static int replace(boolean localPvcs, int crashAt, CrashPoint moment) {
     Run run = new Run(localPvcs, localPvcs);
     AtomicInteger writes = new AtomicInteger();
-    run.env.operator().setCrashPlan(_ -> writes.incrementAndGet() == crashAt ? moment : CrashPoint.NOT_NOW);
+    run.env
+        .operator()
+        .setCrashPlan(_ -> writes.incrementAndGet() == crashAt ? moment : CrashPoint.NOT_NOW);
     run.loseNode();
 
     run.env.engine().runUntil(() -> !run.hasOldPod(), OUTAGE);
@@ -82,7 +88,8 @@ class LostNodeTest {
   }
 
   private static final class Run {
-    final SimulationEnvironment env = new SimulationEnvironment(new Seed(7), 300, MeshSettings.fast());
+    final SimulationEnvironment env =
+        new SimulationEnvironment(new Seed(7), 300, MeshSettings.fast());
     final OracleSet oracles = new OracleSet(env);
     final ClientLoad load = new ClientLoad(env);
     final DurabilityOracle acknowledged = oracles.checkDurability(env, load.client());
@@ -120,7 +127,13 @@ class LostNodeTest {
     }
 
     void awaitCompleted() {
-      env.engine().runUntil(() -> status().flatMap(ClusterStatus::phase).equals(Optional.of(ClusterPhase.COMPLETED)), Duration.ofMinutes(10));
+      env.engine()
+          .runUntil(
+              () ->
+                  status()
+                      .flatMap(ClusterStatus::phase)
+                      .equals(Optional.of(ClusterPhase.COMPLETED)),
+              Duration.ofMinutes(10));
     }
 
     boolean hasOldPod() {
