@@ -32,6 +32,7 @@ class ReconcilePipelineTest {
             PodStartup           | ACTIVE BREAKER_OPEN PAUSED            | protective        | VolumeInitPolicy RefillPolicy ReadinessGatePolicy PodDependenciesPolicy AccessAddressPolicy
             PodDisruptionBudget  | ACTIVE HIBERNATED BREAKER_OPEN PAUSED | protective        | PdbPolicy
             Fencing              | ACTIVE BREAKER_OPEN PAUSED            | protective        | LateWriteFencingPolicy
+            LostPod              | ACTIVE                                | INVALID_SPEC WAIT | LostPodPolicy
             SpecGuards           | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | TemplateSnapshotPolicy DataLossGuardPolicy
             Preflight            | ACTIVE                                | INVALID_SPEC WAIT | PreflightPodPolicy PreflightResultPolicy
             SurplusPod           | ACTIVE                                | INVALID_SPEC WAIT | SurplusPodPolicy
@@ -52,6 +53,7 @@ class ReconcilePipelineTest {
 
   @ParameterizedTest
   @CsvSource({
+    "LostPod, FINALIZER PDB FENCE",
     "SurplusPod, FINALIZER PDB FENCE",
     "ReplicationFactor, PDB FENCE",
     "StatefulSets, FINALIZER CONFIG_MAP NETWORK_CREATION PVC_RESIZE",

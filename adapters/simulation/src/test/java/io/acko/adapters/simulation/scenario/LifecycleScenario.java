@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.scenario;
 
+import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
@@ -78,6 +79,7 @@ final class LifecycleScenario {
     env.engine().run(WHILE);
     want("spec.aerospikeConfig.service.proto-fd-max", JsonValue.of(17_000));
     env.engine().run(WHILE);
+    env.user().pods().stream().findFirst().ifPresent(this::loseNodeOf);
     env.user().deleteCluster();
     env.engine().run(WHILE);
     return env.engine().trace().hash();
@@ -91,6 +93,12 @@ final class LifecycleScenario {
     want("spec.image", JsonValue.of("aerospike:ce-8.1.1.9"));
     env.engine().run(WHILE);
     env.kubernetes().cordon(HOSTS.getFirst(), false);
+    env.engine().run(WHILE);
+  }
+
+  private void loseNodeOf(StoredObject pod) {
+    env.aerospike().kill(pod.key());
+    env.kubernetes().failNodeOf(pod.key(), Duration.ofMinutes(3));
     env.engine().run(WHILE);
   }
 

@@ -39,6 +39,9 @@ enum Attention {
           SafetyCheck.LOSSES_BELOW_REPLICATION_FACTOR.reason(),
           SafetyCheck.UNREADY_POD_IGNORABLE.reason(),
           SafetyCheck.ISOLATED_NODE_EMPTY.reason(),
+          SafetyCheck.LOST_SERVER_GONE.reason(),
+          SafetyCheck.VOLUMES_EXCLUSIVE.reason(),
+          SafetyCheck.WAS_REPLICATED.reason(),
           "RestartFailed",
           "RecordsMayBeLost");
 

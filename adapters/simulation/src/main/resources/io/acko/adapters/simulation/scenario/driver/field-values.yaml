@@ -226,6 +226,7 @@ values:
   cluster.spec.lifecycle.hibernated: {to: [true], scene: storage}
   cluster.spec.lifecycle.onPlannedRestart: {to: [Refill], scene: storage}
   cluster.spec.lifecycle.preflight: {to: [false]}
+  cluster.spec.lifecycle.replaceLostPodsAfter: {to: [1m]}
   cluster.spec.maintenanceWindows[].days: {scene: windows, to: [[Mon]]}
   cluster.spec.maintenanceWindows[].duration: {scene: windows, to: [1m]}
   cluster.spec.maintenanceWindows[].start: {scene: windows, to: ["23:59"], with: {"spec.maintenanceWindows[0].duration": 1m}}
