@@ -8,6 +8,7 @@ import io.acko.domain.disruption.LostPodChecks;
 import io.acko.domain.disruption.PdbEvictionState;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.manifest.PdbManifest;
+import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.PlannedStep;
