@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.scenario.driver.FieldEdit;
 import io.acko.adapters.simulation.scenario.driver.FieldVariation;
 import io.acko.adapters.simulation.scenario.driver.InitialSpec;
