@@ -116,6 +116,11 @@ public final class LostPodChecks {
                     name,
                     replicas.map(String::valueOf).orElse("an unknown number of"),
                     String.join(", ", lost)));
+      } else if (IncompleteReplicas.forbidRefill(context, name)
+          && RestartDataLoss.cause(context, name).isPresent()) {
+        risks.put(
+            name,
+            "namespace " + name + " may lack writes that a node without free blocks rejected");
       }
     }
     return context.dataLossOverride().failures(risks);

@@ -152,6 +152,15 @@ class LostPodPolicyTest {
     assertThat(blocked(cluster)).isEqualTo("RecordsOnLostNode");
   }
 
+  @Test
+  void keepsThePodIfTheOtherNodesLackReplicas() {
+    TestCluster cluster = lost(enabled(TestCluster.spec(3)));
+    cluster.pod("demo-0-0").responses().set("namespace/test/master_objects", "1000000");
+
+    assertThat(ScaleDowns.next(cluster, LONG)).isEmpty();
+    assertThat(blocked(cluster)).isEqualTo("RecordsOnLostNode");
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"UNREACHABLE", "DELETED"})
   void networkVolumeNeedsTheOutOfServiceTaint(State state) {
