@@ -31,7 +31,7 @@ final class RefillRules {
                   "operation-refill",
                   "spec.operations[*].refill",
                   "true",
-                  UpdateRules::hasUnfinishedOperation))
+                  RefillRules::changesOperation))
           .flatMap(rules -> rules)
           .toList();
 
@@ -62,6 +62,17 @@ final class RefillRules {
             "'{}' needs the other pods to form a cluster, but spec.size is {}",
             "set spec.size to at least {}" + OR_KEEP,
             input -> requests.apply(input).flatMap(field -> tooFewPods(input, field))));
+  }
+
+  /**
+   * An operation stays in the spec after it has ended. While it runs, each restart counts the
+   * replicas again.
+   */
+  private static boolean changesOperation(ValidationInput input) {
+    return input
+        .before()
+        .filter(before -> !before.cluster().operation().equals(input.cluster().operation()))
+        .isPresent();
   }
 
   private static Stream<String> unreplicated(ValidationInput input) {

@@ -60,6 +60,8 @@ public final class RuleCatalog {
           "storage-partly-removed",
           "hibernation-storage-changed",
           "metadata-lost",
+          "operation-refill-single-replica",
+          "operation-refill-too-few-pods",
           "downgrade-not-allowed",
           "server-cluster-name-changed",
           "heartbeat-port-changed",

@@ -4,7 +4,6 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.PodSettings.ManagementPolicy;
 import io.acko.domain.spec.Rack;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -63,27 +62,16 @@ final class UpdateRules {
 
   private static Stream<RuleMatch> operationReplaced(
       ValidationInput before, ValidationInput after) {
+    boolean running =
+        before
+            .object()
+            .text("status", "operationStatus", "phase")
+            .filter("InProgress"::equals)
+            .isPresent();
     String then = operation(before);
-    return isRunning(before)
-            && after.cluster().operation().isPresent()
-            && !operation(after).equals(then)
+    return running && after.cluster().operation().isPresent() && !operation(after).equals(then)
         ? Stream.of(RuleMatch.missing(OPERATIONS, then))
         : Stream.empty();
-  }
-
-  /** Returns whether an update starts an operation or keeps one that is in progress. */
-  static boolean hasUnfinishedOperation(ValidationInput after) {
-    return after
-        .before()
-        .filter(before -> isRunning(before) || !operation(before).equals(operation(after)))
-        .isPresent();
-  }
-
-  private static boolean isRunning(ValidationInput stored) {
-    return stored
-        .object()
-        .text("status", "operationStatus", "phase")
-        .equals(Optional.of("InProgress"));
   }
 
   private static String operation(ValidationInput input) {
