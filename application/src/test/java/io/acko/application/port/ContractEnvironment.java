@@ -9,6 +9,7 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +60,12 @@ public interface ContractEnvironment {
 
   /** Returns whether the pod's readiness gate condition is true. */
   boolean isReadinessGateTrue(ClusterKey key, String pod);
+
+  /** Creates a Ready Kubernetes node and returns its unique name. */
+  String createReadyNode();
+
+  /** Makes a Kubernetes node unreachable and returns the time of that transition. */
+  Instant markUnreachable(String node);
 
   String namespace();
 

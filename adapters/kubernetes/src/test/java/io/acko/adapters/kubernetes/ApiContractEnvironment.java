@@ -36,6 +36,9 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +64,7 @@ public final class ApiContractEnvironment implements ContractEnvironment, AutoCl
   private final RestClient api;
   private final ScratchNamespace namespace;
   private final AtomicInteger names = new AtomicInteger();
+  private final List<String> nodes = new ArrayList<>();
 
   public ApiContractEnvironment(ControlPlane controlPlane) {
     this(installed(controlPlane));
@@ -244,6 +248,47 @@ public final class ApiContractEnvironment implements ContractEnvironment, AutoCl
         .gateSatisfied();
   }
 
+  /** The node is cordoned, so that it gets no pods of other tests. */
+  @Override
+  public String createReadyNode() {
+    String name = namespace() + "-node-" + names.incrementAndGet();
+    client
+        .resource(
+            new NodeBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .endMetadata()
+                .withNewSpec()
+                .withUnschedulable(true)
+                .endSpec()
+                .build())
+        .create();
+    nodes.add(name);
+    setReady(name, "True");
+    return name;
+  }
+
+  @Override
+  public Instant markUnreachable(String node) {
+    return setReady(node, "Unknown");
+  }
+
+  /** Sets a Kubernetes node's condition Ready and returns the time of the transition. */
+  public Instant setReady(String node, String status) {
+    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    JsonObject ready =
+        JsonObject.build()
+            .put("type", "Ready")
+            .put("status", status)
+            .put("lastTransitionTime", now.toString())
+            .build();
+    patch(
+        ApiPath.clusterScoped("v1", "nodes", node).below("status"),
+        "status",
+        JsonObject.of("conditions", JsonArray.of(ready)));
+    return now;
+  }
+
   @Override
   public void forbidEvictions(ClusterKey key) {
     var budget =
@@ -308,6 +353,7 @@ public final class ApiContractEnvironment implements ContractEnvironment, AutoCl
   public void close() {
     client.apps().statefulSets().inNamespace(namespace()).delete();
     client.pods().inNamespace(namespace()).withGracePeriod(0).delete();
+    nodes.forEach(node -> client.nodes().withName(node).delete());
     namespace.close();
     client.close();
   }

@@ -444,6 +444,41 @@ public abstract class ResourceWriterContract {
             owner, new WriteStep.RestartPod(pod, seen, "restart", WriteStep.RemovalMethod.DELETE));
   }
 
+  /** No kubelet confirms a deletion here, as on an unreachable Kubernetes node. */
+  @Test
+  void onlyForceDeletionRemovesPodWithoutItsKubelet() {
+    ClusterResource owner = world().createCluster();
+    String pod = owner.names().pod(0, 0);
+    ObjectRef ref = new ObjectRef(ObjectKind.POD, pod);
+    done(deleted(owner, pod, pod(owner, pod)));
+    ObservedObject stuck = world().object(owner.key(), ref).orElseThrow();
+    assertThat(stuck.terminating()).isTrue();
+
+    done(forced(owner, pod, new WritePrecondition(stuck.uid(), stuck.version())));
+
+    // The StatefulSet may already have created a pod with the same name.
+    assertThat(world().object(owner.key(), ref).map(ObservedObject::uid))
+        .isNotEqualTo(Optional.of(stuck.uid()));
+  }
+
+  @Test
+  void forceDeletionRequiresSamePod() {
+    ClusterResource owner = world().createCluster();
+    String pod = owner.names().pod(0, 0);
+    WritePrecondition seen = pod(owner, pod);
+
+    superseded(forced(owner, pod, new WritePrecondition(NONE, seen.version())));
+    superseded(forced(owner, pod, new WritePrecondition(seen.uid(), new ResourceVersion("1"))));
+    superseded(forced(owner, owner.names().pod(0, 7), seen));
+
+    assertThat(world().isPodPresent(owner.key(), pod)).isTrue();
+  }
+
+  private StepOutcome forced(ClusterResource owner, String pod, WritePrecondition seen) {
+    return writer()
+        .write(owner, new WriteStep.RestartPod(pod, seen, "lost", WriteStep.RemovalMethod.FORCE));
+  }
+
   @Test
   void evictionBlockedByPdbIsDeferred() {
     ClusterResource owner = world().createCluster();

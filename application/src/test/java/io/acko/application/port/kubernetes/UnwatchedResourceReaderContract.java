@@ -4,14 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.Fixtures;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.KubernetesNodeHealth;
+import io.acko.domain.observation.KubernetesNodeHealth.State;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.observation.UnwatchedResources;
+import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectRef;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +34,34 @@ public abstract class UnwatchedResourceReaderContract {
             cluster.key(),
             new UnwatchedResourceQuery(new TreeSet<>(List.of(ref)), false, new TreeSet<>()))
         .of(ref);
+  }
+
+  /** Reads the health of Kubernetes nodes. */
+  protected static Map<String, Reading<KubernetesNodeHealth>> health(
+      UnwatchedResourceReader reader, String... nodes) {
+    UnwatchedResourceQuery query =
+        new UnwatchedResourceQuery(
+            new TreeSet<>(),
+            false,
+            new TreeSet<>(),
+            List.of(),
+            false,
+            new TreeSet<>(List.of(nodes)));
+    return reader.read(new ClusterKey("any", "any"), query).nodeHealth();
+  }
+
+  @Test
+  void readsHealthOfRequestedNodesOnly() {
+    String ready = world().createReadyNode();
+    String lost = world().createReadyNode();
+    Instant since = world().markUnreachable(lost);
+
+    Map<String, Reading<KubernetesNodeHealth>> health = health(surveyor(), ready, lost);
+
+    assertThat(health.get(ready).known().map(KubernetesNodeHealth::state)).contains(State.READY);
+    assertThat(health.get(lost).known())
+        .contains(new KubernetesNodeHealth(lost, State.UNREACHABLE, Optional.of(since), false));
+    assertThat(health(surveyor(), ready)).containsOnlyKeys(ready);
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.kubernetes.UnwatchedResourceReaderContract;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import java.util.List;
@@ -35,6 +36,27 @@ class KubernetesUnwatchedResourceReaderTest extends UnwatchedResourceReaderContr
   protected UnwatchedResourceReader surveyor() {
     return new KubernetesUnwatchedResourceReader(
         world.api(), new UncachedReader(world.api(), new KubernetesFailureMapper()));
+  }
+
+  /** A cached outage could permit the replacement of a pod whose node is back. */
+  @Test
+  void neverCachesAnUnreachableNode() {
+    UnwatchedResourceReader reader = surveyor();
+    String node = world.createReadyNode();
+    world.markUnreachable(node);
+    assertThat(health(reader, node).get(node).map(KubernetesNodeHealth::isLost).known())
+        .contains(true);
+
+    world.setReady(node, "True");
+
+    assertThat(health(reader, node).get(node).map(KubernetesNodeHealth::isLost).known())
+        .contains(false);
+  }
+
+  @Test
+  void reportsMissingNodeAsDeleted() {
+    assertThat(health(surveyor(), "missing").get("missing").known())
+        .contains(KubernetesNodeHealth.deleted("missing"));
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -55,5 +56,19 @@ class NodeAffinityMatcherTest {
             String.join(
                 " ", NodeAffinityMatcher.of(selector(field, key, operator, value)).matching(NODES)))
         .isEqualTo(names);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "matchExpressions, disks, In, 2, b",
+    "matchExpressions, zone, In, eu,",
+    "matchExpressions, kubernetes.io/hostname, In, deleted, deleted",
+    "matchFields, metadata.name, In, deleted, deleted",
+    "matchExpressions, topology.kubernetes.io/zone, In, empty-zone,"
+  })
+  void findsTheOnlyNodeEvenIfItWasDeleted(
+      String field, String key, String operator, String value, String node) {
+    assertThat(NodeAffinityMatcher.of(selector(field, key, operator, value)).onlyNode(NODES))
+        .isEqualTo(Optional.ofNullable(node));
   }
 }

@@ -29,10 +29,12 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The simulated store as a fixture for the port contract tests. */
 public final class StoreContractWorld implements ContractEnvironment {
@@ -181,9 +183,7 @@ public final class StoreContractWorld implements ContractEnvironment {
             .put("ownerReferences", JsonArray.of(reference))
             .build();
     store.create(StoreWriter.USER, at, JsonObject.build().put("metadata", metadata).build());
-    PodState ready =
-        new PodState("host-a", "10.0.0.1", true, true, false, true, Optional.empty(), "");
-    store.updateStatus(StoreWriter.KUBELET, at, WriteCondition.ANY, ready);
+    store.updateStatus(StoreWriter.KUBELET, at, WriteCondition.ANY, readyOn("host-a"));
     StoredObject pod = store.get(at).orElseThrow();
     return new WritePrecondition(pod.uid(), pod.resourceVersion());
   }
@@ -202,6 +202,28 @@ public final class StoreContractWorld implements ContractEnvironment {
         .get(new ObjectKey(Kinds.POD, key.namespace(), pod))
         .filter(one -> one.pod().gateOpen())
         .isPresent();
+  }
+
+  @Override
+  public String createReadyNode() {
+    String name = "node-" + kubernetes.nodes().size();
+    kubernetes.setNodes(Stream.concat(kubernetes.nodes().stream(), Stream.of(name)).toList());
+    return name;
+  }
+
+  /** The simulator fails a node through one of its pods. */
+  @Override
+  public Instant markUnreachable(String node) {
+    ObjectKey pod = new ObjectKey(Kinds.POD, namespace(), "on-" + node);
+    store.create(StoreWriter.USER, pod, JsonObject.EMPTY);
+    store.updateStatus(StoreWriter.KUBELET, pod, WriteCondition.ANY, readyOn(node));
+    kubernetes.failNodeOf(pod, Duration.ofDays(1));
+    world.run(Duration.ofMinutes(1));
+    return kubernetes.unreachableSince(node).orElseThrow();
+  }
+
+  private static PodState readyOn(String node) {
+    return new PodState(node, "10.0.0.1", true, true, false, true, Optional.empty(), "");
   }
 
   @Override
