@@ -41,7 +41,7 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, patch, delete]
-  # Deletes crashed pods, and annotates pods after a dynamic configuration change or when
+  # Deletes crashed or lost pods, and annotates pods after a dynamic configuration change or when
   # their volumes are ready. Creates and deletes preflight pods.
   - apiGroups: [""]
     resources: [pods]
@@ -75,7 +75,7 @@ rules:
   - apiGroups: [""]
     resources: [nodes]
     verbs: [get]
-  # Checks whether a pod on a blocked Kubernetes node can be rescheduled.
+  # Finds the Kubernetes nodes on which a pod and its volumes can be rescheduled.
   - apiGroups: [""]
     resources: [nodes]
     verbs: [list]

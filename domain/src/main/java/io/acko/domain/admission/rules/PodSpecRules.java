@@ -16,10 +16,7 @@ final class PodSpecRules {
   private static final String HOST_DNS = "ClusterFirstWithHostNet";
   private static final Set<String> DNS_POLICIES = Set.of(HOST_DNS, "ClusterFirst", "Default");
 
-  /**
-   * The server receives SIGTERM 15 seconds after the pod is deleted, and then has to flush its
-   * data.
-   */
+  /** The server has to flush its data between SIGTERM and SIGKILL. */
   private static final int MIN_GRACE_SECONDS = 30;
 
   static final List<ValidationRule> ALL =
