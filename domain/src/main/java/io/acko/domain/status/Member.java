@@ -1,5 +1,8 @@
 package io.acko.domain.status;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import io.acko.domain.spec.Uid;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -8,8 +11,23 @@ import java.util.stream.Stream;
  * An entry of {@code status.members}: an Aerospike node that has joined the cluster.
  *
  * @param pod the UID of the pod that joined; a replacement takes the entry once it has joined too
+ * @param outages how often the node has gone missing without a long time as a member in between
+ * @param returned since when the node has been in the cluster again; empty while it is not, and
+ *     before its first outage
  */
-public record Member(Uid pod, State state) {
+public record Member(Uid pod, State state, int outages, Optional<Instant> returned) {
+  /** After more outages, the node stays missing until it has been back for {@link #HOLD}. */
+  private static final int MAX_SEPARATE_OUTAGES = 3;
+
+  private static final Duration HOLD = Duration.ofMinutes(1);
+
+  /** After this long in the cluster, earlier outages no longer count. */
+  private static final Duration OUTAGE_RETENTION = Duration.ofMinutes(10);
+
+  /** Returns the entry of a pod that has joined for the first time. */
+  public static Member joined(Uid pod) {
+    return new Member(pod, State.JOINED, 0, Optional.empty());
+  }
 
   /** Whether the node is still in the cluster. A problem's text is also its event reason. */
   public enum State {
@@ -37,5 +55,26 @@ public record Member(Uid pod, State state) {
   /** Returns whether the node is unreachable, has left or has split from the cluster. */
   public boolean isMissing() {
     return state != State.JOINED;
+  }
+
+  /**
+   * Returns the entry after an observation. The outages of a node that keeps going missing are
+   * merged into one, because an overloaded server would otherwise cause two events per timeout.
+   */
+  public Member after(State observed, Instant now) {
+    if (observed != State.JOINED) {
+      boolean recent = returned.filter(at -> now.isBefore(at.plus(OUTAGE_RETENTION))).isPresent();
+      int count = isMissing() ? outages : (recent ? outages : 0) + 1;
+      return new Member(pod, observed, count, Optional.empty());
+    }
+    if (!isMissing()) {
+      return this;
+    }
+    Instant second = now.truncatedTo(ChronoUnit.SECONDS);
+    // A time in the future means that the clock was set back.
+    Instant since = returned.filter(at -> !at.isAfter(now)).orElse(second);
+    return outages > MAX_SEPARATE_OUTAGES && now.isBefore(since.plus(HOLD))
+        ? new Member(pod, state, outages, Optional.of(since))
+        : new Member(pod, State.JOINED, outages, Optional.of(second));
   }
 }

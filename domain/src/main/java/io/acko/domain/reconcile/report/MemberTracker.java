@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile.report;
 
+import java.time.Instant;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Uid;
@@ -22,12 +23,14 @@ import java.util.stream.Stream;
 final class MemberTracker {
   private final ObservedCluster observed;
   private final List<PersistedOperatorState> states;
+  private final Instant now;
 
   /** The entries before this observation, for the pods that the StatefulSets still include. */
   private final SortedMap<String, Member> known = new TreeMap<>();
 
   private MemberTracker(StatusInput input) {
     observed = input.observed();
+    now = input.now();
     states = List.of(observed.resource().status().operatorState(), input.operatorState());
   }
 
@@ -53,7 +56,7 @@ final class MemberTracker {
                     .pod(name)
                     .filter(pod -> pod.ready() && pod.isServerReady())
                     .filter(_ -> !isHibernating() && targets(name).findAny().isEmpty())
-                    .map(pod -> new Member(pod.uid(), State.JOINED)));
+                    .map(pod -> Member.joined(pod.uid())));
   }
 
   private Optional<Member> next(String name) {
@@ -61,8 +64,9 @@ final class MemberTracker {
     return observed
         .pod(name)
         .filter(this::hasJoined)
-        .map(pod -> new Member(pod.uid(), State.JOINED))
-        .or(() -> before.map(member -> new Member(member.pod(), state(name, member))));
+        .map(pod -> before.filter(member -> member.pod().equals(pod.uid())).orElse(Member.joined(pod.uid())))
+        .map(member -> member.after(State.JOINED, now))
+        .or(() -> before.map(member -> member.after(state(name, member), now)));
   }
 
   private State state(String name, Member member) {

@@ -16,21 +16,21 @@ import java.util.stream.Collectors;
 /**
  * The content of the condition {@code MemberMissing}, and its events.
  *
- * @param pods the problem of each missing member, by pod name
+ * @param pods the missing members, by pod name
  */
-record MissingMembers(SortedMap<String, State> pods) {
+record MissingMembers(SortedMap<String, Member> pods) {
 
   static MissingMembers of(SortedMap<String, Member> members) {
-    SortedMap<String, State> pods = new TreeMap<>();
+    SortedMap<String, Member> pods = new TreeMap<>();
     members.entrySet().stream()
         .filter(one -> one.getValue().isMissing())
-        .forEach(one -> pods.put(one.getKey(), one.getValue().state()));
+        .forEach(one -> pods.put(one.getKey(), one.getValue()));
     return new MissingMembers(pods);
   }
 
   /** Returns the reason of the condition; empty if no member is missing. */
   Optional<String> reason() {
-    return pods.values().stream().findFirst().map(State::text);
+    return pods.values().stream().findFirst().map(member -> member.state().text());
   }
 
   /** Describes each missing member. */
@@ -41,14 +41,18 @@ record MissingMembers(SortedMap<String, State> pods) {
   /** Returns the message, followed by what to do. */
   String messageWithAdvice() {
     return message()
-        + (pods.values().stream().allMatch(State.LEFT::equals)
+        + (pods.values().stream().allMatch(member -> member.state() == State.LEFT)
             ? ". If it does not return, see kubectl describe pod " + pods.firstKey() + "."
             : ". Check the Kubernetes node, the network and the NetworkPolicies of each pod.");
   }
 
   String describe(String pod) {
+    Optional<Member> member = Optional.ofNullable(pods.get(pod));
+    if (member.flatMap(Member::returned).isPresent()) {
+      return pod + " is back, but has gone missing repeatedly and stays listed for a minute";
+    }
     return pod
-        + switch (pods.getOrDefault(pod, State.JOINED)) {
+        + switch (member.map(Member::state).orElse(State.JOINED)) {
           case JOINED -> " is a member of the Aerospike cluster again";
           case UNREACHABLE -> " does not respond to the operator";
           case LEFT -> " has left the Aerospike cluster, because its pod or its server stopped";
@@ -94,7 +98,7 @@ record MissingMembers(SortedMap<String, State> pods) {
   }
 
   private MissingMembers without(MissingMembers other) {
-    SortedMap<String, State> rest = new TreeMap<>(pods);
+    SortedMap<String, Member> rest = new TreeMap<>(pods);
     rest.keySet().removeAll(other.pods.keySet());
     return new MissingMembers(rest);
   }

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.oracle;
 
+import io.acko.domain.status.ConditionType;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.MutatingAdmission;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -77,7 +78,12 @@ final class ExpectedState {
         .or(this::workload)
         .or(this::pods)
         .or(this::budget)
-        .or(this::phase);
+        .or(this::phase)
+        .or(this::members);
+  }
+
+  private Optional<String> members() {
+    return cluster.clusterStatus().trueCondition(ConditionType.MEMBER_MISSING).map(missing -> "MemberMissing: " + missing.message());
   }
 
   private Optional<String> resource() {

@@ -1,5 +1,9 @@
 package io.acko.adapters.simulation.oracle;
 
+import java.util.Set;
+import java.util.TreeSet;
+import io.acko.domain.disruption.DataLossOverride;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.failure.Reading;
@@ -17,15 +21,26 @@ import java.util.stream.Stream;
 
 /**
  * Checks that a reconcile disrupts nothing while any Aerospike node's state is unknown. The only
- * exception is the target of a repair, if all other nodes report a cluster without it.
+ * exception is the target of a repair: if all other nodes report a cluster without it, or if it is
+ * the only node, its Kubernetes node is unreachable and the user has allowed the data loss.
  */
 public final class NoDisruptionOnUnknownOracle implements Oracle {
   private final OracleViolations violations;
   private final Map<ClusterKey, SortedMap<String, Reading<AerospikeNodeInfo>>> answers =
       new TreeMap<>();
 
+  /** The UIDs of the pods whose Kubernetes node has been unreachable. */
+  private final Set<String> lostPods = new TreeSet<>();
+
   public NoDisruptionOnUnknownOracle(OracleViolations violations) {
     this.violations = violations;
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    if (change.isOfDatabasePod() && change.after().pod().nodeUnreachable()) {
+      lostPods.add(change.after().uid().text());
+    }
   }
 
   @Override
@@ -41,13 +56,22 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
     if (call instanceof IoRequest.Write(var owner, WriteStep step) && step.disrupts()) {
       SortedMap<String, Reading<AerospikeNodeInfo>> nodes =
           new TreeMap<>(answers.getOrDefault(key, Collections.emptySortedMap()));
-      if (step instanceof WriteStep.RestartPod restart
-          && isRepair(owner)
-          && hasLeft(restart.pod(), nodes)) {
-        nodes.remove(restart.pod());
+      if (step instanceof WriteStep.RestartPod restart && isRepair(owner)) {
+        if (nodes.keySet().equals(Set.of(restart.pod())) && isLostWithConsent(restart, owner)) {
+          return;
+        }
+        if (hasLeft(restart.pod(), nodes)) {
+          nodes.remove(restart.pod());
+        }
       }
       evaluate(step, nodes);
     }
+  }
+
+  private boolean isLostWithConsent(WriteStep.RestartPod restart, ClusterResource cluster) {
+    return restart.method() == WriteStep.RemovalMethod.FORCE
+        && lostPods.contains(restart.precondition().uid().text())
+        && cluster.annotations().containsKey(DataLossOverride.ANNOTATION);
   }
 
   private static boolean isRepair(ClusterResource cluster) {

@@ -108,6 +108,29 @@ class MissingMemberTest {
   }
 
   @Test
+  void repeatedOutagesShareOnePairOfEventsFromTheFourthOn() {
+    start(3);
+    for (int outage = 0; outage < 10; outage++) {
+      mute("demo-0-1");
+      env.engine().run(BOUND);
+      assertThat(missing().orElseThrow().message()).contains("demo-0-1 does not respond");
+      mute();
+      env.engine().run(BOUND);
+    }
+    assertThat(missing().orElseThrow().message()).contains("demo-0-1 is back");
+    assertThat(events()).hasSize(7);
+
+    env.engine().run(Duration.ofMinutes(12));
+    assertThat(events()).hasSize(8);
+
+    mute("demo-0-1");
+    env.engine().run(BOUND);
+    mute();
+    env.engine().run(BOUND);
+    assertThat(events()).hasSize(10);
+  }
+
+  @Test
   void changesByTheOperatorEmitNoMemberEvents() {
     env.user().spec().pvcs(true);
     start(3);

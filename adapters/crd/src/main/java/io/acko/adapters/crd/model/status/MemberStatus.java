@@ -1,6 +1,9 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.Member;
 
@@ -8,13 +11,15 @@ import io.acko.domain.status.Member;
 record MemberStatus(
     @JsonPropertyDescription("UID of the pod that joined.") String podUID,
     @JsonPropertyDescription("Joined, MemberUnreachable, MemberLeft or MemberSplit.")
-        String state) {
+        String state,
+    @JsonPropertyDescription("Number of outages with less than 10 minutes between them.") int outageCount,
+    @JsonPropertyDescription("Time since which the node has been back after its last outage.") @Nullable Instant returnTime) {
 
   static MemberStatus of(Member member) {
-    return new MemberStatus(member.pod().text(), member.state().text());
+    return new MemberStatus(member.pod().text(), member.state().text(), member.outages(), member.returned().orElse(null));
   }
 
   Member toDomain() {
-    return new Member(new Uid(podUID), Member.State.of(state).orElse(Member.State.JOINED));
+    return new Member(new Uid(podUID), Member.State.of(state).orElse(Member.State.JOINED), outageCount, Optional.ofNullable(returnTime));
   }
 }
