@@ -5,7 +5,9 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.state.storage.Pvc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -137,6 +139,24 @@ final class NamespaceHealthChecks {
   /** When all pods stop together, no replica survives unless it is on a PVC. */
   static List<String> checkPersisted(SafetyContext context) {
     SortedMap<String, String> risks = new TreeMap<>();
+    // A running pod delays the deletion of its PVC only until it stops.
+    List<String> emptied =
+        ClusterPvcs.of(context.observed()).all().stream()
+            .filter(pvc -> pvc.object().terminating())
+            .map(Pvc::pod)
+            .filter(context.members()::contains)
+            .distinct()
+            .toList();
+    for (String name : names(context)) {
+      if (!emptied.isEmpty()
+          && values(context, name, ObservedNamespace::replicationFactor)
+              .anyMatch(copies -> copies <= emptied.size())) {
+        risks.put(
+            name,
+            "namespace %s may have records only on %s, whose PVCs are being deleted and are lost when the pods stop"
+                .formatted(name, String.join(", ", emptied)));
+      }
+    }
     NonPersistentNamespaces.causes(context.spec(), context.observed().resource().names())
         .forEach(
             (name, cause) ->

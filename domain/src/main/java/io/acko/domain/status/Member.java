@@ -1,9 +1,9 @@
 package io.acko.domain.status;
 
+import io.acko.domain.spec.Uid;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import io.acko.domain.spec.Uid;
 import java.util.Optional;
 import java.util.stream.Stream;
 

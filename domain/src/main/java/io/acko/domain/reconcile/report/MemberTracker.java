@@ -1,6 +1,5 @@
 package io.acko.domain.reconcile.report;
 
-import java.time.Instant;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Uid;
@@ -10,6 +9,7 @@ import io.acko.domain.status.Member;
 import io.acko.domain.status.Member.State;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.ScaleDownProgress;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -64,7 +64,11 @@ final class MemberTracker {
     return observed
         .pod(name)
         .filter(this::hasJoined)
-        .map(pod -> before.filter(member -> member.pod().equals(pod.uid())).orElse(Member.joined(pod.uid())))
+        .map(
+            pod ->
+                before
+                    .filter(member -> member.pod().equals(pod.uid()))
+                    .orElse(Member.joined(pod.uid())))
         .map(member -> member.after(State.JOINED, now))
         .or(() -> before.map(member -> member.after(state(name, member), now)));
   }

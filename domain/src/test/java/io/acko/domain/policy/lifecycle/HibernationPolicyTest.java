@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
+import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
@@ -71,6 +72,29 @@ class HibernationPolicyTest {
 
     cluster.allowDataLoss("test");
     assertThat(ScaleDowns.next(cluster, WHILE)).hasSize(2);
+  }
+
+  @Test
+  void terminatingPvcsWithAllReplicasBlockHibernation() {
+    assertThat(ScaleDowns.next(withTerminatingPvcs("demo-0-0"), WHILE)).isNotEmpty();
+
+    TestCluster cluster = withTerminatingPvcs("demo-0-0", "demo-0-2");
+
+    assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
+    Condition held = condition(cluster, ConditionType.DISRUPTION_BLOCKED);
+    assertThat(held.reason()).isEqualTo("DataNotPersisted");
+    assertThat(held.message()).contains("demo-0-0, demo-0-2, whose PVCs are being deleted");
+  }
+
+  private static TestCluster withTerminatingPvcs(String... pods) {
+    TestCluster cluster =
+        TestCluster.stable(Clusters.persistent(3)).withPvcs().withSpec(hibernated(3));
+    for (String pod : pods) {
+      cluster.withObject(
+          PvcFixtures.terminating(
+              cluster.observed().object(ObjectNames.pvc("data", pod)).orElseThrow()));
+    }
+    return cluster;
   }
 
   @Test

@@ -89,7 +89,11 @@ final class RandomStatusGenerator {
         count(),
         text(),
         new CircuitBreaker(state(), new ReconcileInputHash(text()), count()),
-        new TreeMap<>(Map.of("demo-0-0", new Member(new Uid(text()), one(Member.State.values()), count(), maybe(this::time)))),
+        new TreeMap<>(
+            Map.of(
+                "demo-0-0",
+                new Member(
+                    new Uid(text()), one(Member.State.values()), count(), maybe(this::time)))),
         some(this::text).toList(),
         operatorState(),
         maybe(this::templateSnapshot),

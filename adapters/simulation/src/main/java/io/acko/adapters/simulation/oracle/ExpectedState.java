@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.domain.status.ConditionType;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.MutatingAdmission;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -22,6 +21,7 @@ import io.acko.domain.spec.Uid;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.ConditionType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +83,10 @@ final class ExpectedState {
   }
 
   private Optional<String> members() {
-    return cluster.clusterStatus().trueCondition(ConditionType.MEMBER_MISSING).map(missing -> "MemberMissing: " + missing.message());
+    return cluster
+        .clusterStatus()
+        .trueCondition(ConditionType.MEMBER_MISSING)
+        .map(missing -> "MemberMissing: " + missing.message());
   }
 
   private Optional<String> resource() {

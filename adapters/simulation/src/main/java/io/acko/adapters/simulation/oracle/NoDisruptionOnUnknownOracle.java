@@ -1,11 +1,9 @@
 package io.acko.adapters.simulation.oracle;
 
-import java.util.Set;
-import java.util.TreeSet;
-import io.acko.domain.disruption.DataLossOverride;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterResource;
@@ -15,8 +13,10 @@ import io.acko.domain.status.DisruptionType;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**

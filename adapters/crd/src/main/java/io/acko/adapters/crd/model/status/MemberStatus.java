@@ -1,25 +1,34 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.Member;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import io.acko.domain.spec.Uid;
-import io.acko.domain.status.Member;
 
 /** An Aerospike node that has joined the cluster. */
 record MemberStatus(
     @JsonPropertyDescription("UID of the pod that joined.") String podUID,
-    @JsonPropertyDescription("Joined, MemberUnreachable, MemberLeft or MemberSplit.")
-        String state,
-    @JsonPropertyDescription("Number of outages with less than 10 minutes between them.") int outageCount,
-    @JsonPropertyDescription("Time since which the node has been back after its last outage.") @Nullable Instant returnTime) {
+    @JsonPropertyDescription("Joined, MemberUnreachable, MemberLeft or MemberSplit.") String state,
+    @JsonPropertyDescription("Number of outages with less than 10 minutes between them.")
+        int outageCount,
+    @JsonPropertyDescription("Time since which the node has been back after its last outage.")
+        @Nullable Instant returnTime) {
 
   static MemberStatus of(Member member) {
-    return new MemberStatus(member.pod().text(), member.state().text(), member.outages(), member.returned().orElse(null));
+    return new MemberStatus(
+        member.pod().text(),
+        member.state().text(),
+        member.outages(),
+        member.returned().orElse(null));
   }
 
   Member toDomain() {
-    return new Member(new Uid(podUID), Member.State.of(state).orElse(Member.State.JOINED), outageCount, Optional.ofNullable(returnTime));
+    return new Member(
+        new Uid(podUID),
+        Member.State.of(state).orElse(Member.State.JOINED),
+        outageCount,
+        Optional.ofNullable(returnTime));
   }
 }
