@@ -23,6 +23,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Computes the status of a cluster and decides when it must be written. */
@@ -146,7 +147,7 @@ public final class StatusCalculator {
    * and up to 15 seconds if only details differ.
    */
   public static Duration debounce(ClusterStatus before, ClusterStatus next, StatusInput input) {
-    if (!significantFields(before).equals(significantFields(next))) {
+    if (!significantFields(before).equals(significantFields(withoutInterimMigrationEnd(before, next)))) {
       return Duration.ZERO;
     }
     Duration delay = isEarlyInMigration(next, input.now()) ? PROGRESS_DELAY : DEBOUNCE_DELAY;
@@ -156,6 +157,24 @@ public final class StatusCalculator {
             .map(time -> Duration.between(time, input.now()))
             .orElse(DEBOUNCE_DELAY);
     return age.isNegative() || age.compareTo(delay) >= 0 ? Duration.ZERO : delay.minus(age);
+  }
+
+  /**
+   * While a new cluster has no ready pod, the end of a migration is a minor change, because the
+   * next server that joins starts another one. The start of a migration is never delayed.
+   */
+  private static ClusterStatus withoutInterimMigrationEnd(
+      ClusterStatus before, ClusterStatus next) {
+    if (next.appliedSpec().isPresent() || next.size() > 0) {
+      return next;
+    }
+    SortedMap<ConditionType, Condition> conditions = new TreeMap<>(next.conditions());
+    before
+        .condition(ConditionType.MIGRATION_COMPLETE)
+        .filter(stored -> stored.status() == Condition.Status.FALSE)
+        .filter(stored -> next.trueCondition(stored.type()).isPresent())
+        .ifPresent(stored -> conditions.put(stored.type(), stored));
+    return next.toBuilder().conditions(conditions).build();
   }
 
   private static boolean isEarlyInMigration(ClusterStatus status, Instant now) {

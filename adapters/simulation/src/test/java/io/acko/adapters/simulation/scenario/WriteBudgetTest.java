@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Limits the API server writes for creating a cluster. */
 @Tag("slow")
 class WriteBudgetTest {
-  /** Usually 11 or 12; more if the servers join one by one, because each migration is reported. */
+  /** Usually 12 or 13; more if the servers join one by one, because each migration is reported. */
   private static final int MAX_WRITES = 14;
 
   private static final int SEEDS = 200;
