@@ -147,7 +147,8 @@ public final class StatusCalculator {
    * and up to 15 seconds if only details differ.
    */
   public static Duration debounce(ClusterStatus before, ClusterStatus next, StatusInput input) {
-    if (!significantFields(before).equals(significantFields(withoutInterimMigrationEnd(before, next)))) {
+    if (!significantFields(before)
+        .equals(significantFields(withoutInterimMigrationEnd(before, next)))) {
       return Duration.ZERO;
     }
     Duration delay = isEarlyInMigration(next, input.now()) ? PROGRESS_DELAY : DEBOUNCE_DELAY;

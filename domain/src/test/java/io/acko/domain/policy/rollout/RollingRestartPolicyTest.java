@@ -578,8 +578,9 @@ class RollingRestartPolicyTest {
     TestCluster cluster = changed(3);
     cluster.podNames().forEach(pod -> cluster.pod(pod).server(ServerContainerState.UNKNOWN));
     cluster.reconcile();
-    assertThat(cluster.lastResult().requeue().at())
-        .contains(cluster.now().plus(Duration.ofMinutes(30)));
+    // By now the poll interval is a minute, so the next poll would be too late.
+    cluster.later(Duration.ofMinutes(30).minusSeconds(10)).reconcile();
+    assertThat(cluster.lastResult().requeue().at()).contains(cluster.now().plusSeconds(10));
   }
 
   @Test
