@@ -91,6 +91,8 @@ class CommandsEndToEndTest {
           1,
           "memory-3-0-7");
       assertThat(rig.cluster(NAME).<Object>get("spec", "operations")).isNull();
+      // Otherwise the restart could end before the second request.
+      rig.stopOperator();
       assertOutput(
           runAsAdmin(rig, controlPlane, "restart", NAME, "--pod", "memory-3-0-1"),
           0,
@@ -99,6 +101,7 @@ class CommandsEndToEndTest {
           .contains("kind=PodRestart", "id=cli-", "podList=[memory-3-0-1]");
       assertOutput(
           runAsAdmin(rig, controlPlane, "restart", NAME), 1, "has an operation in progress");
+      rig.startOperator();
 
       forces(rig, controlPlane);
     }
