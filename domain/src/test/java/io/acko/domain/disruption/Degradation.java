@@ -2,18 +2,24 @@ package io.acko.domain.disruption;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.KubernetesNodeHealth;
+import io.acko.domain.observation.KubernetesNodeHealth.State;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.LostNode;
 import io.acko.domain.status.RestartReason;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -108,6 +114,33 @@ record Degradation(String name, Consumer<TestCluster> change) {
 
   /** Returns the changes that must block the repair of a pod whose server may be running. */
   static List<Degradation> ofRepair(TestCluster cluster, String subject) {
+    List<Degradation> all = ofOtherPods(cluster, subject);
+    all.add(
+        new Degradation(
+            subject + " may run", at -> at.pod(subject).server(ServerContainerState.UNKNOWN)));
+    all.add(new Degradation(subject + " goes", at -> at.pod(subject).terminating()));
+    return all;
+  }
+
+  /** Returns the changes that must block the replacement of a pod on the lost node {@code c}. */
+  static List<Degradation> ofLostPod(TestCluster cluster, String subject) {
+    List<Degradation> all = ofOtherPods(cluster, subject);
+    all.add(negative("demo-0-0", "statistics/cluster_size", "" + cluster.podNames().size()));
+    all.add(new Degradation("the node was just lost", at -> node(at, State.UNREACHABLE, at.now())));
+    all.add(new Degradation("the kubelet reports", at -> node(at, State.NOT_READY, Clusters.NOON)));
+    return all;
+  }
+
+  /** Sets the state of the Kubernetes node {@code c}. */
+  static TestCluster node(TestCluster cluster, State state, Instant since) {
+    Reading<KubernetesNodeHealth> health =
+        new Reading.Known<>(new KubernetesNodeHealth("c", state, Optional.of(since), false));
+    return cluster.withUnwatched(
+        UnwatchedResources.NOT_QUERIED.withNodeHealth(
+            new TreeMap<>(Map.of("c", health)), new TreeMap<>()));
+  }
+
+  private static List<Degradation> ofOtherPods(TestCluster cluster, String subject) {
     List<Degradation> all = new ArrayList<>();
     for (String pod : cluster.podNames()) {
       if (!pod.equals(subject)) {
@@ -128,10 +161,6 @@ record Degradation(String name, Consumer<TestCluster> change) {
                                                 new Uid("old"), "0LD", Clusters.NOON)))))));
       }
     }
-    all.add(
-        new Degradation(
-            subject + " may run", at -> at.pod(subject).server(ServerContainerState.UNKNOWN)));
-    all.add(new Degradation(subject + " goes", at -> at.pod(subject).terminating()));
     return all;
   }
 

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.RestartReason;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -48,6 +52,7 @@ class DisruptionGuardPropertiesTest {
         restart(3),
         repair(2),
         repair(3),
+        lostPod(),
         removal(2),
         removal(3),
         hibernation(2),
@@ -85,6 +90,21 @@ class DisruptionGuardPropertiesTest {
         world,
         DisruptionRequest.repair(subject, RestartReason.CONFIG_CHANGED),
         Degradation.ofRepair(world, subject));
+  }
+
+  private static Case lostPod() {
+    String subject = LAST + 2;
+    JsonObject lifecycle = JsonObject.of("replaceLostPodsAfter", "5m");
+    TestCluster world =
+        TestCluster.stable(
+            ClusterSpec.read(TestCluster.spec(3).document().with("lifecycle", lifecycle)));
+    world.pod(subject).on("c").server(ServerContainerState.UNKNOWN);
+    Degradation.node(world.joined("5EEE"), KubernetesNodeHealth.State.UNREACHABLE, world.now());
+    return new Case(
+        "replacement of a lost pod",
+        world.later(Duration.ofMinutes(10)),
+        DisruptionRequest.repair(subject, RestartReason.NODE_LOST),
+        Degradation.ofLostPod(world, subject));
   }
 
   private static Case removal(int size) {
@@ -156,8 +176,8 @@ class DisruptionGuardPropertiesTest {
   }
 
   /**
-   * Shows that every check can fail. The exceptions are covered by the guard, rolling restart and
-   * mutating admission tests.
+   * Shows that every check can fail. The exceptions are covered by the guard, rolling restart, lost
+   * pod, stop-writes and mutating admission tests.
    */
   @Test
   void everyCheckFailsInSomeCase() {
@@ -183,6 +203,8 @@ class DisruptionGuardPropertiesTest {
             SafetyCheck.DATA_PERSISTED,
             SafetyCheck.METADATA_PERSISTED,
             SafetyCheck.MIN_TWO_NODES,
+            SafetyCheck.VOLUMES_EXCLUSIVE,
+            SafetyCheck.REPLICAS_COMPLETE,
             SafetyCheck.CANARY_APPROVED,
             SafetyCheck.LOSS_HISTORY_KNOWN,
             SafetyCheck.ISOLATED_NODE_EMPTY,
