@@ -5,7 +5,6 @@ import io.acko.domain.spec.Uid;
 import io.acko.domain.status.Member;
 import java.time.Instant;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** An Aerospike node that has joined the cluster. */
 record MemberStatus(
@@ -14,14 +13,14 @@ record MemberStatus(
     @JsonPropertyDescription("Number of outages with less than 10 minutes between them.")
         int outageCount,
     @JsonPropertyDescription("Time since which the node has been back after its last outage.")
-        @Nullable Instant returnTime) {
+        Optional<Instant> returnTime) {
 
   static MemberStatus of(Member member) {
     return new MemberStatus(
         member.pod().text(),
         member.state().text(),
         member.outages(),
-        member.returned().orElse(null));
+        member.returned());
   }
 
   Member toDomain() {
@@ -29,6 +28,6 @@ record MemberStatus(
         new Uid(podUID),
         Member.State.of(state).orElse(Member.State.JOINED),
         outageCount,
-        Optional.ofNullable(returnTime));
+        returnTime);
   }
 }
