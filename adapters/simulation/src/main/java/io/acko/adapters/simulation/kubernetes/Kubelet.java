@@ -35,6 +35,10 @@ final class Kubelet implements StoreChange.Listener {
   private final InitContainers initContainers;
   private final Set<String> begun = new TreeSet<>();
   private final Set<String> ending = new TreeSet<>();
+
+  /** The pods whose server crashed while the kubelet was cut off. */
+  private final Set<String> crashedUnnoticed = new TreeSet<>();
+
   private PodBehavior behavior = PodBehavior.HEALTHY;
   private Function<StoredObject, Optional<ContainerExit>> startupCheck = _ -> Optional.empty();
   private Predicate<StoredObject> joinCheck = _ -> true;
@@ -216,10 +220,13 @@ final class Kubelet implements StoreChange.Listener {
     store
         .get(key)
         .filter(pod -> pod.pod().running() && !pod.terminating())
-        // The kubelet of a failed Kubernetes node restarts nothing.
-        .filter(pod -> !ending.contains(pod.uid().text()))
         .ifPresent(
             pod -> {
+              if (ending.contains(pod.uid().text())) {
+                // The kubelet of a failed Kubernetes node restarts nothing until it returns.
+                crashedUnnoticed.add(pod.uid().text());
+                return;
+              }
               update(
                   pod,
                   state ->
@@ -259,7 +266,7 @@ final class Kubelet implements StoreChange.Listener {
       return;
     }
     ending.remove(pod.uid().text());
-    if (reboots) {
+    if (crashedUnnoticed.remove(pod.uid().text()) || reboots) {
       crash(pod.key());
     } else if (back.get().pod().running()) {
       update(

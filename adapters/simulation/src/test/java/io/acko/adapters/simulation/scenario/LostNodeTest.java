@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.kubernetes.ApiFault;
+import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
@@ -50,6 +52,40 @@ class LostNodeTest {
     run.env.kubernetes().cutOffKubeletOf(run.pod.key(), OUTAGE);
 
     run.requireKeptAndRecovered("still responds");
+  }
+
+  @Test
+  void serverThatCrashesWhileItsKubeletIsCutOffRestartsAfterwards() {
+    Run run = new Run(true, false);
+    run.env.kubernetes().cutOffKubeletOf(run.pod.key(), OUTAGE);
+    run.env.aerospike().kill(run.pod.key());
+    run.env.kubernetes().crash(run.pod.key());
+
+    run.requireKeptAndRecovered("may still write");
+  }
+
+  @Test
+  void nodeThatReturnsBetweenPvcAndPodDeletionLosesNoRecord() {
+    Run run = new Run(true, true);
+    CallFaults faults = new CallFaults();
+    run.env.kubernetes().api().add(faults);
+    Runnable allowPodWrites = faults.reject(Kinds.POD, ApiFault.conflict());
+    run.loseNode();
+    run.env.engine().run(OUTAGE.plusMinutes(1));
+    allowPodWrites.run();
+    run.awaitCompleted();
+
+    assertThat(run.hasOldPod()).isTrue();
+    assertThat(run.env.kubernetes().store().list(Kinds.PVC)).anyMatch(StoredObject::terminating);
+    run.requireHealthy();
+
+    run.env.user().spec().label("round", "b");
+    run.env.user().applySpec();
+    run.env.engine().run(Duration.ofMinutes(1));
+    run.awaitCompleted();
+
+    assertThat(run.env.kubernetes().store().list(Kinds.PVC)).noneMatch(StoredObject::terminating);
+    run.requireHealthy();
   }
 
   @Test

@@ -17,10 +17,7 @@ record MemberStatus(
 
   static MemberStatus of(Member member) {
     return new MemberStatus(
-        member.pod().text(),
-        member.state().text(),
-        member.outages(),
-        member.returned());
+        member.pod().text(), member.state().text(), member.outages(), member.returned());
   }
 
   Member toDomain() {
