@@ -14,7 +14,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Starts reconciles when they are due, and polls the Aerospike nodes in between.
@@ -33,6 +35,7 @@ public final class ReconcileLoop {
   private final WorkQueue queue;
   private final Map<ClusterKey, ReconcileMemory> memories = new TreeMap<>();
   private final Map<ClusterKey, NodePoll> polls = new TreeMap<>();
+  private final Set<ClusterKey> unfinishedPolls = new TreeSet<>();
   private Instant lastPoll = Instant.MIN;
   private boolean stopped;
 
@@ -135,17 +138,29 @@ public final class ReconcileLoop {
         .ifPresent(at -> executor.wakeAt(at, this::dispatch));
   }
 
-  /** Polls all clusters together, because a CPU wake-up costs more than a poll. */
+  /**
+   * Polls all clusters together, because a CPU wake-up costs more than a poll. A cluster whose last
+   * poll has not ended is skipped, or polls would accumulate ahead of reconciles when CPU is short.
+   */
   private void startPolls(Instant now) {
     if (!pollTime(now).equals(lastPoll)) {
       lastPoll = pollTime(now);
-      new TreeMap<>(polls).forEach((key, poll) -> executor.poll(key, () -> runPoll(key, poll)));
+      TreeMap<ClusterKey, NodePoll> due = new TreeMap<>(polls);
+      due.keySet().removeIf(unfinishedPolls::contains);
+      unfinishedPolls.addAll(due.keySet());
+      due.forEach((key, poll) -> executor.poll(key, () -> runPoll(key, poll)));
     }
   }
 
   private void runPoll(ClusterKey key, NodePoll poll) {
-    if (reconcile.detectsChange(poll)) {
-      changed(key);
+    try {
+      if (reconcile.detectsChange(poll)) {
+        changed(key);
+      }
+    } finally {
+      synchronized (this) {
+        unfinishedPolls.remove(key);
+      }
     }
   }
 

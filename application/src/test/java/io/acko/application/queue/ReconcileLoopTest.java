@@ -23,7 +23,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.disruption.ReconcileDelays;
+import io.acko.domain.observation.AerospikeNodeInfo;
 import org.junit.jupiter.api.Test;
 
 /** Tests the loop with a manual clock and executor. */
@@ -32,6 +36,8 @@ class ReconcileLoopTest {
 
   private final List<String> calls = new ArrayList<>();
   private final List<Runnable> started = new ArrayList<>();
+  private final List<Runnable> polls = new ArrayList<>();
+  private final SortedMap<String, Reading<AerospikeNodeInfo>> responses = new TreeMap<>();
   private final List<ClusterKey> keys = new ArrayList<>();
   private Instant now = Clusters.NOON;
   private Optional<Instant> wakeAt = Optional.empty();
@@ -40,8 +46,8 @@ class ReconcileLoopTest {
   private int pods = 3;
   private JsonObject config = Clusters.config();
 
-  private final ReconcileLoop loop =
-      new ReconcileLoop(useCase(), execution(), () -> now, journal());
+  private ReconcileLoop loop =
+      new ReconcileLoop(useCase(ReconcileDelays.DEFAULT), execution(), () -> now, journal());
 
   @Test
   void startsReconcileWhenDue() {
@@ -117,6 +123,30 @@ class ReconcileLoopTest {
     assertThat(calls).startsWith("write").endsWith("publish").contains("event");
   }
 
+  @Test
+  void pollIsNotQueuedAgainBeforeItHasRun() {
+    config = config.with("xdr", JsonObject.EMPTY); // opens the circuit breaker
+    responses.put("demo-0-0", new Reading.Unknown<>("timeout"));
+    Duration minute = Duration.ofMinutes(1);
+    loop = new ReconcileLoop(useCase(new ReconcileDelays(minute, minute, minute)), execution(), () -> now, journal());
+    loop.changed(Clusters.KEY);
+    runReconcilesOnly();
+    assertThat(polls).hasSize(1);
+
+    polls.getFirst().run();
+    runReconcilesOnly();
+
+    assertThat(polls).hasSize(2);
+  }
+
+  private void runReconcilesOnly() {
+    for (int i = 0; i < 50; i++) {
+      started.clear();
+      wakeWhenDue();
+      started.stream().filter(one -> !polls.contains(one)).toList().forEach(Runnable::run);
+    }
+  }
+
   private void wakeWhenDue() {
     now = wakeAt.filter(at -> at.isAfter(now)).orElse(now);
     wake.run();
@@ -131,6 +161,12 @@ class ReconcileLoopTest {
       }
 
       @Override
+      public void poll(ClusterKey key, Runnable poll) {
+        polls.add(poll);
+        start(key, poll);
+      }
+
+      @Override
       public void wakeAt(Instant at, Runnable what) {
         wakeAt = Optional.of(at);
         wake = what;
@@ -138,15 +174,15 @@ class ReconcileLoopTest {
     };
   }
 
-  private ReconcileCluster useCase() {
+  private ReconcileCluster useCase(ReconcileDelays delays) {
     StepOutcome done = new StepOutcome.Done(new ResourceVersion("200"));
     return new ReconcileCluster(
-        new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT),
+        new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT, delays),
         _ ->
             new ReadResult.Found<>(
                 Clusters.withPods(Clusters.bare(Clusters.resource(spec())), pods, pods)),
         (_, _) -> new LiveVersionReader.Read(ObservedResourceVersions.NONE),
-        (_, _) -> new TreeMap<>(),
+        (_, _) -> responses,
         new FakeCommander(),
         new AcceptingWriter(
             () -> {
