@@ -66,6 +66,7 @@ public final class TestCluster {
     private String uid;
     private ServerContainerState server = ServerContainerState.READY;
     private boolean terminating;
+    private boolean forceDeleted;
     private Optional<PodProblem> problem = Optional.empty();
     private boolean sidecarsReady = true;
     private int runs = 1;
@@ -96,6 +97,7 @@ public final class TestCluster {
       copy.uid = uid;
       copy.server = server;
       copy.terminating = terminating;
+      copy.forceDeleted = forceDeleted;
       copy.problem = problem;
       copy.sidecarsReady = sidecarsReady;
       copy.runs = runs;
@@ -224,6 +226,11 @@ public final class TestCluster {
       return this;
     }
 
+    public Pod forceDeleted() {
+      forceDeleted = true;
+      return terminating();
+    }
+
     public Pod mounts(ObservedPod.Mount... all) {
       mounts = Optional.of(List.of(all));
       return this;
@@ -252,6 +259,7 @@ public final class TestCluster {
           .rack(made.rack())
           .mounts(mounts.orElse(made.mounts()))
           .terminating(terminating)
+          .forceDeleted(forceDeleted)
           .revision(
               "rev-" + made.inputs(), made.image(), configHash.orElse(made.config()), made.inputs())
           .templateHash(templateHash)

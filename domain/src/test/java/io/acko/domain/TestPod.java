@@ -21,6 +21,7 @@ public final class TestPod {
   private ResourceVersion version;
   private int rack;
   private boolean terminating;
+  private boolean forceDeleted;
   private Revision revision;
   private Network network;
   private Containers containers;
@@ -35,6 +36,7 @@ public final class TestPod {
     version = pod.version();
     rack = pod.rack();
     terminating = pod.terminating();
+    forceDeleted = pod.forceDeleted();
     revision = pod.revision();
     network = pod.network();
     containers = pod.containers();
@@ -58,6 +60,7 @@ public final class TestPod {
             new Uid("uid-" + name),
             new ResourceVersion("150"),
             0,
+            false,
             false,
             new Revision(none, "", "", "", "", "", List.of()),
             new Network(
@@ -86,6 +89,11 @@ public final class TestPod {
 
   public TestPod terminating(boolean value) {
     terminating = value;
+    return this;
+  }
+
+  public TestPod forceDeleted(boolean value) {
+    forceDeleted = value;
     return this;
   }
 
@@ -190,6 +198,7 @@ public final class TestPod {
         version,
         rack,
         terminating,
+        forceDeleted,
         revision,
         network,
         containers,

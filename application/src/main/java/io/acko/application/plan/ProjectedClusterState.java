@@ -85,6 +85,7 @@ public final class ProjectedClusterState {
             ResourceVersion.ZERO,
             0,
             /* terminating= */ false,
+            /* forceDeleted= */ false,
             new ObservedPod.Revision(none, "", "", "", "", "", List.of()),
             new ObservedPod.Network(none, none, none, 0, false, none),
             new ObservedPod.Containers(ServerContainerState.READY, Optional.empty(), none, none),

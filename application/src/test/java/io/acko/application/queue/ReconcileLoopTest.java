@@ -10,8 +10,11 @@ import io.acko.application.reconcile.FakeCommander;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedResourceVersions;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.reconcile.ReconcilePlanner;
@@ -25,9 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.disruption.ReconcileDelays;
-import io.acko.domain.observation.AerospikeNodeInfo;
 import org.junit.jupiter.api.Test;
 
 /** Tests the loop with a manual clock and executor. */
@@ -128,7 +128,12 @@ class ReconcileLoopTest {
     config = config.with("xdr", JsonObject.EMPTY); // opens the circuit breaker
     responses.put("demo-0-0", new Reading.Unknown<>("timeout"));
     Duration minute = Duration.ofMinutes(1);
-    loop = new ReconcileLoop(useCase(new ReconcileDelays(minute, minute, minute)), execution(), () -> now, journal());
+    loop =
+        new ReconcileLoop(
+            useCase(new ReconcileDelays(minute, minute, minute)),
+            execution(),
+            () -> now,
+            journal());
     loop.changed(Clusters.KEY);
     runReconcilesOnly();
     assertThat(polls).hasSize(1);

@@ -60,6 +60,8 @@ public final class DisruptionProgress {
             pod ->
                 pod.name().equals(name)
                     && pod.uid().equals(uid)
-                    && (!pod.terminating() || disruption.type().replacesLostPod()));
+                    && !(disruption.type().replacesLostPod()
+                        ? pod.forceDeleted()
+                        : pod.terminating()));
   }
 }

@@ -3,6 +3,7 @@ package io.acko.domain.disruption;
 import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.LostNode;
 import io.acko.domain.status.PersistedOperatorState;
@@ -94,9 +95,11 @@ public final class LostPodChecks {
 
   /**
    * The configured replication factor overstates the replicas if the node was lost while they were
-   * still being created, as after a scale-up from one node.
+   * still being created, as after a scale-up from one node. A cluster also counts as stable without
+   * the pods that {@code maxIgnorablePods} excludes, whatever records their PVCs hold.
    */
   static List<String> checkWasReplicated(SafetyContext context) {
+    String pod = context.targets().getFirst();
     Set<String> lost = new TreeSet<>(context.operatorState().disruption().lostNodes().keySet());
     lost.addAll(context.targets());
     SortedMap<String, String> risks = new TreeMap<>();
@@ -116,6 +119,11 @@ public final class LostPodChecks {
                     name,
                     replicas.map(String::valueOf).orElse("an unknown number of"),
                     String.join(", ", lost)));
+      } else if (context.isNewNonMember(pod) && replacesPvcs(context, pod)) {
+        risks.put(
+            name,
+            "namespace %s may have records only on the PVCs of %s, which was not a member when the cluster was last stable"
+                .formatted(name, pod));
       } else if (IncompleteReplicas.forbidRefill(context, name)
           && RestartDataLoss.cause(context, name).isPresent()) {
         risks.put(
@@ -124,6 +132,23 @@ public final class LostPodChecks {
       }
     }
     return context.dataLossOverride().failures(risks);
+  }
+
+  /**
+   * Returns whether the target is a lost pod whose replacement starts with the running replication
+   * factors. A new factor waits for the lost pod, so the replacement must not wait for that factor.
+   */
+  static boolean startsWithRunningFactors(SafetyContext context) {
+    ObservedCluster observed = context.observed();
+    return outage(context)
+        .flatMap(lost -> observed.object(observed.resource().names().configMap(lost.pod().rack())))
+        .map(file -> ReplicationFactors.inFile(file.body().map("data")))
+        .filter(file -> !file.namespaces().isEmpty())
+        .filter(
+            file ->
+                context.nodes().stream()
+                    .allMatch(node -> ReplicationFactors.of(node).map(file::differFrom).is(false)))
+        .isPresent();
   }
 
   /** Returns whether the replacement of this pod gets new local PVCs. */

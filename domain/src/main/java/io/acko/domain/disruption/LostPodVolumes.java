@@ -48,7 +48,7 @@ public final class LostPodVolumes {
     return shared.isEmpty() || outage.node().outOfService()
         ? List.of()
         : List.of(
-            "the old server may still write to "
+            "the old pod may still write to "
                 + String.join(", ", shared)
                 + ", because "
                 + outage.node().name()
@@ -69,7 +69,7 @@ public final class LostPodVolumes {
     return Stream.concat(
             Stream.of(observed.resource().spec()), observed.resource().appliedSpec().stream())
         .flatMap(spec -> volumes(spec, outage.pod().rack()))
-        .filter(volume -> volume.isHostPath() && volume.isWritable())
+        .filter(volume -> volume.isHostPath() && volume.hasWritableMount())
         .map(Volume::name)
         .distinct();
   }

@@ -91,7 +91,9 @@ final class NamespaceHealthChecks {
                 + ", which must be set on all running Aerospike nodes before a pod starts with it");
       }
     }
-    return failures;
+    return failures.isEmpty() || LostPodChecks.startsWithRunningFactors(context)
+        ? List.of()
+        : failures;
   }
 
   /** The part of {@link StopWritesCheck} that more room does not cure. */

@@ -9,6 +9,7 @@ import io.acko.domain.state.topology.RemovedRacks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks based on the state of pods and StatefulSets in Kubernetes. */
 final class PodChecks {
@@ -251,17 +252,28 @@ final class PodChecks {
 
   static List<String> checkRemovedPodsGone(SafetyContext context) {
     List<String> expected = context.topology().pods();
-    return context.observed().pods().stream()
-        .map(ObservedPod::name)
-        .filter(name -> !expected.contains(name))
-        .map(
-            name ->
-                name
-                    + " was scaled down but still exists"
-                    + OrderedPodCreation.blockedRemoval(context.observed())
-                        .map(why -> ": " + why)
-                        .orElse(""))
-        .toList();
+    Stream<String> finalizing =
+        context.targets().stream()
+            .filter(
+                name ->
+                    context.targetsReturn()
+                        && context.pod(name).filter(ObservedPod::forceDeleted).isPresent())
+            .map(
+                name ->
+                    name
+                        + " was force-deleted but still exists; remove the entries in its metadata.finalizers");
+    Stream<String> scaledDown =
+        context.observed().pods().stream()
+            .map(ObservedPod::name)
+            .filter(name -> !expected.contains(name))
+            .map(
+                name ->
+                    name
+                        + " was scaled down but still exists"
+                        + OrderedPodCreation.blockedRemoval(context.observed())
+                            .map(why -> ": " + why)
+                            .orElse(""));
+    return Stream.concat(finalizing, scaledDown).toList();
   }
 
   static List<String> checkMinTwoNodes(SafetyContext context) {

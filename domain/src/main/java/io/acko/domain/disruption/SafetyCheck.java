@@ -53,7 +53,7 @@ public enum SafetyCheck {
       "WaitingForLostNode", LostPodChecks::checkLostLongEnough, CheckGroup.LOST_POD_REPLACEMENT),
   /** Every other server is ready and not terminating. */
   OTHER_PODS_READY("PodNotReady", PodChecks::checkOtherPodsReady, CheckGroup.CLUSTER_HEALTH),
-  /** Pods that were scaled down no longer exist. */
+  /** Pods that were scaled down no longer exist, and no finalizer keeps a force-deleted target. */
   REMOVED_PODS_GONE("PodTerminating", PodChecks::checkRemovedPodsGone, CheckGroup.CLUSTER_HEALTH),
   /** If pods are ignored, at least two nodes remain, because a single node always looks stable. */
   MIN_TWO_NODES("TooFewServers", PodChecks::checkMinTwoNodes, CheckGroup.MEMBER_COUNT),

@@ -12,6 +12,8 @@ import java.util.Set;
  * A pod of the cluster, as last read from the API server.
  *
  * @param rack the value of the label {@code acko.io/rack}
+ * @param forceDeleted whether it is terminating without a grace period, so that only a finalizer
+ *     keeps it
  * @param volumes the progress of volume initialization; absent if the pod starts without it
  * @param refill absent if the pod has no init container for a refill
  */
@@ -21,6 +23,7 @@ public record ObservedPod(
     ResourceVersion version,
     int rack,
     boolean terminating,
+    boolean forceDeleted,
     Revision revision,
     Network network,
     Containers containers,
@@ -198,6 +201,7 @@ public record ObservedPod(
         version,
         rack,
         terminating,
+        forceDeleted,
         revision,
         network,
         updated,

@@ -3,6 +3,7 @@ package io.acko.domain.spec;
 import io.acko.domain.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A volume and its mounts.
@@ -94,6 +95,13 @@ public record Volume(
               isHostPath() || type.equals("emptyDir");
           case VolumeSource.Missing _ -> false;
         };
+  }
+
+  /** Returns whether any container mounts the volume without {@code readOnly}. */
+  public boolean hasWritableMount() {
+    return Stream.of(aerospike.stream().toList(), sidecars, initContainers)
+        .flatMap(List::stream)
+        .anyMatch(mount -> !mount.options().isTrue("readOnly"));
   }
 
   /** Returns the mount path in the server container, or the empty string. */

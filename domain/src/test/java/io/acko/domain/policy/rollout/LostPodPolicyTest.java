@@ -21,6 +21,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ConditionType;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -171,18 +172,27 @@ class LostPodPolicyTest {
     assertThat(targets(node(cluster, State.UNREACHABLE, true))).containsExactly(POD);
   }
 
-  @Test
-  void hostPathNeedsTheOutOfServiceTaint() {
+  @ParameterizedTest
+  @ValueSource(strings = {"aerospike", "sidecars", "initContainers"})
+  void hostPathNeedsTheOutOfServiceTaint(String mountedBy) {
+    JsonObject mount = JsonObject.of("path", "/data").with("containerName", JsonValue.of("backup"));
     JsonObject volume =
         PvcFixtures.storage("1Gi", false)
             .list("volumes")
             .maps()
             .getFirst()
             .without("cascadeDelete")
+            .without("aerospike")
+            .with(mountedBy, mountedBy.equals("aerospike") ? mount : JsonArray.of(mount))
             .with("source", JsonObject.EMPTY.with("hostPath", JsonObject.of("path", "/mnt/data")));
     JsonObject storage = JsonObject.EMPTY.with("volumes", JsonArray.of(volume));
+    JsonObject containers =
+        JsonObject.EMPTY.with(
+            mountedBy.equals("sidecars") ? "sidecars" : "initContainers",
+            JsonArray.of(JsonObject.of("name", "backup").with("image", JsonValue.of("backup:1"))));
+    JsonObject spec = TestCluster.spec(3).document();
     TestCluster cluster =
-        lost(enabled(ClusterSpec.read(TestCluster.spec(3).document().with("storage", storage))));
+        lost(enabled(ClusterSpec.read(spec.with("storage", storage).with("podSpec", containers))));
 
     assertThat(ScaleDowns.next(cluster, LONG)).isEmpty();
     assertThat(blocked(cluster)).isEqualTo("VolumeOnLostNode");
@@ -215,8 +225,48 @@ class LostPodPolicyTest {
     assertThat(ready(cluster)).contains("Kubernetes node c", "localStorageClasses", "pvc/" + PVC);
   }
 
+  @Test
+  void ignoredPendingPodsKeepThePvcsWithTheOnlyReplicas() {
+    JsonObject spec = PvcFixtures.local(4, "local", false).document();
+    JsonObject racks = spec.map("rackConfig").with("maxIgnorablePods", JsonValue.of(2));
+    TestCluster cluster = pending(ClusterSpec.read(spec.with("rackConfig", racks)));
+    cluster.addPod("demo-0-3", 0, TestCluster.KEY).server(ServerContainerState.ABSENT);
+    Optional<Instant> since = Optional.of(cluster.now());
+    health(
+        cluster,
+        new Reading.Known<>(new KubernetesNodeHealth("c", State.UNREACHABLE, since, true)));
+
+    assertThat(targets(cluster.joined("AB2"))).isEmpty();
+    assertThat(blocked(cluster)).isEqualTo("RecordsOnLostNode");
+  }
+
+  @Test
+  void finalizerIsReportedInsteadOfRepeatingTheDelete() {
+    TestCluster cluster = lost(enabled(TestCluster.spec(3)));
+    assertThat(targets(cluster)).containsExactly(POD);
+
+    cluster.pod(POD).forceDeleted();
+
+    assertThat(targets(cluster)).isEmpty();
+    assertThat(blocked(cluster)).isEqualTo("PodTerminating");
+  }
+
+  @Test
+  void replicationFactorThatWaitsForThePodDoesNotBlockItsReplacement() {
+    TestCluster cluster = lost(enabled(TestCluster.spec(3)));
+
+    assertThat(
+            targets(
+                cluster.withUnappliedSpec(TestCluster.withReplicationFactor(cluster.spec(), 3))))
+        .containsExactly(POD);
+  }
+
   private static TestCluster pending(String storageClass) {
-    TestCluster cluster = lost(enabled(PvcFixtures.local(3, storageClass, false)));
+    return pending(PvcFixtures.local(3, storageClass, false));
+  }
+
+  private static TestCluster pending(ClusterSpec local) {
+    TestCluster cluster = lost(enabled(local));
     ObservedObject pvc = pvc(cluster);
     JsonObject spec = pvc.body().map("spec").with("volumeName", JsonValue.of("pv-2"));
     cluster.withObject(PvcFixtures.withBody(pvc, pvc.body().with("spec", spec)));

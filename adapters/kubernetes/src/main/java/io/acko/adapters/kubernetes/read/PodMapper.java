@@ -50,6 +50,7 @@ public final class PodMapper {
         new ResourceVersion(meta.getResourceVersion()),
         rack(meta),
         meta.getDeletionTimestamp() != null,
+        Long.valueOf(0).equals(meta.getDeletionGracePeriodSeconds()),
         revision(pod),
         network(pod),
         containers(pod),

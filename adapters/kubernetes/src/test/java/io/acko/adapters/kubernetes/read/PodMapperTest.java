@@ -64,6 +64,7 @@ class PodMapperTest {
                 new ResourceVersion("17"),
                 2,
                 false,
+                false,
                 new ObservedPod.Revision(
                     Optional.of("db-2-abc"), "aerospike:ce-8.1.2.0", "c1", "p1", "", "", List.of()),
                 new ObservedPod.Network(

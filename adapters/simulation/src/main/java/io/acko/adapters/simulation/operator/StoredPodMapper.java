@@ -43,6 +43,7 @@ final class StoredPodMapper {
         pod.resourceVersion(),
         pod.label(ObjectNames.RACK_LABEL).flatMap(text -> JsonValue.of(text).asInteger()).orElse(0),
         pod.terminating(),
+        /* forceDeleted= */ false,
         new ObservedPod.Revision(
             pod.label("controller-revision-hash"),
             server.text("image").orElse(""),
