@@ -135,21 +135,16 @@ class ReconcileLoopTest {
             () -> now,
             journal());
     loop.changed(Clusters.KEY);
-    runReconcilesOnly();
+    wakeWhenDue();
+    started.getFirst().run();
+    wakeWhenDue();
+    wakeWhenDue();
     assertThat(polls).hasSize(1);
 
     polls.getFirst().run();
-    runReconcilesOnly();
+    wakeWhenDue();
 
     assertThat(polls).hasSize(2);
-  }
-
-  private void runReconcilesOnly() {
-    for (int i = 0; i < 50; i++) {
-      started.clear();
-      wakeWhenDue();
-      started.stream().filter(one -> !polls.contains(one)).toList().forEach(Runnable::run);
-    }
   }
 
   private void wakeWhenDue() {
