@@ -67,7 +67,7 @@ public final class PlanCluster {
     return plan(key, desiredSpec, /* simulated= */ false);
   }
 
-  /** Previews a change on a simulated cluster, whose statistics say nothing about the real one. */
+  /** Previews a change on a simulated cluster, whose statistics do not apply to the real one. */
   public PreviewResult planSimulated(ClusterKey key, ClusterSpec desiredSpec) {
     return plan(key, desiredSpec, /* simulated= */ true);
   }

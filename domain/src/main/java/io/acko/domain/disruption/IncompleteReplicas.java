@@ -119,7 +119,7 @@ final class IncompleteReplicas {
         .filter(pod -> listed.contains(pod.uid()) || isOutOfBlocks.test(pod.name()));
   }
 
-  /** Returns how many replicas are missing; 0 during migrations, when the counts say nothing. */
+  /** Returns how many replicas are missing; 0 during migrations, when the counts are inexact. */
   private static long missingRecords(SafetyContext context, String name) {
     boolean counted =
         context.nodes().size() == context.members().size()

@@ -41,8 +41,8 @@ public final class LostPodChecks {
 
   /**
    * Returns when the pod may be replaced; empty if the start of the outage is unknown. The latest
-   * sign of life counts, so that neither a wrong clock on the node nor an earlier failure of the
-   * server shortens the wait.
+   * known time counts, so that neither a wrong clock on an unreachable node nor an earlier failure
+   * of its server shortens the wait. The time at which a Node was deleted is not known.
    */
   public static Optional<Instant> dueAt(
       ObservedCluster observed, PersistedOperatorState state, NodeOutage outage) {

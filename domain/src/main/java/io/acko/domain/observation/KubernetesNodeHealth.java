@@ -17,7 +17,7 @@ public record KubernetesNodeHealth(
   /** The taint of a non-graceful node shutdown. */
   public static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
 
-  /** What the control plane knows about the kubelet. */
+  /** The state of the kubelet according to the Node object. */
   public enum State {
     READY,
     /** The kubelet reports that it cannot run pods. */

@@ -76,7 +76,7 @@ public record ObjectNames(ClusterKey cluster, String defaultClusterName) {
   public static final String BLOCKED_NODES = "acko.io/blocked-nodes";
 
   /**
-   * Pod annotation: the digest of the pod template without the other two hashes. It tells whether a
+   * Pod annotation: the digest of the pod template without the other two hashes. It shows whether a
    * dynamically reconfigured pod has the current template, and never causes a restart.
    */
   public static final String TEMPLATE_HASH = "acko.io/template-hash";

@@ -43,8 +43,8 @@ public final class LostPodPolicy implements ReconcilePolicy {
   }
 
   /**
-   * The PVCs go first. No new pod can mount a terminating PVC, so a crash between the writes cannot
-   * put the replacement on the old volume.
+   * Deletes the PVCs first. No new pod can mount a terminating PVC, so a crash between the writes
+   * cannot put the replacement on the old volume.
    */
   private static PolicyResult replace(ReconcileContext context, NodeOutage outage) {
     ObservedPod pod = outage.pod();

@@ -191,7 +191,7 @@ final class ProgressCalculator {
             .isPresent();
   }
 
-  /** The time is taken only before a pod is touched, because a part of its duration misleads. */
+  /** The time is taken only before work on a pod starts, or its duration would be too short. */
   private Optional<Instant> podStart(Optional<Instant> stored, int finished) {
     if (finished > 0) {
       return Optional.of(input.now());

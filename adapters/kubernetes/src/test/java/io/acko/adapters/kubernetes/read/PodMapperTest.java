@@ -253,6 +253,16 @@ class PodMapperTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"30, false", "0, true"})
+  void podWithoutAGracePeriodIsForceDeleted(long seconds, boolean forceDeleted) {
+    Pod pod = YAML.unmarshal(POD, Pod.class);
+    pod.getMetadata().setDeletionTimestamp("2026-01-02T03:04:05Z");
+    pod.getMetadata().setDeletionGracePeriodSeconds(seconds);
+
+    assertThat(PodMapper.of(pod).forceDeleted()).isEqualTo(forceDeleted);
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       quoteCharacter = '`',
