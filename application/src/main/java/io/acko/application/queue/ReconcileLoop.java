@@ -22,11 +22,15 @@ import java.util.TreeSet;
  * Starts reconciles when they are due, and polls the Aerospike nodes in between.
  *
  * <p>Clusters are reconciled independently, so one with unresponsive nodes does not delay the
- * others.
+ * others. While the executor is saturated, due clusters stay in the queue, where their changes are
+ * coalesced and their delay is measured.
  */
 public final class ReconcileLoop {
   /** The longest timer. It bounds the delay after the wall clock jumps forward. */
   static final Duration MAX_TIMER = Duration.ofMinutes(1);
+
+  /** How soon the loop asks a saturated executor again, unless a reconcile ends earlier. */
+  static final Duration SATURATED_RETRY = Duration.ofMillis(20);
 
   private final ReconcileCluster reconcile;
   private final ReconcileExecutor executor;
@@ -122,20 +126,24 @@ public final class ReconcileLoop {
       return;
     }
     Instant now = time.now();
-    Optional<ClusterKey> due = queue.take(now);
-    while (due.isPresent()) {
+    for (Optional<ClusterKey> due = take(now); due.isPresent(); due = take(now)) {
       ClusterKey key = due.get();
       polls.remove(key);
-      executor.start(key, () -> ended(key, reconcile.run(key, memoryOf(key))));
-      due = queue.take(now);
+      // Read here, because the executor cannot see a reconcile that waits for this lock.
+      ReconcileMemory memory = memoryOf(key);
+      executor.start(key, () -> ended(key, reconcile.run(key, memory)));
     }
     Instant latestWakeUp = now.plus(MAX_TIMER);
     startPolls(now);
-    new Requeue(queue.nextDue())
+    new Requeue(queue.nextDue().map(at -> at.isAfter(now) ? at : now.plus(SATURATED_RETRY)))
         .or(polls.isEmpty() ? Requeue.ON_CHANGE : Requeue.at(lastPoll.plus(NodePoll.INTERVAL)))
         .at()
         .map(at -> at.isAfter(latestWakeUp) ? latestWakeUp : at)
         .ifPresent(at -> executor.wakeAt(at, this::dispatch));
+  }
+
+  private Optional<ClusterKey> take(Instant now) {
+    return executor.isSaturated() ? Optional.empty() : queue.take(now);
   }
 
   /**

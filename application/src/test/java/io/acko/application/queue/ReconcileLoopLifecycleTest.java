@@ -38,6 +38,7 @@ class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener
   private Optional<Instant> alarm = Optional.empty();
   private Instant now = Clusters.NOON;
   private boolean leads = true;
+  private boolean saturated;
   private int writes;
   private ClusterObserver observer =
       _ -> new ReadResult.Found<>(Clusters.bare(Clusters.resource(Clusters.spec(3))));
@@ -48,6 +49,20 @@ class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener
     loop.changed(Clusters.KEY);
     loop.changed(Clusters.KEY);
     assertThat(started).isEmpty();
+    forward();
+    assertThat(started).hasSize(1);
+  }
+
+  @Test
+  void dueClusterStaysInTheQueueWhileTheExecutorIsSaturated() {
+    saturated = true;
+    loop.changed(Clusters.KEY);
+    forward();
+    forward();
+    assertThat(started).isEmpty();
+    assertThat(loop.queueState().overdue()).isEqualTo(ReconcileLoop.SATURATED_RETRY);
+
+    saturated = false;
     forward();
     assertThat(started).hasSize(1);
   }
@@ -141,6 +156,11 @@ class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener
   @Override
   public void start(ClusterKey key, Runnable reconcileRun) {
     started.add(reconcileRun);
+  }
+
+  @Override
+  public boolean isSaturated() {
+    return saturated;
   }
 
   @Override

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import jdk.management.VirtualThreadSchedulerMXBean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,9 +22,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs each reconcile on a virtual thread, and scheduled wake-ups on one timer thread.
  *
- * <p>A task starts only once few virtual threads are waiting for a CPU. Otherwise the requests of a
- * thousand tasks that are due together would time out, and healthy nodes would be reported as
- * unreachable. A task that waits for I/O delays no other.
+ * <p>The executor is saturated while threads wait for a CPU or requests wait for the API server.
+ * Otherwise the requests of a thousand clusters that are due together would time out, and healthy
+ * nodes would be reported as unreachable. There is no fixed limit, because reconciles that wait for
+ * unresponsive nodes would use it up. Polls send no API request and wait only for a CPU.
  *
  * <p>The timer polls the clock every second, because the clock can be adjusted and the machine
  * suspended.
@@ -38,15 +39,20 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
 
   private static final Duration AFTER_INTERRUPT = Duration.ofSeconds(2);
 
-  private static final int MAX_RUNNABLE = 16;
+  private static final int MAX_RUNNABLE = 8;
+
+  /** Higher, so that polls start before reconciles. */
+  private static final int MAX_RUNNABLE_FOR_POLL = 16;
+
   private static final Duration CPU_WAIT = Duration.ofMillis(2);
 
   private final VirtualThreadSchedulerMXBean scheduler =
       ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
   private final ExecutorService starter =
       Executors.newSingleThreadExecutor(
-          Thread.ofPlatform().daemon().name("acko-starter").factory());
+          Thread.ofPlatform().daemon().name("acko-poll-starter").factory());
   private final TimeSource time;
+  private final BooleanSupplier requestsWait;
   private final Duration reconcileTimeout;
   private final Duration gracePeriod;
   private final AtomicReference<Optional<Alarm>> alarm = new AtomicReference<>(Optional.empty());
@@ -60,12 +66,17 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
   private record Task(ClusterKey key, Thread thread, AtomicLong deadline) {}
 
   /**
+   * @param requestsWait whether API requests are waiting to be sent
    * @param reconcileTimeout the time after which a reconcile's thread is interrupted
    * @param gracePeriod how long {@link #close} waits for running reconciles
    */
   public VirtualThreadReconcileExecutor(
-      TimeSource time, Duration reconcileTimeout, Duration gracePeriod) {
+      TimeSource time,
+      BooleanSupplier requestsWait,
+      Duration reconcileTimeout,
+      Duration gracePeriod) {
     this.time = time;
+    this.requestsWait = requestsWait;
     this.reconcileTimeout = reconcileTimeout;
     this.gracePeriod = gracePeriod;
     clock = Thread.ofPlatform().daemon().name("acko-clock").unstarted(this::runTimer);
@@ -73,14 +84,24 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
   }
 
   @Override
-  public void start(ClusterKey key, Runnable work) {
-    starter.execute(() -> startWhenCpuIsFree(key, work));
+  public boolean isSaturated() {
+    return scheduler.getQueuedVirtualThreadCount() > MAX_RUNNABLE || requestsWait.getAsBoolean();
   }
 
-  private void startWhenCpuIsFree(ClusterKey key, Runnable work) {
-    while (scheduler.getQueuedVirtualThreadCount() > MAX_RUNNABLE) {
+  @Override
+  public void poll(ClusterKey key, Runnable poll) {
+    starter.execute(() -> startWhenCpuIsFree(key, poll));
+  }
+
+  private void startWhenCpuIsFree(ClusterKey key, Runnable poll) {
+    while (scheduler.getQueuedVirtualThreadCount() > MAX_RUNNABLE_FOR_POLL) {
       LockSupport.parkNanos(CPU_WAIT.toNanos());
     }
+    start(key, poll);
+  }
+
+  @Override
+  public void start(ClusterKey key, Runnable work) {
     Thread thread = Thread.ofVirtual().name("reconcile-" + key).unstarted(() -> run(key, work));
     tasks.put(
         thread,
@@ -164,25 +185,12 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
   @Override
   public void close() {
     clock.interrupt();
-    stopStarter();
+    starter.shutdownNow();
     await(gracePeriod);
     tasks.keySet().forEach(Thread::interrupt);
     await(AFTER_INTERRUPT);
     if (!tasks.isEmpty()) {
       LOG.warn("{} reconciles did not stop in time and were abandoned", tasks.size());
-    }
-  }
-
-  /** Drops the tasks that have not started soon. The next leader reconciles every cluster. */
-  private void stopStarter() {
-    starter.shutdown();
-    try {
-      if (!starter.awaitTermination(TICK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-        starter.shutdownNow();
-        var _ = starter.awaitTermination(TICK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 

@@ -8,6 +8,7 @@ import io.acko.adapters.kubernetes.KubernetesModule;
 import io.acko.adapters.kubernetes.client.KubernetesSession;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
 import io.acko.adapters.kubernetes.client.RequestMetrics;
+import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.adapters.kubernetes.informer.ClusterWatch;
 import io.acko.adapters.kubernetes.leader.LeaderElection;
 import io.acko.adapters.observability.ObservabilityModule;
@@ -114,9 +115,9 @@ public final class OperatorModule extends AbstractModule {
 
   @Provides
   @Singleton
-  VirtualThreadReconcileExecutor execution() {
+  VirtualThreadReconcileExecutor execution(RestClient api) {
     return new VirtualThreadReconcileExecutor(
-        time, settings.reconcileTimeout(), settings.shutdownGracePeriod());
+        time, api::hasWaitingRequests, settings.reconcileTimeout(), settings.shutdownGracePeriod());
   }
 
   @Provides

@@ -13,8 +13,10 @@ import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -62,13 +64,23 @@ class BenchmarkTest {
             Duration.ofSeconds(Integer.getInteger("bench.idle", 60)),
             List.of("@bin/jvm.options", "-XX:MaxRAM=" + System.getProperty("bench.memory", "512m")),
             System.out::println);
-    for (String clusters : System.getProperty("bench.clusters").split(",", -1)) {
-      FleetMeasurement fleet = benchmark.measure(Integer.parseInt(clusters));
-      System.out.println(FleetMeasurement.HEADER + "\n" + fleet.row());
-      assertThat(fleet.creation().cost().writes()).isPositive();
-      assertThat(fleet.idle().cost().writes()).isZero();
-      assertThat(fleet.restart().cost().writes()).isZero();
-    }
+    List<FleetMeasurement> fleets = new ArrayList<>();
+    benchmark.measure(
+        Stream.of(System.getProperty("bench.clusters").split(",", -1))
+            .map(Integer::valueOf)
+            .toList(),
+        fleet -> {
+          fleets.add(fleet);
+          System.out.println(FleetMeasurement.HEADER + "\n" + fleet.row());
+        });
+
+    assertThat(fleets)
+        .allSatisfy(
+            fleet -> {
+              assertThat(fleet.creation().cost().writes()).isPositive();
+              assertThat(fleet.idle().cost().writes()).isZero();
+              assertThat(fleet.restart().cost().writes()).isZero();
+            });
   }
 
   private static long writes(BenchmarkResults figures, String name) {

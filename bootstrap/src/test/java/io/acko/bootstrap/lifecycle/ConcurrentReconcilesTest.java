@@ -72,7 +72,7 @@ class ConcurrentReconcilesTest {
   }
 
   private VirtualThreadReconcileExecutor execution(Duration reconcileTimeout, Duration drain) {
-    return new VirtualThreadReconcileExecutor(now::get, reconcileTimeout, drain);
+    return new VirtualThreadReconcileExecutor(now::get, () -> false, reconcileTimeout, drain);
   }
 
   private static boolean waitFor(CountDownLatch latch) {

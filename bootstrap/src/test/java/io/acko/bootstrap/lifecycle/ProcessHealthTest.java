@@ -124,6 +124,6 @@ class ProcessHealthTest {
 
   private static VirtualThreadReconcileExecutor idle() {
     return new VirtualThreadReconcileExecutor(
-        () -> Instant.EPOCH, Duration.ofMinutes(5), Duration.ofSeconds(1));
+        () -> Instant.EPOCH, () -> false, Duration.ofMinutes(5), Duration.ofSeconds(1));
   }
 }

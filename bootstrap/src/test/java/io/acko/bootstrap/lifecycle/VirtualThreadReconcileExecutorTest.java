@@ -22,6 +22,20 @@ class VirtualThreadReconcileExecutorTest {
 
   private final AtomicReference<Instant> now =
       new AtomicReference<>(Instant.parse("2026-06-01T12:00:00Z"));
+  private final AtomicBoolean requestsWait = new AtomicBoolean();
+
+  @Test
+  void waitingApiRequestsDelayReconcilesButNotPolls() throws InterruptedException {
+    CountDownLatch polled = new CountDownLatch(1);
+    try (VirtualThreadReconcileExecutor execution = execution(LONG, Duration.ZERO)) {
+      requestsWait.set(true);
+
+      execution.poll(QUICK, polled::countDown);
+
+      assertThat(polled.await(20, TimeUnit.SECONDS)).isTrue();
+      assertThat(execution.isSaturated()).isTrue();
+    }
+  }
 
   @Test
   void interruptsOverdueReconcile() throws InterruptedException {
@@ -44,6 +58,7 @@ class VirtualThreadReconcileExecutorTest {
             new ClusterKey("data", "slow-" + i),
             () -> sleepUntilInterrupted(new CountDownLatch(1)));
       }
+      await().until(() -> !execution.isSaturated());
       execution.start(QUICK, quick::countDown);
 
       assertThat(quick.await(20, TimeUnit.SECONDS)).isTrue();
@@ -51,7 +66,7 @@ class VirtualThreadReconcileExecutorTest {
   }
 
   @Test
-  void burstOfTasksDoesNotQueueUpForTheCpu() throws InterruptedException {
+  void burstOfPollsDoesNotQueueUpForTheCpu() throws InterruptedException {
     int tasks = 100 * Runtime.getRuntime().availableProcessors();
     VirtualThreadSchedulerMXBean scheduler =
         ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
@@ -59,7 +74,7 @@ class VirtualThreadReconcileExecutorTest {
     CountDownLatch done = new CountDownLatch(tasks);
     try (VirtualThreadReconcileExecutor execution = execution(LONG, Duration.ZERO)) {
       for (int i = 0; i < tasks; i++) {
-        execution.start(
+        execution.poll(
             QUICK,
             () -> {
               long end = System.nanoTime() + Duration.ofMillis(3).toNanos();
@@ -127,7 +142,8 @@ class VirtualThreadReconcileExecutorTest {
   }
 
   private VirtualThreadReconcileExecutor execution(Duration reconcileTimeout, Duration drainTime) {
-    return new VirtualThreadReconcileExecutor(now::get, reconcileTimeout, drainTime);
+    return new VirtualThreadReconcileExecutor(
+        now::get, requestsWait::get, reconcileTimeout, drainTime);
   }
 
   private static void sleepUntilInterrupted(CountDownLatch interrupted) {

@@ -39,6 +39,10 @@ public final class ConcurrencyLimiter {
     return new ConcurrencyLimiter(permits, leadership, true);
   }
 
+  boolean hasWaitingRequests() {
+    return permits.hasQueuedThreads();
+  }
+
   /** Waits for a permit, then sends the request with the remaining timeout. */
   ApiResponse execute(Duration timeout, Function<Duration, ApiResponse> request) {
     boolean requiresLease = leaderOnly || leadership.isLeader();

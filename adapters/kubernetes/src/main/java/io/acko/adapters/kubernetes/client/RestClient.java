@@ -63,6 +63,11 @@ public final class RestClient {
     return new RestClient(client, timeout, limit.forLeader());
   }
 
+  /** Returns whether requests are waiting because of the concurrency limit. */
+  public boolean hasWaitingRequests() {
+    return limit.hasWaitingRequests();
+  }
+
   public ApiResponse get(ApiPath path) {
     return inTurn(request(path));
   }

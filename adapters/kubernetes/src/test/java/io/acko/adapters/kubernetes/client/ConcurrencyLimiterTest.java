@@ -65,10 +65,12 @@ class ConcurrencyLimiterTest {
   @Test
   void queuesExcessRequestsInOrder() {
     ConcurrencyLimiter limit = withOneSlowOf(1);
+    assertThat(limit.hasWaitingRequests()).isFalse();
     waiting(limit, "/a");
     waiting(limit, "/b");
     CompletableFuture<ApiResponse> last = waiting(limit, "/c");
     await().during(Duration.ofMillis(300)).until(() -> arrived.size() == 1);
+    assertThat(limit.hasWaitingRequests()).isTrue();
 
     let.complete(true);
 

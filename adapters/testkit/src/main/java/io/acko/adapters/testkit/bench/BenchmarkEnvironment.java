@@ -1,12 +1,15 @@
 package io.acko.adapters.testkit.bench;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.testkit.aerospike.ClusterTiming;
 import io.acko.adapters.testkit.aerospike.ServerBehaviour;
 import io.acko.adapters.testkit.cluster.Clusters;
 import io.acko.adapters.testkit.cluster.CrdStatus;
 import io.acko.adapters.testkit.cluster.SimulatedDataPlane;
 import io.acko.adapters.testkit.kubelet.KubeletSettings;
+import io.acko.adapters.testkit.kubelet.PodHooks;
+import io.acko.adapters.testkit.kubelet.PodTiming;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
@@ -22,7 +25,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -34,17 +39,41 @@ public final class BenchmarkEnvironment implements AutoCloseable {
   private static final int PODS_PER_NODE = 100;
   private static final Duration SERVED_WITHIN = Duration.ofSeconds(30);
 
+  /** Otherwise a thousand idle pods would take the CPU from the operator. */
+  private static final Duration RECHECK = Duration.ofMinutes(1);
+
+  /** The operator never sees single partitions, and 4,096 per server cost time and memory. */
+  private static final MeshSettings SERVERS =
+      new MeshSettings(
+          MeshSettings.fast().partitions(),
+          MeshSettings.immediate().timings(),
+          MeshSettings.immediate().migrationRate());
+
   private final KubernetesClient client;
   private final SimulatedDataPlane machines;
   private final String namespace;
+  private final Map<String, ServerBehaviour> behaviours = new ConcurrentHashMap<>();
 
   /** Watched, because repeatedly listing hundreds of clusters would distort the CPU measurement. */
   private final SharedIndexInformer<GenericKubernetesResource> clusters;
 
-  private BenchmarkEnvironment(
-      KubernetesClient client, SimulatedDataPlane machines, String namespace) {
+  private BenchmarkEnvironment(KubernetesClient client, int nodes, String namespace) {
     this.client = client;
-    this.machines = machines;
+    PodHooks none = PodHooks.none();
+    PodHooks hooks =
+        new PodHooks(
+            pod ->
+                behaviours.getOrDefault(pod.getMetadata().getName(), new ServerBehaviour.Normal()),
+            none.rejection(),
+            none.pullable());
+    this.machines =
+        SimulatedDataPlane.start(
+            client,
+            KubeletSettings.standard()
+                .withNodes(nodes, 2)
+                .withTiming(PodTiming.quick().withRecheck(RECHECK))
+                .withHooks(hooks),
+            new ClusterTiming(SERVERS));
     this.namespace = namespace;
     this.clusters = Clusters.of(client).inNamespace(namespace).inform();
   }
@@ -76,13 +105,7 @@ public final class BenchmarkEnvironment implements AutoCloseable {
               .create()
               .getMetadata()
               .getName();
-      return new BenchmarkEnvironment(
-          client,
-          SimulatedDataPlane.start(
-              client,
-              KubeletSettings.standard().withNodes(MIN_NODES + pods / PODS_PER_NODE, 2),
-              ClusterTiming.immediate()),
-          namespace);
+      return new BenchmarkEnvironment(client, MIN_NODES + pods / PODS_PER_NODE, namespace);
     } catch (RuntimeException failed) {
       client.close();
       throw failed;
@@ -147,27 +170,37 @@ public final class BenchmarkEnvironment implements AutoCloseable {
     return all.stream().filter(Clusters::isSettled).count();
   }
 
-  /** Pauses a cluster and waits until its status shows that. */
-  void pauseAndAwaitReport(String name, Duration timeout) {
+  /** Sets {@code spec.paused} and waits until the phase shows that. */
+  void pauseAndAwaitReport(String name, boolean paused, Duration timeout) {
     Clusters.of(client)
         .inNamespace(namespace)
         .withName(name)
-        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"paused\": true}}");
-    await("the phase Paused", timeout, () -> "Paused".equals(cached(name).get("status", "phase")));
+        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"paused\": " + paused + "}}");
+    await(
+        "the phase of " + name,
+        timeout,
+        () -> paused == "Paused".equals(cached(name).get("status", "phase")));
   }
 
-  /** Makes the first node of a cluster unresponsive and waits until the status shows that. */
-  void muteAndAwaitReport(String name, Duration timeout) {
+  /** Makes the first node of a cluster unresponsive until the status shows that. */
+  void muteUntilReported(String name, Duration timeout) {
     String pod = name + "-0-0";
-    try {
-      machines.kubelet().server(namespace, pod).orElseThrow().behave(new ServerBehaviour.Mute());
-    } catch (IOException unavailable) {
-      throw new UncheckedIOException(unavailable);
-    }
+    behave(pod, new ServerBehaviour.Mute());
     await(
         "the report of " + pod,
         timeout,
         () -> "MemberUnreachable".equals(cached(name).get("status", "members", pod, "state")));
+    behave(pod, new ServerBehaviour.Normal());
+  }
+
+  /** Also sets the hook, because the kubelet applies it at the next change of the pod. */
+  private void behave(String pod, ServerBehaviour behaviour) {
+    behaviours.put(pod, behaviour);
+    try {
+      machines.kubelet().server(namespace, pod).orElseThrow().behave(behaviour);
+    } catch (IOException unavailable) {
+      throw new UncheckedIOException(unavailable);
+    }
   }
 
   private GenericKubernetesResource cached(String name) {

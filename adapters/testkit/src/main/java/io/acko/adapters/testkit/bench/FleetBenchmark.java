@@ -18,40 +18,54 @@ import java.util.stream.IntStream;
 public record FleetBenchmark(
     Path kubeconfig, Duration quiet, List<String> options, Consumer<String> progress) {
   private static final Duration TIMEOUT = Duration.ofMinutes(20);
+  private static final Duration REPORT_TIMEOUT = Duration.ofMinutes(1);
   private static final int SPEC_CHANGES = 5;
 
   /** A minor status change is written up to 15 s after the phase is Completed. */
   private static final Duration SETTLING = Duration.ofSeconds(16);
 
-  /** Runs the benchmark with a new operator process. */
-  public FleetMeasurement measure(int clusters) {
-    try (BenchmarkEnvironment environment = BenchmarkEnvironment.open(kubeconfig, clusters)) {
-      OperationMeasurement creation;
-      OperationMeasurement idle;
-      long heap;
-      OptionalLong resident;
-      Duration reaction;
-      Duration notice;
-      try (MeasuredOperator operator = start(environment)) {
-        creation = measure(operator, "create", () -> create(environment, clusters));
-        Benchmark.rest(SETTLING);
-        idle = measure(operator, "idle", () -> Benchmark.rest(quiet));
-        resident = operator.residentBytes();
-        heap = operator.heapAfterGc();
-        reaction = reaction(environment, clusters);
-        notice = time(() -> environment.muteAndAwaitReport(name(0), TIMEOUT));
-        progress.accept(
-            "heap " + heap + ", resident " + resident + ", " + reaction + ", " + notice);
+  /**
+   * Grows one set of clusters to each of the ascending sizes in turn.
+   *
+   * @param results receives the measurement of each size as soon as it is complete
+   */
+  public void measure(List<Integer> sizes, Consumer<FleetMeasurement> results) {
+    try (BenchmarkEnvironment environment =
+        BenchmarkEnvironment.open(kubeconfig, sizes.getLast())) {
+      int existing = 0;
+      MeasuredOperator operator = start(environment);
+      try {
+        for (int clusters : sizes) {
+          int first = existing;
+          OperationMeasurement creation =
+              measure(operator, "create", () -> create(environment, first, clusters));
+          Benchmark.rest(SETTLING);
+          OperationMeasurement idle = measure(operator, "idle", () -> Benchmark.rest(quiet));
+          OptionalLong resident = operator.residentBytes();
+          long heap = operator.heapAfterGc();
+          Duration reaction = reaction(environment, clusters, true);
+          operator.close();
+          operator = start(environment);
+          OperationMeasurement restart = awaitFirstReconciles(operator, clusters);
+          var _ = reaction(environment, clusters, false);
+          Duration notice =
+              time(() -> environment.muteUntilReported(name(clusters - 1), REPORT_TIMEOUT));
+          results.accept(
+              new FleetMeasurement(
+                  clusters,
+                  clusters - first,
+                  creation,
+                  idle,
+                  heap,
+                  resident,
+                  reaction,
+                  notice,
+                  restart));
+          existing = clusters;
+        }
+      } finally {
+        operator.close();
       }
-      return new FleetMeasurement(
-          clusters,
-          creation,
-          idle,
-          heap,
-          resident,
-          reaction,
-          notice,
-          restart(environment, clusters));
     }
   }
 
@@ -62,31 +76,30 @@ public record FleetBenchmark(
     return operator;
   }
 
-  private static void create(BenchmarkEnvironment environment, int clusters) {
-    IntStream.range(0, clusters).forEach(i -> environment.apply(Specs.memory(name(i), 1, "a")));
+  private static void create(BenchmarkEnvironment environment, int first, int clusters) {
+    IntStream.range(first, clusters).forEach(i -> environment.apply(Specs.memory(name(i), 1, "a")));
     environment.awaitComplete(clusters, TIMEOUT);
   }
 
-  private static Duration reaction(BenchmarkEnvironment environment, int clusters) {
+  private static Duration reaction(BenchmarkEnvironment environment, int clusters, boolean paused) {
     List<Duration> times =
         IntStream.range(0, Math.min(SPEC_CHANGES, clusters))
-            .mapToObj(i -> time(() -> environment.pauseAndAwaitReport(name(i), TIMEOUT)))
+            .mapToObj(
+                i -> time(() -> environment.pauseAndAwaitReport(name(i), paused, REPORT_TIMEOUT)))
             .sorted()
             .toList();
     return times.get(times.size() / 2);
   }
 
-  private OperationMeasurement restart(BenchmarkEnvironment environment, int clusters) {
-    try (MeasuredOperator operator = start(environment)) {
-      BenchmarkEnvironment.await(
-          "a reconcile of every cluster",
-          TIMEOUT,
-          () -> {
-            Benchmark.rest(Duration.ofSeconds(1)); // A scrape is not free.
-            return operator.scrape().count("acko_reconcile_duration_seconds_count") >= clusters;
-          });
-      return report(new OperationMeasurement("restart", operator.age(), operator.cost()));
-    }
+  private OperationMeasurement awaitFirstReconciles(MeasuredOperator operator, int clusters) {
+    BenchmarkEnvironment.await(
+        "a reconcile of every cluster",
+        TIMEOUT,
+        () -> {
+          Benchmark.rest(Duration.ofMillis(500)); // A scrape is not free.
+          return operator.count("acko_last_reconcile_attempt_timestamp_seconds") >= clusters;
+        });
+    return report(new OperationMeasurement("restart", operator.age(), operator.cost()));
   }
 
   private OperationMeasurement measure(MeasuredOperator operator, String name, Runnable action) {

@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 /**
  * The cost of creating and then running many single-node clusters.
  *
+ * @param added the number of clusters that {@code creation} added
  * @param heapBytes the used heap after a full garbage collection
  * @param residentBytes resident memory at the end of the idle period
  * @param reaction the median time from a change of one spec until its status shows the change
@@ -15,6 +16,7 @@ import java.util.OptionalLong;
  */
 public record FleetMeasurement(
     int clusters,
+    int added,
     OperationMeasurement creation,
     OperationMeasurement idle,
     long heapBytes,
@@ -26,15 +28,16 @@ public record FleetMeasurement(
 
   /** The header of the Markdown table whose rows {@link #row} returns. */
   public static final String HEADER =
-      "| Clusters | Create | CPU to create | Writes to create | Idle CPU | Heap after GC | Resident"
+      "| Clusters | Added | Create | CPU to create | Writes to create | Idle CPU | Heap after GC | Resident"
           + " | Spec change | Unreachable node | Operator restart |";
 
   /** Returns the figures as a row of a Markdown table. */
   public String row() {
     return String.format(
         Locale.ROOT,
-        "| %d | %s | %s | %d | %.2f %% | %.0f MiB | %.0f MiB | %s | %s | %s |",
+        "| %d | %d | %s | %s | %d | %.2f %% | %.0f MiB | %.0f MiB | %s | %s | %s |",
         clusters,
+        added,
         BenchmarkReport.seconds(creation.took()),
         BenchmarkReport.seconds(creation.cost().cpuTime()),
         creation.cost().writes(),

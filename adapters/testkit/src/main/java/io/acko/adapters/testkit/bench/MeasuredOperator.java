@@ -80,15 +80,24 @@ final class MeasuredOperator implements AutoCloseable {
       throw new IllegalStateException("the operator exited with code " + process.exitValue());
     }
     try {
-      return get("/metrics").statusCode() == FINE;
+      return get("/healthz").statusCode() == FINE;
     } catch (IOException notYet) {
       return false;
     }
   }
 
   Scrape scrape() {
+    return scrape("");
+  }
+
+  /** Returns the number of series of a gauge, without the cost of a complete scrape. */
+  long count(String gauge) {
+    return scrape("?name%5B%5D=" + gauge).count(gauge);
+  }
+
+  private Scrape scrape(String query) {
     try {
-      return Scrape.read(get("/metrics").body());
+      return Scrape.read(get("/metrics" + query).body());
     } catch (IOException gone) {
       throw new UncheckedIOException("the operator's metrics cannot be read", gone);
     }

@@ -9,8 +9,11 @@ import java.time.Duration;
  * @param ready from running until ready
  * @param longestGrace the upper limit of the termination grace period
  * @param backoff the delay before the second container restart; it doubles up to a factor of 32
+ * @param recheck how often a ready pod checks its hooks and its node; a change of the pod is
+ *     handled at once
  */
-public record PodTiming(Duration start, Duration ready, Duration longestGrace, Duration backoff) {
+public record PodTiming(
+    Duration start, Duration ready, Duration longestGrace, Duration backoff, Duration recheck) {
 
   private static final int MOST_DOUBLINGS = 5;
 
@@ -20,7 +23,12 @@ public record PodTiming(Duration start, Duration ready, Duration longestGrace, D
         Duration.ofMillis(200),
         Duration.ofMillis(100),
         Duration.ofMillis(500),
-        Duration.ofSeconds(1));
+        Duration.ofSeconds(1),
+        Duration.ofMillis(100));
+  }
+
+  public PodTiming withRecheck(Duration interval) {
+    return new PodTiming(start, ready, longestGrace, backoff, interval);
   }
 
   Duration backoffAfter(int restarts) {

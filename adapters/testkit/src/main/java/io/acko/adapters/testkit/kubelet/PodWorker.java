@@ -39,6 +39,7 @@ final class PodWorker implements Runnable {
   private volatile boolean closed;
   private volatile @Nullable ServerProcess process;
   private @Nullable Instant stopAt;
+  private boolean ready;
 
   PodWorker(KubeletContext world, Pod pod) {
     this.world = world;
@@ -119,11 +120,13 @@ final class PodWorker implements Runnable {
   }
 
   private boolean step() throws InterruptedException {
-    Duration wait = TICK;
+    Duration wait;
+    ready = false;
     try {
       if (!sync(pod, Instant.now())) {
         return false;
       }
+      wait = ready ? world.settings().timing().recheck() : TICK;
     } catch (KubernetesClientException | IOException e) {
       LOG.debug("Will retry {}: {}", pod.getMetadata().getName(), e.getMessage());
       wait = PAUSE_AFTER_ERROR;
@@ -149,7 +152,9 @@ final class PodWorker implements Runnable {
       }
       life.advance(now, at);
     }
-    writer.write(now, life.progress(at, nodeLost));
+    PodSnapshot progress = life.progress(at, nodeLost);
+    writer.write(now, progress);
+    ready = progress.ready();
     return true;
   }
 
