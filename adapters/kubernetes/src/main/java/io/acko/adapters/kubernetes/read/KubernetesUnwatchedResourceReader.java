@@ -55,6 +55,7 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
   private Reading<List<KubernetesNodeAddresses>> addresses = new Reading.Unknown<>("not listed");
   private long addressesExpireAt = System.nanoTime();
   private final Map<String, ReadyNode> readyNodes = new ConcurrentHashMap<>();
+  private final EventListThrottle eventLists = new EventListThrottle(System::nanoTime);
 
   private record ReadyNode(KubernetesNodeHealth health, long expiresAt) {}
 
@@ -87,7 +88,9 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
     hosts.values().forEach(node -> health.computeIfAbsent(node, this::health));
     Map<Uid, List<ObservedEvent>> events = new LinkedHashMap<>();
     for (Uid object : query.eventsOf()) {
-      events(cluster, object).known().ifPresent(found -> events.put(object, found));
+      eventLists
+          .read(object, () -> events(cluster, object).known())
+          .ifPresent(found -> events.put(object, found));
     }
     return new UnwatchedResources(
         objects,

@@ -65,7 +65,8 @@ final class Flags {
     return List.of(
         "--kubeconfig=" + kubeconfig,
         // Without kubelets, the node lifecycle controller would mark every node unreachable.
-        "--controllers=*,-nodelifecycle,-nodeipam",
+        // Endpoints cannot have loopback addresses, and their controllers would retry forever.
+        "--controllers=*,-nodelifecycle,-nodeipam,-endpoint,-endpointslice",
         "--service-account-private-key-file=" + files.accountPrivateKey(),
         "--leader-elect=false",
         "--secure-port=0",

@@ -14,17 +14,17 @@ final class PodStatusWriter {
 
   private final KubernetesClient client;
   private @Nullable PodStatus written;
-  private ResourceVersion writtenIn = ResourceVersion.ZERO;
+  private @Nullable Pod response;
 
   PodStatusWriter(KubernetesClient client) {
     this.client = client;
   }
 
-  void write(Pod pod, PodSnapshot progress) {
-    PodStatus status = PodStatusFactory.of(pod, progress);
+  void write(Pod seen, PodSnapshot progress) {
     // Otherwise a lagging watch causes more writes, which increase the lag.
-    boolean unseen = !version(pod).isAtLeast(writtenIn);
-    if (status.equals(written) && (unseen || stillThere(pod, status))) {
+    Pod pod = response == null || version(seen).isAtLeast(version(response)) ? seen : response;
+    PodStatus status = PodStatusFactory.of(pod, progress);
+    if (status.equals(written) && stillThere(pod, status)) {
       return;
     }
     Pod body =
@@ -36,8 +36,7 @@ final class PodStatusWriter {
             .endMetadata()
             .withStatus(status)
             .build();
-    writtenIn =
-        version(client.pods().resource(body).subresource("status").patch(FieldOwner.apply()));
+    response = client.pods().resource(body).subresource("status").patch(FieldOwner.apply());
     written = status;
   }
 
