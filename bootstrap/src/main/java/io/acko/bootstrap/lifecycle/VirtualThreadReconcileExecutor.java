@@ -24,8 +24,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The executor is saturated while threads wait for a CPU or requests wait for the API server.
  * Otherwise the requests of a thousand clusters that are due together would time out, and healthy
- * nodes would be reported as unreachable. There is no fixed limit, because reconciles that wait for
- * unresponsive nodes would use it up. Polls send no API request and wait only for a CPU.
+ * nodes would be reported as unreachable. After the warm-up there is no fixed limit, because
+ * reconciles that wait for unresponsive nodes would use it up. Polls send no API request and wait
+ * only for a CPU.
  *
  * <p>The timer polls the clock every second, because the clock can be adjusted and the machine
  * suspended.
@@ -39,7 +40,15 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
 
   private static final Duration AFTER_INTERRUPT = Duration.ofSeconds(2);
 
-  private static final int MAX_RUNNABLE = 8;
+  private static final int MAX_RUNNABLE = 4;
+
+  /**
+   * The first reconciles wait together for API discovery and for classes to load, and then run as
+   * slow, interpreted code. Too many at once would make their node queries time out.
+   */
+  private static final Duration WARM_UP = Duration.ofSeconds(10);
+
+  private static final int MAX_DURING_WARM_UP = 4;
 
   /** Higher, so that polls start before reconciles. */
   private static final int MAX_RUNNABLE_FOR_POLL = 16;
@@ -58,6 +67,8 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
   private final AtomicReference<Optional<Alarm>> alarm = new AtomicReference<>(Optional.empty());
   private final Map<Thread, Task> tasks = new ConcurrentHashMap<>();
   private final Thread clock;
+  private final AtomicReference<Optional<Instant>> firstStart =
+      new AtomicReference<>(Optional.empty());
   private Instant lastTick = Instant.MIN;
 
   private record Alarm(Instant at, Runnable wake) {}
@@ -85,7 +96,16 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
 
   @Override
   public boolean isSaturated() {
-    return scheduler.getQueuedVirtualThreadCount() > MAX_RUNNABLE || requestsWait.getAsBoolean();
+    return scheduler.getQueuedVirtualThreadCount() > MAX_RUNNABLE
+        || requestsWait.getAsBoolean()
+        || (tasks.size() >= MAX_DURING_WARM_UP && isWarmingUp());
+  }
+
+  private boolean isWarmingUp() {
+    return firstStart
+        .get()
+        .filter(at -> Duration.between(at, time.now()).abs().compareTo(WARM_UP) < 0)
+        .isPresent();
   }
 
   @Override
@@ -102,6 +122,7 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
 
   @Override
   public void start(ClusterKey key, Runnable work) {
+    firstStart.updateAndGet(first -> first.or(() -> Optional.of(time.now())));
     Thread thread = Thread.ofVirtual().name("reconcile-" + key).unstarted(() -> run(key, work));
     tasks.put(
         thread,

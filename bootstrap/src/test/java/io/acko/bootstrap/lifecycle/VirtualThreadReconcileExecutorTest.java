@@ -58,10 +58,22 @@ class VirtualThreadReconcileExecutorTest {
             new ClusterKey("data", "slow-" + i),
             () -> sleepUntilInterrupted(new CountDownLatch(1)));
       }
+      now.updateAndGet(time -> time.plus(LONG));
       await().until(() -> !execution.isSaturated());
       execution.start(QUICK, quick::countDown);
 
       assertThat(quick.await(20, TimeUnit.SECONDS)).isTrue();
+    }
+  }
+
+  @Test
+  void fewReconcilesSaturateTheExecutorDuringWarmUp() {
+    try (VirtualThreadReconcileExecutor execution = execution(LONG, Duration.ZERO)) {
+      for (int i = 0; i < 4; i++) {
+        execution.start(SLOW, () -> sleepUntilInterrupted(new CountDownLatch(1)));
+      }
+
+      assertThat(execution.isSaturated()).isTrue();
     }
   }
 
