@@ -46,6 +46,7 @@ public final class SpecBuilder {
   private JsonArray operations = JsonArray.EMPTY;
   private JsonObject override = JsonObject.EMPTY;
   private JsonObject server = JsonObject.EMPTY;
+  private JsonObject gracePeriod = JsonObject.EMPTY;
 
   public SpecBuilder size(int pods) {
     size = pods;
@@ -214,6 +215,12 @@ public final class SpecBuilder {
     return podManagement.equals("OrderedReady");
   }
 
+  /** Limits how long a pod needs to terminate. The kubelet chooses a random time up to it. */
+  SpecBuilder gracePeriodSeconds(int seconds) {
+    gracePeriod = JsonObject.build().put("terminationGracePeriodSeconds", seconds).build();
+    return this;
+  }
+
   public SpecBuilder label(String name, String value) {
     labels.put(name, value);
     return this;
@@ -293,7 +300,7 @@ public final class SpecBuilder {
     return JsonObject.build()
         .put("size", size)
         .put("image", registry + image)
-        .put("podSpec", podSpec)
+        .put("podSpec", podSpec.overlaidBy(gracePeriod))
         .putUnlessEmpty("rackConfig", rackConfig())
         .put("aerospikeConfig", config())
         .putUnlessEmpty("storage", pvcs ? storage() : JsonObject.EMPTY)

@@ -178,7 +178,8 @@ class ProgressTest {
   }
 
   private void start(Consumer<SpecBuilder> edit) {
-    env.user().spec().size(4).pvcs(true);
+    // By default a simulated pod terminates in a random time of up to 60 s, which is unpredictable.
+    env.user().spec().size(4).pvcs(true).gracePeriodSeconds(2);
     env.operator().start();
     env.user().applySpec();
     awaitCompleted();
