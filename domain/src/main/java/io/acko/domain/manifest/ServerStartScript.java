@@ -31,16 +31,17 @@ final class ServerStartScript {
             replication-factor) factors[$name]=$value ;;
           esac
         done < /configmap/aerospike.conf
-        while IFS= read -r line; do
+        # On a full disk, a failed write ends the subshell and the file stays as it is.
+        (while IFS= read -r line; do
           case $line in
             'namespace '*) factor=${factors[$line]:-} ;;
             $'\\treplication-factor '*) if [ -n "$factor" ]; then continue; fi ;;
           esac
-          printf '%s\\n' "$line"
+          printf '%s\\n' "$line" || exit
           if [[ $line == 'namespace '* && -n $factor ]]; then
-            printf '\\treplication-factor %s\\n' "$factor"
+            printf '\\treplication-factor %s\\n' "$factor" || exit
           fi
-        done < "$conf" > "$conf.new" && mv "$conf.new" "$conf"
+        done) < "$conf" > "$conf.new" && mv "$conf.new" "$conf"
       fi
       true > "$conf.used"
 

@@ -66,6 +66,14 @@ class ServerStartScriptTest {
     start("true").waitFor();
     assertThat(conf).hasContent(original);
 
+    // Every write to /dev/full fails as on a full disk.
+    Path rewritten =
+        Files.createSymbolicLink(directory.resolve("aerospike.conf.new"), Path.of("/dev/full"));
+    start("true").waitFor();
+    assertThat(Files.isSymbolicLink(conf)).isFalse();
+    assertThat(conf).hasContent(original);
+    Files.delete(rewritten);
+
     start("true").waitFor();
     assertThat(conf).hasContent(file.formatted(three, 1, "\treplication-factor 2\n", "removed"));
   }
