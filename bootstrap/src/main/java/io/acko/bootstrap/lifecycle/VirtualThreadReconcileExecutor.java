@@ -43,12 +43,13 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
   private static final int MAX_RUNNABLE = 4;
 
   /**
-   * The first reconciles wait together for API discovery and for classes to load, and then run as
-   * slow, interpreted code. Too many at once would make their node queries time out.
+   * The first reconciles load classes and can use a CPU for seconds. Virtual threads are not
+   * preempted, so the node queries of concurrent reconciles would time out.
    */
   private static final Duration WARM_UP = Duration.ofSeconds(10);
 
-  private static final int MAX_DURING_WARM_UP = 4;
+  /** The warm-up starts with one task at a time, and allows one more after this many have ended. */
+  private static final int WARM_UP_STEP = 8;
 
   /** Higher, so that polls start before reconciles. */
   private static final int MAX_RUNNABLE_FOR_POLL = 16;
@@ -69,6 +70,7 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
   private final Thread clock;
   private final AtomicReference<Optional<Instant>> firstStart =
       new AtomicReference<>(Optional.empty());
+  private final AtomicLong ended = new AtomicLong();
   private Instant lastTick = Instant.MIN;
 
   private record Alarm(Instant at, Runnable wake) {}
@@ -98,7 +100,7 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
   public boolean isSaturated() {
     return scheduler.getQueuedVirtualThreadCount() > MAX_RUNNABLE
         || requestsWait.getAsBoolean()
-        || (tasks.size() >= MAX_DURING_WARM_UP && isWarmingUp());
+        || (tasks.size() > ended.get() / WARM_UP_STEP && isWarmingUp());
   }
 
   private boolean isWarmingUp() {
@@ -154,6 +156,7 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
     } catch (RuntimeException e) {
       LOG.error("Reconcile of {} failed unexpectedly", key, e);
     } finally {
+      ended.incrementAndGet();
       tasks.remove(Thread.currentThread());
     }
   }

@@ -33,6 +33,7 @@ class VirtualThreadReconcileExecutorTest {
       execution.poll(QUICK, polled::countDown);
 
       assertThat(polled.await(20, TimeUnit.SECONDS)).isTrue();
+      await().until(() -> execution.runningCount() == 0);
       assertThat(execution.isSaturated()).isTrue();
     }
   }
@@ -67,11 +68,9 @@ class VirtualThreadReconcileExecutorTest {
   }
 
   @Test
-  void fewReconcilesSaturateTheExecutorDuringWarmUp() {
+  void firstReconcileAfterStartRunsAlone() {
     try (VirtualThreadReconcileExecutor execution = execution(LONG, Duration.ZERO)) {
-      for (int i = 0; i < 4; i++) {
-        execution.start(SLOW, () -> sleepUntilInterrupted(new CountDownLatch(1)));
-      }
+      execution.start(SLOW, () -> sleepUntilInterrupted(new CountDownLatch(1)));
 
       assertThat(execution.isSaturated()).isTrue();
     }
