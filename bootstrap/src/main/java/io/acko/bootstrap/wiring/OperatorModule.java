@@ -3,12 +3,12 @@ package io.acko.bootstrap.wiring;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
+import com.google.inject.name.Named;
 import io.acko.adapters.aerospike.AerospikeModule;
 import io.acko.adapters.kubernetes.KubernetesModule;
 import io.acko.adapters.kubernetes.client.KubernetesSession;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
 import io.acko.adapters.kubernetes.client.RequestMetrics;
-import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.adapters.kubernetes.informer.ClusterWatch;
 import io.acko.adapters.kubernetes.leader.LeaderElection;
 import io.acko.adapters.observability.ObservabilityModule;
@@ -40,6 +40,7 @@ import io.acko.bootstrap.lifecycle.VirtualThreadReconcileExecutor;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -115,9 +116,10 @@ public final class OperatorModule extends AbstractModule {
 
   @Provides
   @Singleton
-  VirtualThreadReconcileExecutor execution(RestClient api) {
+  VirtualThreadReconcileExecutor execution(
+      @Named(KubernetesModule.REQUESTS_WAIT) BooleanSupplier requestsWait) {
     return new VirtualThreadReconcileExecutor(
-        time, api::hasWaitingRequests, settings.reconcileTimeout(), settings.shutdownGracePeriod());
+        time, requestsWait, settings.reconcileTimeout(), settings.shutdownGracePeriod());
   }
 
   @Provides

@@ -50,6 +50,7 @@ import io.acko.application.port.kubernetes.WebhookCertificateStore;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /**
  * Binds the Kubernetes ports. Requires {@link KubernetesSettings} and a {@link TimeSource}.
@@ -63,6 +64,9 @@ public final class KubernetesModule extends AbstractModule {
    * informers.
    */
   public static final String UNCACHED = "uncached";
+
+  /** The binding name of the supplier of whether API requests are waiting to be sent. */
+  public static final String REQUESTS_WAIT = "requestsWait";
 
   private static final Duration LEASE_REQUEST = Duration.ofMillis(1500);
 
@@ -99,6 +103,13 @@ public final class KubernetesModule extends AbstractModule {
       KubernetesSession session, KubernetesSettings settings, LeaderStatus leadership) {
     ConcurrencyLimiter limit = new ConcurrencyLimiter(settings.requestsInFlight(), leadership);
     return new RestClient(session.client(), settings.requestTimeout(), limit);
+  }
+
+  @Provides
+  @Singleton
+  @Named(REQUESTS_WAIT)
+  static BooleanSupplier requestsWait(RestClient api) {
+    return api::hasWaitingRequests;
   }
 
   @Provides
