@@ -3,7 +3,6 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.testkit.cluster.CrdStatus;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.bootstrap.CliRunner;
@@ -73,9 +72,7 @@ class CrdUpgradeEndToEndTest {
     Path file = Files.writeString(folder.resolve("definitions.yaml"), inGroup(text));
     ClusterCreationTest.kubectl(
         rig.controlPlane, rig, "apply", "--server-side", "-f", file.toString());
-    await("an established CRD")
-        .atMost(OperatorFixture.TIMEOUT)
-        .until(() -> CrdStatus.isServed(definition(rig, "aerospikeclusters").get()));
+    OperatorFixture.awaitServed(rig.client, "aerospikeclusters." + GROUP);
   }
 
   private static Resource<CustomResourceDefinition> definition(OperatorFixture rig, String kind) {

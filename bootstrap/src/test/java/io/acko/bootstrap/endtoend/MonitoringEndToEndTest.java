@@ -1,9 +1,7 @@
 package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.testkit.cluster.CrdStatus;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.fabric8.kubernetes.api.model.Container;
@@ -110,13 +108,8 @@ class MonitoringEndToEndTest {
 
   private static void install(OperatorFixture rig) {
     definitions().forEach(one -> rig.client.resource(one).serverSideApply());
-    await("established CRDs")
-        .atMost(OperatorFixture.TIMEOUT)
-        .until(
-            () ->
-                definitions().stream()
-                    .map(one -> rig.client.resource(one).get())
-                    .allMatch(CrdStatus::isServed));
+    definitions()
+        .forEach(one -> OperatorFixture.awaitServed(rig.client, one.getMetadata().getName()));
   }
 
   private static List<CustomResourceDefinition> definitions() {
