@@ -4,6 +4,7 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedRefill;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Uid;
@@ -174,6 +175,12 @@ final class RefillTracker {
     for (Map.Entry<String, Uid> peer : refill.peers().entrySet()) {
       String name = peer.getKey();
       Reading<AerospikeNodeInfo> node = context.node(name);
+      if (context
+          .pod(name)
+          .filter(pod -> pod.server() == ServerContainerState.UNKNOWN)
+          .isPresent()) {
+        return Optional.of("Kubernetes does not know whether " + name + " still runs");
+      }
       if (context
               .pod(name)
               .filter(pod -> pod.uid().equals(peer.getValue()) && pod.isServerStarted())

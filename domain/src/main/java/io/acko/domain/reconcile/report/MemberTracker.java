@@ -2,6 +2,7 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.CurrentDisruption;
@@ -74,12 +75,18 @@ final class MemberTracker {
   }
 
   private State state(String name, Member member) {
-    Optional<ObservedPod> pod = running(name, member.pod()).filter(ObservedPod::isServerStarted);
+    // A kubelet that does not report is no evidence that its server has stopped.
+    Optional<ObservedPod> pod =
+        running(name, member.pod())
+            .filter(one -> one.isServerStarted() || one.server() == ServerContainerState.UNKNOWN);
     if (pod.isEmpty() || member.state() == State.LEFT) {
       return State.LEFT;
     }
     if (size(name).isEmpty()) {
       return State.UNREACHABLE;
+    }
+    if (pod.get().server() == ServerContainerState.UNKNOWN) {
+      return hasMajority(name, respondingMembers().count() + 1) ? State.JOINED : State.SPLIT;
     }
     if (!pod.get().isServerReady()) {
       return State.LEFT; // The server has restarted.

@@ -37,8 +37,9 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>A server loads deleted records after a crash, an eviction, a hibernation, a restart with
- *       {@code Keep}, or a refill during which another node failed, the operator's clock changed,
- *       the operator was unavailable until the pod timed out, or the user withdrew the request.
+ *       {@code Keep}, or a refill during which another node failed or its Kubernetes node became
+ *       unreachable, the operator's clock changed, the operator was unavailable until the pod timed
+ *       out, or the user withdrew the request.
  *   <li>During migrations, a delete does not reach a node that is about to drop the partition. That
  *       copy can become a replica again if a node fails, or if partition versions have diverged.
  * </ul>
@@ -120,6 +121,12 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
         refilling.clear();
       }
       checkIfStable();
+    }
+    // Kubernetes cannot tell a kubelet that is cut off from a failed node.
+    if (change.isOfDatabasePod()
+        && change.after().pod().nodeUnreachable()
+        && !change.before().pod().nodeUnreachable()) {
+      refilling.keySet().retainAll(Set.of(change.key().name()));
     }
     boolean goes = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;
     if (change.isOfDatabasePod() && goes && !change.before().terminating()) {

@@ -13,6 +13,7 @@ import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
 import io.acko.adapters.simulation.oracle.DurabilityOracle;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Member;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -86,6 +87,18 @@ class LostNodeTest {
 
     assertThat(run.env.kubernetes().store().list(Kinds.PVC)).noneMatch(StoredObject::terminating);
     run.requireHealthy();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void serverOnAnUnreachableNodeIsNotReportedAsStopped(boolean responds) {
+    Run run = new Run(true, false);
+    run.env.kubernetes().cutOffKubeletOf(run.pod.key(), OUTAGE);
+    run.env.aerospike().mute(pod -> !responds && pod.uid().equals(run.pod.uid()));
+    run.env.engine().run(Duration.ofMinutes(2));
+
+    assertThat(run.status().orElseThrow().members().get(run.pod.key().name()).state())
+        .isEqualTo(responds ? Member.State.JOINED : Member.State.UNREACHABLE);
   }
 
   @Test
