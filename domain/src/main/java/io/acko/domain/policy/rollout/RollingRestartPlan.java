@@ -1,5 +1,6 @@
 package io.acko.domain.policy.rollout;
 
+import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.NamespacePresence;
 import io.acko.domain.disruption.NodeFailureTolerance;
@@ -24,7 +25,7 @@ import java.util.function.Predicate;
 /**
  * Determines which pods a rolling restart replaces next.
  *
- * @param due the outdated pods, and the unready pods that need a restart for another reason,
+ * @param due the outdated pods that a dynamic change cannot update, and the unready pods that need a restart for another reason,
  *     because every other disruption waits for those. Racks in spec order, in each the highest
  *     ordinal first
  */
@@ -38,6 +39,7 @@ record RollingRestartPlan(
   static RollingRestartPlan of(ObservedCluster observed, PersistedOperatorState storedState) {
     RackTopology formation = RackTopology.of(observed);
     PodRevisionComparison revisions = PodRevisionComparison.of(observed);
+    List<String> dynamic = DynamicConfigPlan.podsWithoutRestart(observed);
     List<ObservedPod> due = new ArrayList<>();
     for (RackStatefulSet set : formation.statefulSets()) {
       for (String name : set.pods().reversed()) {
@@ -46,7 +48,7 @@ record RollingRestartPlan(
             .filter(pod -> !pod.terminating())
             .filter(
                 pod ->
-                    !revisions.isCurrent(name)
+                    (!revisions.isCurrent(name) && !dynamic.contains(name))
                         || (!pod.ready() && otherReason(observed, storedState, pod).isPresent()))
             .ifPresent(due::add);
       }

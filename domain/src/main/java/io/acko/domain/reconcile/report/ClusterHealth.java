@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -32,6 +33,7 @@ import java.util.stream.Collectors;
  * @param ready the number of ready pods
  * @param podProblems the pods that are known not to run, each with the cause
  * @param outdated pods that need a restart to match the spec
+ * @param dynamicPending pods that need only a dynamic change to match the spec
  * @param revisionPending pods that match the spec but were created by an older operator version
  * @param unobservedStatefulSet a StatefulSet whose controller has not observed its latest
  *     generation, so its revision is not reliable
@@ -48,6 +50,7 @@ record ClusterHealth(
     int ready,
     List<PendingPods.Cause> podProblems,
     List<String> outdated,
+    List<String> dynamicPending,
     List<String> revisionPending,
     Optional<String> unobservedStatefulSet,
     int surplus,
@@ -71,11 +74,13 @@ record ClusterHealth(
         serving.stream().flatMap(pod -> observed.node(pod.name()).known().stream()).toList();
     boolean all = nodes.size() == serving.size() && !nodes.isEmpty();
     PodRevisionComparison revisions = PodRevisionComparison.of(observed);
+    List<String> dynamic = DynamicConfigPlan.podsWithoutRestart(observed);
     return new ClusterHealth(
         isHibernated(observed) ? 0 : spec.size(),
         (int) serving.stream().filter(ObservedPod::ready).count(),
         new PendingPods(observed).causes(),
-        List.copyOf(revisions.outdated().keySet()),
+        revisions.outdated().keySet().stream().filter(pod -> !dynamic.contains(pod)).toList(),
+        dynamic,
         revisions.pending(),
         revisions.unobserved().stream().findFirst(),
         RackTopology.of(observed).statefulSets().stream().mapToInt(RackStatefulSet::surplus).sum(),

@@ -124,6 +124,12 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
           "Waiting for the StatefulSet controller to observe "
               + health.unobservedStatefulSet().get());
     }
+    if (!health.dynamicPending().isEmpty()) {
+      return new PhaseCalculator(
+          busy,
+          "The dynamic configuration is not yet confirmed on "
+              + String.join(", ", health.dynamicPending()));
+    }
     if (!health.outdated().isEmpty() || !health.configPending().isEmpty()) {
       return new PhaseCalculator(
           busy, "Waiting for pods to be restarted with the desired revision");

@@ -89,6 +89,18 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
         : Optional.of(new DynamicConfigPlan(JsonDigest.of(request.toString()), targets));
   }
 
+  /** Returns the outdated pods that get their whole change without a restart. */
+  public static List<String> podsWithoutRestart(ObservedCluster observed) {
+    if (!observed.resource().spec().enableDynamicConfigUpdate()) {
+      return List.of();
+    }
+    return of(observed).stream()
+        .flatMap(plan -> plan.targets().values().stream())
+        .filter(Target::avoidsRestart)
+        .map(target -> target.pod().name())
+        .toList();
+  }
+
   /**
    * Returns the joining pods that run a configuration which was replaced before it was fully
    * applied. It may have stopped the migrations that their restart waits for, so they get the

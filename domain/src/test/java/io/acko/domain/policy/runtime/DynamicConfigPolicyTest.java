@@ -2,6 +2,8 @@ package io.acko.domain.policy.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.plan.WaitReason;
+import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.info.AdminCommand;
@@ -168,6 +170,27 @@ class DynamicConfigPolicyTest {
     cluster.pod("demo-0-1").restartContainer();
     cluster.reconcile();
     assertThat(statuses(cluster).get(1)).as("dynamic settings are lost").isEmpty();
+  }
+
+  @Test
+  void dynamicChangeNeitherReportsNorRecordsRestart() {
+    TestCluster cluster = wanting(world(true));
+    List<String> waits = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      ReconcileDecision decision = cluster.reconcile();
+      decision.plan().steps().forEach(step -> happens(cluster, step));
+      ((ReconcileMode.Active) decision.mode())
+          .waits().stream().map(WaitReason::message).forEach(waits::add);
+
+      assertThat(cluster.status().phase()).contains(ClusterPhase.IN_PROGRESS);
+      assertThat(cluster.status().phaseReason()).doesNotContainIgnoringCase("restart");
+      assertThat(cluster.status().progress()).isEmpty();
+      assertThat(cluster.status().pendingRestartPods()).isEmpty();
+      assertThat(cluster.operatorState().disruption().current()).isEmpty();
+      cluster.later(SOON);
+    }
+    assertThat(waits)
+        .containsExactly("Applying the dynamic configuration to demo-0-0, demo-0-1, demo-0-2");
   }
 
   @Test

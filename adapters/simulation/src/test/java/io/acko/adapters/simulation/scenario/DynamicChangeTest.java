@@ -2,6 +2,8 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Set;
+import java.util.EnumSet;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.SimulationEngine;
@@ -25,6 +27,7 @@ class DynamicChangeTest {
       new SimulationEnvironment(new Seed(1), 300, MeshSettings.loaded());
   private final OracleSet oracles = new OracleSet(env);
   private final SpecBuilder spec = env.user().spec().dynamicConfig(true);
+  private final Set<ClusterPhase> phases = EnumSet.noneOf(ClusterPhase.class);
   private List<Uid> pods = List.of();
 
   @BeforeEach
@@ -49,6 +52,7 @@ class DynamicChangeTest {
       complete();
       assertAppliedWithoutRestart();
     }
+    assertThat(phases).doesNotContain(ClusterPhase.ROLLING_RESTART);
   }
 
   @Test
@@ -94,9 +98,11 @@ class DynamicChangeTest {
   private void complete() {
     env.user().applySpec();
     await(
-        () ->
-            status().observedGeneration() == env.user().cluster().orElseThrow().generation()
-                && status().phase().equals(Optional.of(ClusterPhase.COMPLETED)));
+        () -> {
+          status().phase().ifPresent(phases::add);
+          return status().observedGeneration() == env.user().cluster().orElseThrow().generation()
+              && status().phase().equals(Optional.of(ClusterPhase.COMPLETED));
+        });
   }
 
   private void await(SimulationEngine.Condition condition) {
