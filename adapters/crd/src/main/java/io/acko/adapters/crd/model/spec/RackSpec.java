@@ -42,7 +42,8 @@ record RackSpec(
         @Nullable JsonNode maxUnavailable,
     @JsonPropertyDescription(
             "Aerospike configuration for this rack, merged over spec.aerospikeConfig: "
-                + "maps are merged and lists are replaced. A change restarts the rack's pods.")
+                + "maps are merged and lists are replaced. A change restarts the rack's pods, "
+                + "unless spec.enableDynamicConfigUpdate is true and all changed parameters are dynamic.")
         @SchemaFrom(type = FreeForm.class)
         @Nullable JsonNode aerospikeConfig,
     @JsonPropertyDescription("Replaces spec.storage for this rack.") @Nullable StorageSpec storage,
