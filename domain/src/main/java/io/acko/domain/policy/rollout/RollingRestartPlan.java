@@ -1,6 +1,5 @@
 package io.acko.domain.policy.rollout;
 
-import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.NamespacePresence;
 import io.acko.domain.disruption.NodeFailureTolerance;
@@ -10,6 +9,7 @@ import io.acko.domain.disruption.SplitBrainNodes;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ReschedulingEstimator;
+import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -25,9 +25,9 @@ import java.util.function.Predicate;
 /**
  * Determines which pods a rolling restart replaces next.
  *
- * @param due the outdated pods that a dynamic change cannot update, and the unready pods that need a restart for another reason,
- *     because every other disruption waits for those. Racks in spec order, in each the highest
- *     ordinal first
+ * @param due the outdated pods that a dynamic change cannot update, and the unready pods that need
+ *     a restart for another reason, because every other disruption waits for those. Racks in spec
+ *     order, in each the highest ordinal first
  */
 record RollingRestartPlan(
     ObservedCluster observed,

@@ -1,6 +1,5 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -12,6 +11,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;

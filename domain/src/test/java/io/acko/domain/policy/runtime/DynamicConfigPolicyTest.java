@@ -2,8 +2,6 @@ package io.acko.domain.policy.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.plan.WaitReason;
-import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.info.AdminCommand;
@@ -14,7 +12,9 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.ClusterPhase;

@@ -77,7 +77,9 @@ final class RestartWaiter {
       printer.show(elapsed, state);
       return Optional.empty();
     }
-    state = status.progress().map(one -> one.summary() + "; ").orElse("") + status.phaseReason();
+    state =
+        status.progress().map(one -> one.summary() + "; ").orElse("")
+            + ProgressPrinter.reason(status);
     printer.show(elapsed, status);
     return status.breaker().state() instanceof BreakerOpenState open
         ? Optional.of(unfinished(BLOCKED, "has an open circuit breaker", open.message()))

@@ -40,6 +40,9 @@ class RestartWaiterTest {
     assertThat(out.toString())
         .containsSubsequence("pod 1 of 3", "partitions, about", "pod 2 of 3", "pod 3 of 3")
         .doesNotContain("\r", "\033", "[-");
+    assertThat(out.toString())
+        .contains("Waiting for demo-0-1 to become ready and for migrations to finish")
+        .doesNotContain("observedGeneration", "may hold", " is waiting: ", "...");
   }
 
   @Test
@@ -63,6 +66,9 @@ class RestartWaiterTest {
     env.user().spec().replicationFactor(1).pvcs(false);
 
     assertResult(restart(), 4, "is blocked (LastReplica)");
+    assertThat(out.toString())
+        .contains("may hold the only", "allow-data-loss=test@")
+        .doesNotContain("...");
   }
 
   @Test

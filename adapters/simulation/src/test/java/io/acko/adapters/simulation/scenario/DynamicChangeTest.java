@@ -2,8 +2,6 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Set;
-import java.util.EnumSet;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.SimulationEngine;
@@ -14,8 +12,10 @@ import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,10 +4,16 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /** Writes text for a terminal of a fixed width. Long texts wrap with a hanging indent. */
 public final class TextWriter {
   private static final int MIN_WIDTH = 24;
+
+  /** A word, or a command from the colon before it to the end of its clause. */
+  private static final Pattern UNBREAKABLE =
+      Pattern.compile("(?<=: )(?:kubectl|acko) .*?(?:[;.,](?= )|$)|\\S+");
 
   private final PrintWriter out;
   private final int width;
@@ -83,11 +89,15 @@ public final class TextWriter {
     return text + " ".repeat(Math.max(0, width - text.length()));
   }
 
-  /** Wraps a text. A word longer than {@code width} gets its own line. */
+  /**
+   * Wraps a text. A command is not split, so that it can be copied. A word or a command longer than
+   * {@code width} gets its own line.
+   */
   public static List<String> wrap(String text, int width) {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();
-    for (String word : text.strip().split("\\s+", -1)) {
+    String spaced = text.strip().replaceAll("\\s+", " ");
+    for (String word : UNBREAKABLE.matcher(spaced).results().map(MatchResult::group).toList()) {
       if (!line.isEmpty() && line.length() + 1 + word.length() > width) {
         lines.add(line.toString());
         line.setLength(0);

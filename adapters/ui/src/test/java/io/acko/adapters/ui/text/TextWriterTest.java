@@ -36,6 +36,20 @@ class TextWriterTest {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "kubectl taint node c node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
+        "kubectl annotate --overwrite -n db asc demo acko.io/allow-data-loss=a,b@12",
+        "acko force-reconcile demo -n db"
+      })
+  void keepsCommandOnOneLine(String command) {
+    assertThat(TextWriter.wrap("shut it down and run: " + command, 24))
+        .containsExactly("shut it down and run:", command);
+    assertThat(TextWriter.wrap("run: " + command + "; the text after it wraps as usual", 24))
+        .containsExactly("run:", command + ";", "the text after it wraps", "as usual");
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "PT5S, 5 s ago",
     "PT90S, 90 s ago",
