@@ -79,7 +79,10 @@ class RealAdapterSimulationTest {
       way.setFaults(new RandomTransportFaults(stage.engine(), streams));
     }
     stage.engine().afterEachEvent(way::settle);
-    stage.operator().setConnector(onChange -> new WirePorts(way, stage.engine().clock(), onChange));
+    stage
+        .operator()
+        .setConnector(
+            onChange -> new WirePorts(way, stage.kubernetes(), stage.engine().clock(), onChange));
   }
 
   /** Removes UIDs, which differ between runs, and empty fields, which are not sent. */

@@ -14,6 +14,7 @@ import io.acko.adapters.kubernetes.read.KubernetesUnwatchedResourceReader;
 import io.acko.adapters.kubernetes.write.KubernetesEventRecorder;
 import io.acko.adapters.kubernetes.write.KubernetesResourceWriter;
 import io.acko.adapters.kubernetes.write.KubernetesStatusWriter;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.operator.KubernetesPorts;
 import io.acko.adapters.testkit.apiclient.SimulatedHttp;
 import io.acko.application.port.kubernetes.ClusterObserver;
@@ -24,11 +25,17 @@ import io.acko.application.port.kubernetes.StatusWriter;
 import io.acko.application.port.kubernetes.TemplateRepository;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.runtime.TimeSource;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.KubernetesNodeHealth;
+import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ManagedClusterSelector;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** The real adapter with an in-process transport. */
@@ -37,6 +44,7 @@ final class WirePorts implements KubernetesPorts {
 
   private final KubernetesFailureMapper mapper = new KubernetesFailureMapper();
   private final SimulatedHttp way;
+  private final SimulatedKubernetes kubernetes;
   private final TimeSource time;
   private final KubernetesClient client;
   private final RestClient api;
@@ -44,8 +52,13 @@ final class WirePorts implements KubernetesPorts {
   private final CompositeWatch watch;
   private final ClusterObserver observer;
 
-  WirePorts(SimulatedHttp way, TimeSource time, Consumer<ClusterKey> onChange) {
+  WirePorts(
+      SimulatedHttp way,
+      SimulatedKubernetes kubernetes,
+      TimeSource time,
+      Consumer<ClusterKey> onChange) {
     this.way = way;
+    this.kubernetes = kubernetes;
     this.time = time;
     client = way.client();
     api = new RestClient(client, TIMEOUT);
@@ -68,9 +81,35 @@ final class WirePorts implements KubernetesPorts {
     return new KubernetesLiveVersionReader(api, mapper);
   }
 
+  /**
+   * Takes the health of Kubernetes nodes from the simulation. The simulated API server has no Node
+   * objects, so the adapter would report each node as deleted.
+   */
   @Override
   public UnwatchedResourceReader unwatchedReader() {
-    return new KubernetesUnwatchedResourceReader(api, new UncachedReader(api, mapper));
+    var reader = new KubernetesUnwatchedResourceReader(api, new UncachedReader(api, mapper));
+    return (cluster, query) -> {
+      UnwatchedResources read = reader.read(cluster, query);
+      var health = new TreeMap<>(read.nodeHealth());
+      health.replaceAll((node, _) -> new Reading.Known<>(health(node)));
+      return new UnwatchedResources(
+          read.objects(),
+          read.schedulableNodes(),
+          read.volumeNodes(),
+          read.events(),
+          read.nodeAddresses(),
+          health,
+          read.volumeHosts());
+    };
+  }
+
+  private KubernetesNodeHealth health(String node) {
+    Optional<Instant> since = kubernetes.unreachableSince(node);
+    var state =
+        since.isPresent()
+            ? KubernetesNodeHealth.State.UNREACHABLE
+            : KubernetesNodeHealth.State.READY;
+    return new KubernetesNodeHealth(node, state, since, /* outOfService= */ false);
   }
 
   @Override
