@@ -24,6 +24,13 @@ public enum FailureReason {
   POD_NOT_STARTED("PodNotStarted", FailureKind.TRANSIENT),
   POD_NOT_CREATED("PodNotCreated", FailureKind.TRANSIENT),
   NO_IPV4_ADDRESS("NoIPv4Address", FailureKind.TRANSIENT),
+  STORE_ACCESS_DENIED("StoreAccessDenied", FailureKind.PERMANENT),
+  BUCKET_NOT_FOUND("BucketNotFound", FailureKind.PERMANENT),
+  BACKUP_NOT_FOUND("BackupNotFound", FailureKind.PERMANENT),
+  BACKUP_DAMAGED("BackupDamaged", FailureKind.PERMANENT),
+  STORE_UNAVAILABLE("StoreUnavailable", FailureKind.TRANSIENT),
+  CLUSTER_CHANGED("ClusterChanged", FailureKind.TRANSIENT),
+  JOB_FAILED("JobFailed", FailureKind.TRANSIENT),
   UNEXPECTED("Unexpected", FailureKind.TRANSIENT);
 
   private final String text;

@@ -74,6 +74,14 @@ final class RemediationHints {
           "Correct the spec or the namespace's quota or policy; the StatefulSet controller retries within 17 minutes.";
       case NO_IPV4_ADDRESS -> "Aerospike needs an IPv4 or dual-stack Kubernetes cluster.";
       case AEROSPIKE_UNREACHABLE -> "Check the logs of the Aerospike pods.";
+      case STORE_ACCESS_DENIED ->
+          "Correct the credentials, the bucket's permissions or the ownership of the volume.";
+      case BUCKET_NOT_FOUND -> "Create the bucket, or check its name, the region and the endpoint.";
+      case BACKUP_NOT_FOUND -> "Check the location of the backup.";
+      case BACKUP_DAMAGED -> "Repair the file from a copy, or restore an older backup.";
+      case STORE_UNAVAILABLE -> "Check the endpoint, the network policies and the free space.";
+      case CLUSTER_CHANGED -> "If this repeats, find out why Aerospike nodes leave the cluster.";
+      case JOB_FAILED -> "Read the Job's log with kubectl logs --all-containers.";
       case UNEXPECTED -> "Check the operator log.";
     };
   }

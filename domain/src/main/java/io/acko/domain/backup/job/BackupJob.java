@@ -1,0 +1,30 @@
+package io.acko.domain.backup.job;
+
+import io.acko.domain.spec.BackupDestination;
+import io.acko.domain.spec.BackupJobSettings;
+import io.acko.domain.spec.Uid;
+
+/**
+ * Everything from which {@code JobManifest} builds a Job.
+ *
+ * @param name the name of the Job; at most 63 characters
+ * @param openShift whether admission assigns the user and group IDs
+ */
+public record BackupJob(
+    String namespace,
+    String name,
+    Owner owner,
+    BackupDestination destination,
+    BackupJobSettings settings,
+    boolean openShift,
+    JobTask task) {
+
+  /** The {@code app.kubernetes.io/name} of the Jobs and their pods. No database pod has it. */
+  public static final String APPLICATION = "aerospike-backup";
+
+  /** Label of a Job and its pod: the UID of the owner. */
+  public static final String OWNER_UID_LABEL = "acko.io/owner-uid";
+
+  /** The {@code acko.io/v1alpha1} resource that controls the Job. */
+  public record Owner(String kind, String name, Uid uid) {}
+}

@@ -1,0 +1,197 @@
+package io.acko.domain.backup.job;
+
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonParser;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.PodProblem;
+import io.acko.domain.spec.BackupId;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads the progress and the result of a Job from its status and the status of its pods. */
+public final class JobResults {
+
+  private JobResults() {}
+
+  /**
+   * Returns how a Job ended; empty while it runs. Only the message of a pod's last container counts
+   * as a success, so a Job whose pod was deleted has failed.
+   *
+   * @param pods the pods that the Job controls
+   */
+  public static Optional<JobResult> of(JsonObject job, List<JsonObject> pods) {
+    Optional<JobResult> success = pods.stream().flatMap(pod -> success(pod).stream()).findFirst();
+    if (success.isPresent()) {
+      return success;
+    }
+    Optional<JsonObject> failed = condition(job, "Failed").or(() -> condition(job, "FailureTarget"));
+    if (failed.flatMap(one -> one.text("reason")).equals(Optional.of("DeadlineExceeded"))) {
+      return Optional.of(
+          failed(
+              FailureReason.JOB_FAILED,
+              "The Job did not end within "
+                  + job.text("spec", "activeDeadlineSeconds").orElse("")
+                  + " s (spec.job.activeDeadlineSeconds)"));
+    }
+    return pods.stream()
+        .flatMap(pod -> failure(pod).stream())
+        .findFirst()
+        .or(
+            () ->
+                failed
+                    // The cache of pods may be behind that of Jobs.
+                    .or(() -> condition(job, "Complete"))
+                    .filter(_ -> pods.isEmpty())
+                    .map(_ -> failed(FailureReason.JOB_FAILED, "The Job's pod was deleted")));
+  }
+
+  /** Returns the name of the running container, which says what the Job is doing. */
+  public static Optional<String> step(JsonObject pod) {
+    return containers(pod)
+        .filter(container -> container.at("state", "running").isPresent())
+        .flatMap(container -> container.text("name").stream())
+        .findFirst();
+  }
+
+  /** Returns why a pod cannot start: it is unschedulable, or lacks its image or its Secret. */
+  public static Optional<PodProblem> problem(JsonObject pod) {
+    Stream<PodProblem> unschedulable =
+        pod.map("status").list("conditions").maps().stream()
+            .filter(condition -> text(condition, "reason").equals("Unschedulable"))
+            .map(condition -> PodProblem.ofPod("Unschedulable", text(condition, "message")));
+    Stream<PodProblem> waiting =
+        containers(pod)
+            .flatMap(
+                container ->
+                    PodProblem.waiting(
+                        text(container, "name"),
+                        text(container, "image"),
+                        text(container, "state", "waiting", "reason"),
+                        text(container, "state", "waiting", "message"))
+                        .stream());
+    return Stream.concat(unschedulable, waiting).findFirst();
+  }
+
+  private static Optional<JobResult> success(JsonObject pod) {
+    return pod.map("status").list("containerStatuses").maps().stream()
+        .filter(container -> text(container, "state", "terminated", "exitCode").equals("0"))
+        .map(container -> parse(text(container, "state", "terminated", "message")))
+        .findFirst();
+  }
+
+  private static Optional<JobResult> failure(JsonObject pod) {
+    return containers(pod)
+        .filter(
+            container ->
+                container
+                    .text("state", "terminated", "exitCode")
+                    .filter(code -> !code.equals("0"))
+                    .isPresent())
+        .map(JobResults::containerFailure)
+        .findFirst()
+        .or(
+            () ->
+                Optional.of(pod.map("status"))
+                    .filter(status -> text(status, "phase").equals("Failed"))
+                    .map(
+                        status ->
+                            PodProblem.ofPod(
+                                status.text("reason").orElse("Failed"), text(status, "message")))
+                    .map(problem -> failed(FailureReason.JOB_FAILED, problem.text())));
+  }
+
+  /** A script reports a failure as its reason, a space and a message. */
+  private static JobResult containerFailure(JsonObject container) {
+    JsonObject end = container.map("state").map("terminated");
+    String[] report = text(end, "message").strip().split(" ", 2);
+    FailureReason reason = FailureReason.of(report[0]);
+    if (report.length == 2 && reason != FailureReason.UNEXPECTED) {
+      return failed(reason, report[1]);
+    }
+    return failed(
+        text(end, "reason").equals("OOMKilled")
+            ? FailureReason.OOM_KILLED
+            : FailureReason.JOB_FAILED,
+        "Container "
+            + text(container, "name")
+            + " ended with exit code "
+            + text(end, "exitCode")
+            + end.nonEmptyText("reason").map(why -> " (" + why + ")").orElse(""));
+  }
+
+  private static JobResult parse(String message) {
+    JsonObject report =
+        JsonParser.parse(message.strip()).map(JsonValue::asMap).orElse(JsonObject.EMPTY);
+    try {
+      return switch (text(report, "result")) {
+        case "BackedUp" -> new JobResult.BackedUp(backup(report));
+        case "Found" -> new JobResult.Found(backup(report));
+        case "NoBackup" -> new JobResult.NoBackup();
+        case "Restored" ->
+            new JobResult.Restored(
+                report.list("namespaces").maps().stream().map(JobResults::restored).toList());
+        case "Listed" ->
+            new JobResult.Listed(
+                report.integer("completeCount").orElseThrow(),
+                ids(report, "complete"),
+                ids(report, "incomplete"));
+        case "Deleted" -> new JobResult.Deleted();
+        default -> throw new NoSuchElementException();
+      };
+    } catch (NoSuchElementException | NumberFormatException _) {
+      return failed(FailureReason.JOB_FAILED, "The Job ended without a readable result");
+    }
+  }
+
+  private static StoredBackup backup(JsonObject report) {
+    return new StoredBackup(
+        BackupId.parse(text(report, "id")).orElseThrow(),
+        text(report, "serverVersion"),
+        number(report, "sizeBytes"),
+        report.list("namespaces").maps().stream()
+            .map(
+                one ->
+                    new StoredBackup.Namespace(
+                        text(one, "name"),
+                        number(one, "records"),
+                        number(one, "dataBytes"),
+                        number(one, "indexes")))
+            .toList());
+  }
+
+  private static JobResult.RestoredNamespace restored(JsonObject one) {
+    return new JobResult.RestoredNamespace(
+        text(one, "name"), number(one, "written"), number(one, "expired"), number(one, "existed"));
+  }
+
+  private static List<BackupId> ids(JsonObject report, String field) {
+    return report.list(field).texts().stream().map(id -> BackupId.parse(id).orElseThrow()).toList();
+  }
+
+  private static Optional<JsonObject> condition(JsonObject job, String type) {
+    return job.map("status").list("conditions").maps().stream()
+        .filter(one -> text(one, "type").equals(type) && text(one, "status").equals("True"))
+        .findFirst();
+  }
+
+  private static Stream<JsonObject> containers(JsonObject pod) {
+    return Stream.of("initContainerStatuses", "containerStatuses")
+        .flatMap(list -> pod.map("status").list(list).maps().stream());
+  }
+
+  private static JobResult failed(FailureReason reason, String message) {
+    return new JobResult.Failed(new Failure.PodFailed(reason, message));
+  }
+
+  private static long number(JsonObject object, String field) {
+    return Long.parseLong(text(object, field));
+  }
+
+  private static String text(JsonObject object, String... path) {
+    return object.text(path).orElse("");
+  }
+}

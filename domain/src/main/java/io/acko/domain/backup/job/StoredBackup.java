@@ -1,0 +1,30 @@
+package io.acko.domain.backup.job;
+
+import io.acko.domain.spec.BackupId;
+import java.util.List;
+
+/**
+ * The summary of a complete backup's manifest.
+ *
+ * @param sizeBytes the size of the compressed files
+ */
+public record StoredBackup(
+    BackupId id, String serverVersion, long sizeBytes, List<Namespace> namespaces) {
+
+  /**
+   * What the backup contains of one namespace.
+   *
+   * @param dataBytes the storage that one replica of the records used in the cluster
+   * @param indexes the number of secondary index definitions
+   */
+  public record Namespace(String name, long records, long dataBytes, long indexes) {}
+
+  public StoredBackup {
+    namespaces = List.copyOf(namespaces);
+  }
+
+  /** Returns the number of records in all namespaces. */
+  public long records() {
+    return namespaces.stream().mapToLong(Namespace::records).sum();
+  }
+}

@@ -1,0 +1,61 @@
+package io.acko.domain.spec;
+
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * {@code spec.job} of a backup, restore or schedule. Components of JSON type are Kubernetes
+ * fragments that are passed through.
+ *
+ * @param deadline {@code activeDeadlineSeconds}: how long one attempt may take
+ * @param parallel the number of parallel scans or writers
+ * @param recordsPerSecond the rate limit; absent for none
+ * @param bandwidthMiBPerSecond the rate limit; absent for none
+ * @param serviceAccountName the service account, for workload identity
+ * @param metadata labels and annotations of the pod
+ * @param resources the resources of each container; they run one after the other
+ * @param securityContext the pod's security context; its fields replace the defaults
+ */
+public record BackupJobSettings(
+    String absctlImage,
+    String rcloneImage,
+    Duration deadline,
+    int parallel,
+    Optional<Integer> recordsPerSecond,
+    Optional<Integer> bandwidthMiBPerSecond,
+    Optional<String> serviceAccountName,
+    CustomMetadata metadata,
+    JsonObject resources,
+    JsonObject securityContext,
+    JsonObject nodeSelector,
+    JsonArray tolerations,
+    JsonArray imagePullSecrets) {
+
+  public static final String DEFAULT_ABSCTL_IMAGE = "aerospike/absctl:v1.1.0";
+  public static final String DEFAULT_RCLONE_IMAGE = "rclone/rclone:1.73.3";
+  public static final int DEFAULT_DEADLINE_SECONDS = 6 * 60 * 60;
+  public static final int DEFAULT_PARALLEL = 1;
+
+  /** The settings of a resource without {@code spec.job}. */
+  public static final BackupJobSettings DEFAULT = read(JsonObject.EMPTY);
+
+  /** Parses the settings. A malformed value is read as its default. */
+  public static BackupJobSettings read(JsonObject job) {
+    return new BackupJobSettings(
+        job.nonEmptyText("absctlImage").orElse(DEFAULT_ABSCTL_IMAGE),
+        job.nonEmptyText("rcloneImage").orElse(DEFAULT_RCLONE_IMAGE),
+        Duration.ofSeconds(job.integer("activeDeadlineSeconds").orElse(DEFAULT_DEADLINE_SECONDS)),
+        job.integer("parallel").orElse(DEFAULT_PARALLEL),
+        job.integer("recordsPerSecond"),
+        job.integer("bandwidthMiBPerSecond"),
+        job.nonEmptyText("serviceAccountName"),
+        CustomMetadata.read(job.map("metadata")),
+        job.map("resources"),
+        job.map("securityContext"),
+        job.map("nodeSelector"),
+        job.list("tolerations"),
+        job.list("imagePullSecrets"));
+  }
+}
