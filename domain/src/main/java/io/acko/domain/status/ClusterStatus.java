@@ -28,6 +28,7 @@ import java.util.SortedMap;
  * @param restarts the most recent restarts, newest first
  * @param namespaces the usage of each Aerospike namespace
  * @param progress present while pods are restarted, added or removed, or partitions migrate
+ * @param lastBackup the newest completed backup; empty if the cluster has none
  */
 public record ClusterStatus(
     Optional<ClusterPhase> phase,
@@ -55,7 +56,8 @@ public record ClusterStatus(
     Optional<String> seedsEndpoint,
     List<PodRestart> restarts,
     SortedMap<String, NamespaceStatus> namespaces,
-    Optional<ChangeProgress> progress) {
+    Optional<ChangeProgress> progress,
+    Optional<LastBackup> lastBackup) {
 
   /** The status before the first write. */
   public static final ClusterStatus NONE = builder().build();
@@ -138,7 +140,8 @@ public record ClusterStatus(
         .seedsEndpoint(seedsEndpoint)
         .restarts(restarts)
         .namespaces(namespaces)
-        .progress(progress);
+        .progress(progress)
+        .lastBackup(lastBackup);
   }
 
   /** Builds a {@link ClusterStatus}. Each setter is named after its record component. */
@@ -169,6 +172,7 @@ public record ClusterStatus(
     private List<PodRestart> restarts = List.of();
     private SortedMap<String, NamespaceStatus> namespaces = Collections.emptySortedMap();
     private Optional<ChangeProgress> progress = Optional.empty();
+    private Optional<LastBackup> lastBackup = Optional.empty();
 
     private Builder() {}
 
@@ -302,6 +306,11 @@ public record ClusterStatus(
       return this;
     }
 
+    public Builder lastBackup(Optional<LastBackup> value) {
+      lastBackup = value;
+      return this;
+    }
+
     public ClusterStatus build() {
       return new ClusterStatus(
           phase,
@@ -329,7 +338,8 @@ public record ClusterStatus(
           seedsEndpoint,
           restarts,
           namespaces,
-          progress);
+          progress,
+          lastBackup);
     }
   }
 }

@@ -29,6 +29,7 @@ import io.acko.domain.status.DynamicConfigChange;
 import io.acko.domain.status.DynamicConfigRollout;
 import io.acko.domain.status.DynamicConfigStatus;
 import io.acko.domain.status.HibernationState;
+import io.acko.domain.status.LastBackup;
 import io.acko.domain.status.LastRestart;
 import io.acko.domain.status.LostNode;
 import io.acko.domain.status.Member;
@@ -110,7 +111,8 @@ final class RandomStatusGenerator {
                     some(this::text).toList(),
                     some(this::text).toList(),
                     maybe(() -> one(CapacityProblem.values()))))),
-        maybe(this::progress));
+        maybe(this::progress),
+        maybe(() -> new LastBackup(text(), time(), time(), text())));
   }
 
   private ChangeProgress progress() {

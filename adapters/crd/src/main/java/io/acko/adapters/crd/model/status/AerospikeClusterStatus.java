@@ -92,7 +92,9 @@ public record AerospikeClusterStatus(
     @JsonPropertyDescription("The last ten pod restarts of any cause, newest first.")
         List<RestartEntry> restarts,
     @JsonPropertyDescription("Storage usage of each Aerospike namespace, by name.")
-        Map<String, NamespaceStatusEntry> namespaces) {
+        Map<String, NamespaceStatusEntry> namespaces,
+    @JsonPropertyDescription("The newest completed backup. Absent if the cluster has none.")
+        Optional<LastBackupStatus> lastBackup) {
 
   /** Converts a domain status. */
   public static AerospikeClusterStatus of(ClusterStatus status) {
@@ -125,7 +127,8 @@ public record AerospikeClusterStatus(
         CircuitBreakerStatus.of(status.breaker()),
         DisruptionStatus.of(status.operatorState()),
         status.restarts().stream().map(RestartEntry::of).toList(),
-        StatusMaps.mapValues(status.namespaces(), NamespaceStatusEntry::of));
+        StatusMaps.mapValues(status.namespaces(), NamespaceStatusEntry::of),
+        status.lastBackup().map(LastBackupStatus::of));
   }
 
   /** Converts to a domain status. Never fails. */
@@ -165,6 +168,7 @@ public record AerospikeClusterStatus(
         .seedsEndpoint(seedsEndpoint)
         .restarts(restarts.stream().map(RestartEntry::toDomain).toList())
         .namespaces(StatusMaps.mapValues(namespaces, NamespaceStatusEntry::toDomain))
+        .lastBackup(lastBackup.map(LastBackupStatus::toDomain))
         .build();
   }
 }
