@@ -1,0 +1,43 @@
+package io.acko.application.port.kubernetes;
+
+import io.acko.domain.spec.BackupKey;
+import io.acko.domain.observation.BackupMetadata;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.spec.BackupSpec;
+import io.acko.domain.plan.ClusterEvent;
+import java.util.List;
+import java.util.Map;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.plan.StepOutcome;
+
+/**
+ * Reads and writes backups, restores and schedules. No method retries or throws. A write returns
+ * {@link StepOutcome.Conflict} if its precondition fails.
+ */
+public interface BackupRepository {
+
+  /**
+   * Returns a resource from a cache. The result is not found if its cluster belongs to another
+   * shard, and unknown while the cache is not synced.
+   */
+  ReadResult<BackupResource> read(BackupKey key);
+
+  /** Returns the resources of all three kinds in a namespace from a cache. */
+  Reading<List<BackupResource>> list(String namespace);
+
+  /** Replaces the status if the resource still has its UID and resource version. */
+  StepOutcome updateStatus(BackupResource resource);
+
+  /** Removes the force-reconcile annotations if they still have the values that were read. */
+  StepOutcome removeRetryTokens(BackupMetadata resource);
+
+  /** Creates an AerospikeBackup without an owner. It is a conflict if the name is taken. */
+  StepOutcome createBackup(BackupKey key, Map<String, String> labels, BackupSpec spec);
+
+  /** Deletes an AerospikeBackup if it still has its UID and resource version. */
+  StepOutcome deleteBackup(BackupMetadata backup);
+
+  /** Records an event, unless one with the same deduplication key exists. */
+  void record(BackupMetadata about, ClusterEvent event);
+}

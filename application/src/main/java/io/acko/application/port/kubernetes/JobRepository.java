@@ -1,0 +1,23 @@
+package io.acko.application.port.kubernetes;
+
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObservedJob;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.Uid;
+
+/** Reads and writes the Jobs of backups, restores and schedules. No method retries or throws. */
+public interface JobRepository {
+
+  /**
+   * Reads a Job, then the pods with the owner's {@link BackupJob#OWNER_UID_LABEL}. It uses no
+   * cache, because the absence of both permits the next Job.
+   */
+  Reading<ObservedJob> read(String namespace, String name, Uid owner);
+
+  /** Creates a Job. Returns {@link StepOutcome.Conflict} if the name is taken. */
+  StepOutcome create(JsonObject job);
+
+  /** Deletes the Job with this UID and its pods, with foreground propagation. */
+  StepOutcome delete(String namespace, String name, Uid job);
+}

@@ -1,0 +1,14 @@
+package io.acko.application.port.runtime;
+
+import java.time.Instant;
+import io.acko.domain.failure.Reading;
+
+/** Evaluates cron expressions with five fields. */
+public interface CronCalendar {
+
+  /**
+   * Returns the first scheduled time strictly after {@code after}. The result is unknown, with the
+   * cause, if the expression or the time zone is invalid, or if no date matches. Never throws.
+   */
+  Reading<Instant> next(String expression, String timeZone, Instant after);
+}

@@ -1,0 +1,20 @@
+package io.acko.domain.observation;
+
+import io.acko.domain.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The Job of a backup, restore or schedule, as the API server returns it.
+ *
+ * @param pods the pods of all of the resource's Jobs; they can outlive their Job
+ */
+public record ObservedJob(Optional<JsonObject> job, List<JsonObject> pods) {
+
+  /** Neither a Job nor a pod exists. */
+  public static final ObservedJob NONE = new ObservedJob(Optional.empty(), List.of());
+
+  public ObservedJob {
+    pods = List.copyOf(pods);
+  }
+}

@@ -1,0 +1,58 @@
+package io.acko.domain.spec;
+
+import java.time.Duration;
+import io.acko.domain.json.JsonObject;
+import java.util.Optional;
+
+/**
+ * The spec of an AerospikeBackupSchedule.
+ *
+ * @param backup {@code clusterName}, {@code destination} and {@code job}: the spec of each backup
+ * @param schedule a cron expression with five fields
+ * @param timeZone an IANA time zone; UTC by default
+ * @param suspend whether the schedule neither creates nor deletes backups
+ * @param document the spec as the user wrote it
+ */
+public record BackupScheduleSpec(
+    BackupSpec backup,
+    String schedule,
+    String timeZone,
+    boolean suspend,
+    Retention retention,
+    JsonObject document) {
+
+  /** Label of an AerospikeBackup: the name of the schedule whose retention may delete it. */
+  public static final String LABEL = "acko.io/backup-schedule";
+
+  /**
+   * {@code spec.retention}. A backup that exceeds either limit is deleted, unless it is the newest.
+   *
+   * @param maxCount the number of complete backups to keep
+   * @param maxAge {@code maxAgeDays}: the age at which a backup is deleted
+   */
+  public record Retention(Optional<Integer> maxCount, Optional<Duration> maxAge) {
+
+    /** Returns whether there is a limit. Without one, nothing is deleted from the store. */
+    public boolean isSet() {
+      return maxCount.isPresent() || maxAge.isPresent();
+    }
+  }
+
+  /** Parses a spec that has not been validated. */
+  public static BackupScheduleSpec read(JsonObject spec) {
+    JsonObject retention = spec.map("retention");
+    return new BackupScheduleSpec(
+        BackupSpec.read(
+            JsonObject.build()
+                .put("clusterName", spec.get("clusterName"))
+                .put("destination", spec.get("destination"))
+                .put("job", spec.get("job"))
+                .build()),
+        spec.text("schedule").orElse(""),
+        spec.nonEmptyText("timeZone").orElse("UTC"),
+        spec.isTrue("suspend"),
+        new Retention(
+            retention.integer("maxCount"), retention.integer("maxAgeDays").map(Duration::ofDays)),
+        spec);
+  }
+}

@@ -1,0 +1,26 @@
+package io.acko.domain.spec;
+
+import io.acko.domain.json.JsonObject;
+import java.util.Optional;
+
+/**
+ * The spec of an AerospikeBackup.
+ *
+ * @param destination empty if it is invalid
+ * @param document the spec as the user wrote it
+ */
+public record BackupSpec(
+    String clusterName,
+    Optional<BackupDestination> destination,
+    BackupJobSettings job,
+    JsonObject document) {
+
+  /** Parses a spec that has not been validated. */
+  public static BackupSpec read(JsonObject spec) {
+    return new BackupSpec(
+        spec.text("clusterName").orElse(""),
+        BackupDestination.read(spec.map("destination")),
+        BackupJobSettings.read(spec.map("job")),
+        spec);
+  }
+}

@@ -1,0 +1,39 @@
+package io.acko.domain.spec;
+
+import io.acko.domain.json.JsonObject;
+import java.util.Optional;
+
+/**
+ * The spec of an AerospikeRestore. A valid one has either {@code backupName} or {@code source}.
+ *
+ * @param backupName an AerospikeBackup in the same namespace
+ * @param source the {@code destination} to which the backup was written
+ * @param backupId a backup at the source; empty for the newest complete one
+ * @param allowNoBackup whether the restore completes without data if the source has no backup
+ * @param overwrite whether a namespace may have records; those in the backup replace them
+ * @param document the spec as the user wrote it
+ */
+public record RestoreSpec(
+    String clusterName,
+    Optional<String> backupName,
+    Optional<BackupDestination> source,
+    Optional<BackupId> backupId,
+    boolean allowNoBackup,
+    boolean overwrite,
+    BackupJobSettings job,
+    JsonObject document) {
+
+  /** Parses a spec that has not been validated. */
+  public static RestoreSpec read(JsonObject spec) {
+    return new RestoreSpec(
+        spec.text("clusterName").orElse(""),
+        spec.nonEmptyText("backupName"),
+        BackupDestination.read(spec.map("source")),
+        // Not parsed: a malformed id must never be read as "the newest backup".
+        spec.nonEmptyText("backupId").map(BackupId::new),
+        spec.isTrue("allowNoBackup"),
+        spec.isTrue("overwrite"),
+        BackupJobSettings.read(spec.map("job")),
+        spec);
+  }
+}

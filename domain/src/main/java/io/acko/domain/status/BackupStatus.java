@@ -1,0 +1,50 @@
+package io.acko.domain.status;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import io.acko.domain.spec.Uid;
+
+/**
+ * The status of an AerospikeBackup or an AerospikeRestore.
+ *
+ * @param conditions {@code Ready}, {@code Reconciling} and {@code Stalled}. The reason and message
+ *     of {@code Ready} explain every phase.
+ * @param clusterUid the cluster that the last attempt read or wrote. A restore without it has
+ *     written nothing.
+ * @param startTime when the last attempt to read or write records started
+ * @param completionTime when the phase became {@code Completed}
+ * @param backup the backup that was written, or that is restored. A completed restore without it
+ *     has found no backup.
+ */
+public record BackupStatus(
+    BackupPhase phase,
+    long observedGeneration,
+    List<Condition> conditions,
+    JobAttempts attempts,
+    Optional<Uid> clusterUid,
+    Optional<Instant> startTime,
+    Optional<Instant> completionTime,
+    Optional<BackupSummary> backup) {
+
+  /** The status of a resource that has not been reconciled. */
+  public static final BackupStatus NONE =
+      new BackupStatus(
+          BackupPhase.PENDING,
+          0,
+          List.of(),
+          JobAttempts.NONE,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
+
+  public BackupStatus {
+    conditions = List.copyOf(conditions);
+  }
+
+  /** Returns the condition that explains the phase. */
+  public Optional<Condition> ready() {
+    return conditions.stream().filter(one -> one.type() == ConditionType.READY).findAny();
+  }
+}

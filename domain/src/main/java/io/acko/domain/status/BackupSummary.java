@@ -1,0 +1,30 @@
+package io.acko.domain.status;
+
+import io.acko.domain.spec.BackupId;
+import java.util.List;
+
+/**
+ * {@code status.backup}: a complete backup in the store, as its manifest describes it.
+ *
+ * @param location the URL of its directory
+ * @param sizeBytes the size of the compressed files
+ */
+public record BackupSummary(
+    BackupId id,
+    String location,
+    String serverVersion,
+    long records,
+    long sizeBytes,
+    List<Namespace> namespaces) {
+
+  /**
+   * What the backup contains of one namespace.
+   *
+   * @param dataBytes the storage that one replica of the records used in the cluster
+   */
+  public record Namespace(String name, long records, long dataBytes) {}
+
+  public BackupSummary {
+    namespaces = List.copyOf(namespaces);
+  }
+}
