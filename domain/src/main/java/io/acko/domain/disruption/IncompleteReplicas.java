@@ -75,8 +75,13 @@ final class IncompleteReplicas {
     // The restart that adds room to a full namespace does not wait. It skips the refill instead.
     boolean full =
         context.members().stream().anyMatch(has(context, name, ObservedNamespace::isFull));
+    // Deleted records that a crashed node has loaded are only on that node, so they also make the
+    // counts differ.
+    boolean countsOnly =
+        wereOutOfBlocks(context.operatorState().disruption(), context, name).findAny().isEmpty();
     return Optional.of(
-            "restart all pods once without a refill (onPlannedRestart: Keep), with room for deleted records that return,")
+            (countsOnly ? "if deleted records have returned, delete them again; otherwise " : "")
+                + "restart all pods once without a refill (onPlannedRestart: Keep), with room for deleted records that return,")
         .filter(_ -> !full && PlannedRefills.namespaces(context).contains(name));
   }
 

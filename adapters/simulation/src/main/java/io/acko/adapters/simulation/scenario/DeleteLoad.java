@@ -26,6 +26,7 @@ final class DeleteLoad {
   private final RandomStream random;
   private final List<String> toDelete = new ArrayList<>();
   private final List<String> toTruncate = new ArrayList<>();
+  private final List<String> deleted = new ArrayList<>();
   private long keys;
 
   DeleteLoad(SimulationEnvironment env, ResurrectionOracle oracle) {
@@ -49,6 +50,7 @@ final class DeleteLoad {
       add(SET, toTruncate);
       addAndDelete();
     }
+    deleteAgainIfRequested();
     env.engine().after(PAUSE, this::repeat);
   }
 
@@ -67,7 +69,18 @@ final class DeleteLoad {
       String key = toDelete.remove(random.nextInt(toDelete.size()));
       if (connection().map(path -> path.delete("", key)).orElse(null) instanceof Write.Acked) {
         oracle.deleted("", key);
+        deleted.add(key);
       }
+    }
+  }
+
+  /** Does what the status asks for when records that returned after a crash block a refill. */
+  private void deleteAgainIfRequested() {
+    if (env.user()
+        .cluster()
+        .filter(cluster -> cluster.clusterStatus().phaseReason().contains("delete them again"))
+        .isPresent()) {
+      connection().ifPresent(path -> deleted.forEach(key -> path.delete("", key)));
     }
   }
 
