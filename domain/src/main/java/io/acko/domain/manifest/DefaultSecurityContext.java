@@ -42,6 +42,28 @@ public record DefaultSecurityContext(PodProfile profile, boolean openShift) {
         PodProfile.of(observed, rack), observed.kubernetes().openShift());
   }
 
+  /** Returns the security context of a backup Job's pod, which is never root. */
+  public static JsonObject ofJobPod(boolean openShift) {
+    JsonObject restricted =
+        JsonObject.of("seccompProfile", RUNTIME_DEFAULT).with("runAsNonRoot", JsonValue.of(true));
+    return openShift
+        ? restricted
+        : restricted
+            .with("runAsUser", NON_ROOT_ID)
+            .with("runAsGroup", NON_ROOT_ID)
+            .with("fsGroup", NON_ROOT_ID)
+            .with("fsGroupChangePolicy", JsonValue.of("OnRootMismatch"));
+  }
+
+  /** Returns the security context of a backup Job's containers. */
+  public static JsonObject ofJobContainer() {
+    return JsonObject.build()
+        .put("allowPrivilegeEscalation", false)
+        .put("readOnlyRootFilesystem", true)
+        .put("capabilities", capabilities(true))
+        .build();
+  }
+
   /** Returns the security context of the pod. With {@code fsGroup}, its PVCs are writable. */
   JsonObject ofPod(PodSettings pod) {
     return setsIds()

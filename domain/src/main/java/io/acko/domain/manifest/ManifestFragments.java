@@ -16,12 +16,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Small parts of Kubernetes objects that several manifests share. */
-final class ManifestFragments {
+public final class ManifestFragments {
 
   private ManifestFragments() {}
 
   /** A container to which the caller adds fields. */
-  static JsonObjectBuilder container(String name, String image) {
+  public static JsonObjectBuilder container(String name, String image) {
     return JsonObject.build().put("name", name).put("image", image);
   }
 
@@ -51,12 +51,12 @@ final class ManifestFragments {
     return JsonObject.of("command", strings(command));
   }
 
-  static JsonObject envFromField(String name, String fieldPath) {
+  public static JsonObject envFromField(String name, String fieldPath) {
     return named(
         name, "valueFrom", JsonObject.of("fieldRef", JsonObject.of("fieldPath", fieldPath)));
   }
 
-  static JsonObject volume(String name, String type, JsonValue source) {
+  public static JsonObject volume(String name, String type, JsonValue source) {
     return named(name, type, source);
   }
 
@@ -71,11 +71,11 @@ final class ManifestFragments {
     return JsonObject.of("fieldPath", "metadata.annotations['" + annotation + "']");
   }
 
-  static JsonObject mount(String volume, String path) {
+  public static JsonObject mount(String volume, String path) {
     return named(volume, "mountPath", JsonValue.of(path));
   }
 
-  static JsonObject readOnlyMount(String volume, String path) {
+  public static JsonObject readOnlyMount(String volume, String path) {
     return mount(volume, path).with("readOnly", JsonValue.of(true));
   }
 
@@ -89,7 +89,8 @@ final class ManifestFragments {
   }
 
   /** The user's labels and the operator's. The operator's win, because selectors depend on them. */
-  static SortedMap<String, String> labels(Map<String, String> user, Map<String, String> operator) {
+  public static SortedMap<String, String> labels(
+      Map<String, String> user, Map<String, String> operator) {
     SortedMap<String, String> labels = new TreeMap<>(user);
     labels.putAll(operator);
     return labels;
@@ -106,7 +107,7 @@ final class ManifestFragments {
         JsonObject.of("spec", spec.build()));
   }
 
-  static JsonArray strings(String... strings) {
+  public static JsonArray strings(String... strings) {
     return JsonArray.ofTexts(List.of(strings));
   }
 

@@ -136,7 +136,7 @@ public final class ServerProbes {
   }
 
   /** Returns a script that connects to {@code $2} at port {@code $1} and defines {@code info}. */
-  static String remoteInfo() {
+  public static String remoteInfo() {
     return info(JsonObject.EMPTY).replace("127.0.0.1", "$2");
   }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The name of a backup's directory, such as {@code 20260131T020000Z-nightly-1-x7k2p}: the start
+ * The name of a backup's directory, such as {@code 20260131T020000Z-nightly-1-5f0c2a9e}: the start
  * time, the name of the AerospikeBackup, and a suffix that is unique to the attempt. Newer backups
  * sort last.
  */
@@ -17,13 +17,16 @@ public record BackupId(String text) implements Comparable<BackupId> {
   /** The form of an id, as an extended regular expression. */
   public static final String PATTERN = "[0-9]{8}T[0-9]{6}Z-[a-z0-9.-]+";
 
+  private static final int MAX_NAME = 63;
   private static final Pattern FORM = Pattern.compile(PATTERN);
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   /** Returns the id without the suffix of the attempt. */
   public static String prefix(Instant startedAt, String backupName) {
-    return TIME.format(startedAt) + "-" + backupName;
+    return TIME.format(startedAt)
+        + "-"
+        + backupName.substring(0, Math.min(MAX_NAME, backupName.length()));
   }
 
   /** Parses an id; empty if it is malformed. */

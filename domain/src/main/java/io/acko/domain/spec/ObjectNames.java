@@ -133,8 +133,8 @@ public record ObjectNames(ClusterKey cluster, String defaultClusterName) {
   public static final String INSTANCE_LABEL = "app.kubernetes.io/instance";
   public static final String APPLICATION = "aerospike-cluster";
 
-  private static final String MANAGED_BY_LABEL = "app.kubernetes.io/managed-by";
-  private static final String MANAGER = "aerospike-ce-kubernetes-operator";
+  public static final String MANAGED_BY_LABEL = "app.kubernetes.io/managed-by";
+  public static final String MANAGER = "aerospike-ce-kubernetes-operator";
   private static final String CONFIG_SUFFIX = "-config";
 
   /** The name of a database pod ends with its rack and ordinal, so it never matches. */

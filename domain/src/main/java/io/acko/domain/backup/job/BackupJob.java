@@ -5,7 +5,7 @@ import io.acko.domain.spec.BackupJobSettings;
 import io.acko.domain.spec.Uid;
 
 /**
- * Everything from which {@code JobManifest} builds a Job.
+ * Everything from which {@link JobManifest} builds a Job.
  *
  * @param name the name of the Job; at most 63 characters
  * @param openShift whether admission assigns the user and group IDs

@@ -7,6 +7,8 @@ import io.acko.domain.json.JsonParser;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.spec.BackupId;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -15,7 +17,46 @@ import java.util.stream.Stream;
 /** Reads the progress and the result of a Job from its status and the status of its pods. */
 public final class JobResults {
 
+  /** How long a Job may wait for its next container, including the image pull. */
+  public static final Duration START_TIMEOUT = Duration.ofMinutes(10);
+
   private JobResults() {}
+
+  /** Like {@link #of(JsonObject, List)}, but a Job also fails after {@link #START_TIMEOUT}. */
+  public static Optional<JobResult> of(JsonObject job, List<JsonObject> pods, Instant now) {
+    Stream<Optional<String>> ends =
+        pods.stream()
+            .flatMap(JobResults::containers)
+            .map(container -> container.text("state", "terminated", "finishedAt"));
+    boolean stalled =
+        pods.stream().allMatch(pod -> step(pod).isEmpty())
+            && Stream.concat(ends, Stream.of(job.text("metadata", "creationTimestamp")))
+                .flatMap(Optional::stream)
+                .map(Instant::parse)
+                .max(Instant::compareTo)
+                .filter(since -> now.isAfter(since.plus(START_TIMEOUT)))
+                .isPresent();
+    return of(job, pods).or(() -> stalled ? Optional.of(notStarted(pods)) : Optional.empty());
+  }
+
+  private static JobResult notStarted(List<JsonObject> pods) {
+    String within = " within " + START_TIMEOUT.toMinutes() + " minutes";
+    if (pods.isEmpty()) {
+      return failed(
+          FailureReason.JOB_FAILED,
+          "The Job created no pod"
+              + within
+              + "; its events name the quota, policy or service account that prevents it");
+    }
+    return problem(pods.getFirst())
+        .map(problem -> failed(problem.reason(), problem.text()))
+        .orElse(
+            failed(
+                FailureReason.MOUNT_FAILED,
+                "The Job's pod did not start"
+                    + within
+                    + ", most likely because its volume cannot be mounted"));
+  }
 
   /**
    * Returns how a Job ended; empty while it runs. Only the message of a pod's last container counts
@@ -28,7 +69,8 @@ public final class JobResults {
     if (success.isPresent()) {
       return success;
     }
-    Optional<JsonObject> failed = condition(job, "Failed").or(() -> condition(job, "FailureTarget"));
+    Optional<JsonObject> failed =
+        condition(job, "Failed").or(() -> condition(job, "FailureTarget"));
     if (failed.flatMap(one -> one.text("reason")).equals(Optional.of("DeadlineExceeded"))) {
       return Optional.of(
           failed(
@@ -79,8 +121,12 @@ public final class JobResults {
   private static Optional<JobResult> success(JsonObject pod) {
     return pod.map("status").list("containerStatuses").maps().stream()
         .filter(container -> text(container, "state", "terminated", "exitCode").equals("0"))
-        .map(container -> parse(text(container, "state", "terminated", "message")))
-        .findFirst();
+        .map(container -> text(container, "state", "terminated", "message"))
+        // An injected sidecar has no result.
+        .filter(message -> !message.isEmpty())
+        .findFirst()
+        .or(() -> Optional.of("").filter(_ -> text(pod, "status", "phase").equals("Succeeded")))
+        .map(JobResults::parse);
   }
 
   private static Optional<JobResult> failure(JsonObject pod) {
@@ -128,8 +174,8 @@ public final class JobResults {
         JsonParser.parse(message.strip()).map(JsonValue::asMap).orElse(JsonObject.EMPTY);
     try {
       return switch (text(report, "result")) {
-        case "BackedUp" -> new JobResult.BackedUp(backup(report));
-        case "Found" -> new JobResult.Found(backup(report));
+        case "BackedUp" -> new JobResult.BackedUp(backup(report.map("backup")));
+        case "Found" -> new JobResult.Found(backup(report.map("backup")));
         case "NoBackup" -> new JobResult.NoBackup();
         case "Restored" ->
             new JobResult.Restored(

@@ -9,7 +9,7 @@ import java.util.Optional;
 /** What a Job does. Each task ends with its own kind of {@link JobResult}, or fails. */
 public sealed interface JobTask {
 
-  /** The service address of an Aerospike node. */
+  /** The service address of a node: its pod's DNS name, because another pod may reuse an IP. */
   record Node(String host, int port) {}
 
   /**
