@@ -24,8 +24,8 @@ import java.util.TreeMap;
  *   <li>{@link #unseenWrite}: the caches must show the operator's own writes (KEP-5647).
  *   <li>{@link #isTooSlow}: a pod is removed only on fresh answers from the Aerospike nodes.
  *   <li>{@link #requiresLiveRead}: before an irreversible step, the cached resource versions must
- *       equal those of an uncached read. The same applies before a refill is cancelled or a data
- *       loss is reported.
+ *       equal those of an uncached read. The same applies before a refill is cancelled or
+ *       abandoned, or a data loss is reported.
  *   <li>{@link #requiresStatusConfirmation}: if the cached status may be outdated, a conditional
  *       write of that same status must succeed as well.
  * </ol>

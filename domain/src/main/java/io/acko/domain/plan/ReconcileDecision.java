@@ -5,6 +5,7 @@ import io.acko.domain.breaker.CircuitBreakerEvent;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.Refill;
 import java.time.Instant;
 import java.util.List;
 
@@ -39,7 +40,22 @@ public record ReconcileDecision(
 
   /** Returns whether the new state must not be derived from a stale cache. */
   public boolean hasIrreversibleState() {
-    return cancelsRefill() || reportsNewDataLoss();
+    return cancelsRefill() || abandonsRefill() || reportsNewDataLoss();
+  }
+
+  /**
+   * A cache that was refilled from a lagging API server can lack the pod that awaits its refill.
+   */
+  private boolean abandonsRefill() {
+    return !isAbandoned(observed.resource().status().operatorState()) && isAbandoned(stateAlways);
+  }
+
+  private static boolean isAbandoned(PersistedOperatorState state) {
+    return state
+        .disruption()
+        .refill()
+        .filter(one -> one.stage() == Refill.Stage.ABANDONED)
+        .isPresent();
   }
 
   /** The report stays for a day, and a stale cache shows pods that were replaced long ago. */
