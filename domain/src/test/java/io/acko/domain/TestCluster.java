@@ -1,5 +1,6 @@
 package io.acko.domain;
 
+import io.acko.domain.observation.BackupResource;
 import io.acko.domain.admission.ValidatedSpec;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.breaker.CircuitBreakerConfig;
@@ -327,6 +328,7 @@ public final class TestCluster {
   private boolean deleting;
   private final TreeSet<String> addedFinalizers = new TreeSet<>();
   private UnwatchedResources withUnwatched = UnwatchedResources.NOT_QUERIED;
+  private List<BackupResource> backups = List.of();
   private Instant now = Clusters.NOON;
   private Optional<ReconcileResult> lastResult = Optional.empty();
 
@@ -462,6 +464,12 @@ public final class TestCluster {
     return this;
   }
 
+  /** Replaces the backups and restores. */
+  public TestCluster withBackups(BackupResource... all) {
+    backups = List.of(all);
+    return this;
+  }
+
   /** Marks a kind as not installed. */
   public TestCluster unserved(ObjectKind kind) {
     unserved = Set.of(kind);
@@ -517,6 +525,7 @@ public final class TestCluster {
     copy.deleting = deleting;
     copy.addedFinalizers.addAll(addedFinalizers);
     copy.withUnwatched = withUnwatched;
+    copy.backups = backups;
     copy.now = now;
     return copy;
   }
@@ -696,6 +705,7 @@ public final class TestCluster {
             .withNodes(nodes)
             .withUnserved(unserved)
             .withHosts(hosts)
+            .withBackups(backups)
             .withUnwatched(withUnwatched);
     return withPassedPreflights(
         GetConfigQuery.of(view).map(some -> view.withSettings(reported(some))).orElse(view));

@@ -108,6 +108,7 @@ public final class ProjectedClusterState {
             cluster.resource(), objects, cluster.pods(), cluster.kubernetes().seenUpTo())
         .withPreflightPods(cluster.preflight().pods())
         .withNodes(cluster.aerospike().nodes())
+        .withBackups(cluster.kubernetes().backups())
         .withOpenShift(cluster.kubernetes().openShift())
         .withUnserved(cluster.kubernetes().unserved());
   }

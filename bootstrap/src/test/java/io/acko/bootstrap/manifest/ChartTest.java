@@ -187,7 +187,7 @@ class ChartTest {
             Stream.concat(
                 objects("serviceMonitor: {enabled: true}").stream().map(HasMetadata::getApiVersion),
                 Arrays.stream(ObjectKind.values())
-                    .filter(kind -> kind != ObjectKind.AEROSPIKE_CLUSTER)
+                    .filter(kind -> !kind.apiVersion().startsWith("acko.io/"))
                     .map(ObjectKind::apiVersion)))
         .hasSizeGreaterThan(15)
         .allMatch(version -> version.matches("([a-z0-9.]+/)?v[0-9]+"));

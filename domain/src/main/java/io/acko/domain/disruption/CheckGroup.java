@@ -66,6 +66,8 @@ enum CheckGroup {
   EXCLUSIVE(RESTART, RESTART_STALLED_CLUSTER, SCALE_DOWN, SCALE_DOWN_NEVER_JOINED, HIBERNATE),
   /** Planned changes that take a node out of a running cluster. */
   PLANNED(RESTART, RESTART_STALLED_CLUSTER, SCALE_DOWN),
+  /** Disruptions that remove a member and repair nothing. */
+  DEFERRABLE(RESTART, SCALE_DOWN, HIBERNATE, HIBERNATE_UNCHECKED),
   /** Every disruption after which the pod is created again. */
   POD_RECREATION(
       RESTART, RESTART_STALLED_CLUSTER, REPLACE_UNREADY_POD, REPLACE_LOST_POD, REPLACE_DEAD_POD),

@@ -138,7 +138,12 @@ public enum SafetyCheck {
   RECORDS_COUNTED(
       "RecordCountUnknown",
       NamespaceHealthChecks::checkRecordCountsKnown,
-      CheckGroup.MEMBER_REMOVAL);
+      CheckGroup.MEMBER_REMOVAL),
+  /**
+   * No backup or restore is running, unless it has passed its deadline. This check is last, so that
+   * its reason is reported, and delays further backups, only if nothing else blocks.
+   */
+  NO_BACKUP_RUNNING("BackupInProgress", BackupChecks::checkNoneRunning, CheckGroup.DEFERRABLE);
 
   private final String reason;
 
@@ -157,6 +162,11 @@ public enum SafetyCheck {
   /** Returns the reason of the condition that reports a failure of this check. */
   public String reason() {
     return reason;
+  }
+
+  /** Returns whether a wait with this reason ends by a known time, without the user's help. */
+  public static boolean isTimedWait(String reason) {
+    return reason.equals(IN_MAINTENANCE_WINDOW.reason) || reason.equals(NO_BACKUP_RUNNING.reason);
   }
 
   boolean appliesTo(SafetyCheckProfile profile) {

@@ -22,6 +22,7 @@ import java.util.TreeMap;
  *     name
  * @param unwatched the resources that were read directly because they have no informer
  * @param openShift whether the API server has the security context constraints of OpenShift
+ * @param backups the backups, restores and schedules that name the cluster
  */
 public record KubernetesState(
     SortedMap<ObjectRef, ObservedObject> objects,
@@ -31,11 +32,13 @@ public record KubernetesState(
     SortedMap<String, Reading<KubernetesNodeAddresses>> hosts,
     UnwatchedResources unwatched,
     ObservedPreflight preflight,
-    boolean openShift) {
+    boolean openShift,
+    List<BackupResource> backups) {
 
   public KubernetesState {
     objects = ImmutableSortedMap.copyOf(objects);
     pods = List.copyOf(pods);
+    backups = List.copyOf(backups);
     seenUpTo = Map.copyOf(seenUpTo);
     unserved = Set.copyOf(unserved);
     hosts = ImmutableSortedMap.copyOf(hosts);
@@ -43,17 +46,17 @@ public record KubernetesState(
 
   KubernetesState withPods(List<ObservedPod> others) {
     return new KubernetesState(
-        objects, others, seenUpTo, unserved, hosts, unwatched, preflight, openShift);
+        objects, others, seenUpTo, unserved, hosts, unwatched, preflight, openShift, backups);
   }
 
   KubernetesState withUnserved(Set<ObjectKind> kinds) {
     return new KubernetesState(
-        objects, pods, seenUpTo, kinds, hosts, unwatched, preflight, openShift);
+        objects, pods, seenUpTo, kinds, hosts, unwatched, preflight, openShift, backups);
   }
 
   KubernetesState withHosts(SortedMap<String, Reading<KubernetesNodeAddresses>> addresses) {
     return new KubernetesState(
-        objects, pods, seenUpTo, unserved, addresses, unwatched, preflight, openShift);
+        objects, pods, seenUpTo, unserved, addresses, unwatched, preflight, openShift, backups);
   }
 
   KubernetesState withUnwatched(UnwatchedResources read) {
@@ -66,16 +69,21 @@ public record KubernetesState(
                 all.put(ref, object);
               }
             });
-    return new KubernetesState(all, pods, seenUpTo, unserved, hosts, read, preflight, openShift);
+    return new KubernetesState(all, pods, seenUpTo, unserved, hosts, read, preflight, openShift, backups);
   }
 
   KubernetesState withOpenShift(boolean value) {
     return new KubernetesState(
-        objects, pods, seenUpTo, unserved, hosts, unwatched, preflight, value);
+        objects, pods, seenUpTo, unserved, hosts, unwatched, preflight, value, backups);
   }
 
   KubernetesState withPreflight(ObservedPreflight other) {
     return new KubernetesState(
-        objects, pods, seenUpTo, unserved, hosts, unwatched, other, openShift);
+        objects, pods, seenUpTo, unserved, hosts, unwatched, other, openShift, backups);
+  }
+
+  KubernetesState withBackups(List<BackupResource> others) {
+    return new KubernetesState(
+        objects, pods, seenUpTo, unserved, hosts, unwatched, preflight, openShift, others);
   }
 }

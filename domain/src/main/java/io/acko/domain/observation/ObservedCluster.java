@@ -32,7 +32,8 @@ public record ObservedCluster(
             Collections.emptySortedMap(),
             UnwatchedResources.NOT_QUERIED,
             ObservedPreflight.NONE,
-            /* openShift= */ false),
+            /* openShift= */ false,
+ List.of()),
         AerospikeState.NOT_QUERIED);
   }
 
@@ -119,6 +120,13 @@ public record ObservedCluster(
         resource,
         kubernetes.withPreflight(new ObservedPreflight(preflight().pods(), Optional.of(message))),
         aerospike);
+  }
+
+  /** Adds those of the backups, restores and schedules that name this cluster. */
+  public ObservedCluster withBackups(List<BackupResource> candidates) {
+    List<BackupResource> own =
+        candidates.stream().filter(one -> one.cluster().equals(resource.key())).toList();
+    return new ObservedCluster(resource, kubernetes.withBackups(own), aerospike);
   }
 
   public ObservedCluster withResource(ClusterResource other) {

@@ -23,9 +23,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Copies the template snapshot and the on-demand operation to annotations of the ConfigMaps, and
+ * Copies the template snapshot, the on-demand operation and the end of the bootstrap to annotations of the ConfigMaps, and
  * restores them if the status lacks them (ADR 0072). Without the copies, losing the status would
- * apply the current template and repeat the operation.
+ * apply the current template, and repeat the operation and the bootstrap.
  *
  * <p>No pod is restarted before the ConfigMaps are written, so a copy is never too late.
  */
@@ -35,6 +35,9 @@ public final class StatusBackup {
 
   /** ConfigMap annotation: the state of the operation at its start or its end. */
   public static final String OPERATION = "acko.io/operation-state";
+
+  /** ConfigMap annotation: present once {@code spec.bootstrap} has ended. */
+  private static final String BOOTSTRAP_ENDED = "acko.io/bootstrap-ended";
 
   /** The API server limits the annotations of an object to 256 KiB. */
   private static final int MAX_LENGTH = 200_000;
@@ -53,7 +56,14 @@ public final class StatusBackup {
                 .map(StatusBackup::print)
                 .filter(text -> text.length() <= MAX_LENGTH))
         .putText(OPERATION, run.map(now -> print(withoutProgress(observed, now))))
+        .putText(
+            BOOTSTRAP_ENDED,
+            BootstrapState.of(observed).filter(BootstrapState::hasEnded).map(_ -> "true"))
         .build();
+  }
+
+  static boolean hasBootstrapEnded(ObservedCluster observed) {
+    return values(observed, BOOTSTRAP_ENDED).findAny().isPresent();
   }
 
   /** Returns the status, with the copies in place of the parts that it lacks. */
@@ -165,11 +175,15 @@ public final class StatusBackup {
   /** Returns the documents in an annotation of the ConfigMaps whose field has the given value. */
   private static Stream<JsonObject> copies(
       ObservedCluster observed, String annotation, String field, String value) {
-    return observed.objects().values().stream()
-        .filter(object -> object.ref().kind() == ObjectKind.CONFIG_MAP)
-        .flatMap(object -> object.body().text("metadata", "annotations", annotation).stream())
+    return values(observed, annotation)
         .flatMap(text -> JsonParser.parse(text).stream())
         .map(JsonValue::asMap)
         .filter(copy -> copy.text(field).equals(Optional.of(value)));
+  }
+
+  private static Stream<String> values(ObservedCluster observed, String annotation) {
+    return observed.objects().values().stream()
+        .filter(object -> object.ref().kind() == ObjectKind.CONFIG_MAP)
+        .flatMap(object -> object.body().text("metadata", "annotations", annotation).stream());
   }
 }

@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile;
 
+import io.acko.domain.policy.lifecycle.BootstrapPolicy;
 import static io.acko.domain.reconcile.Dependency.CONFIG_MAP;
 import static io.acko.domain.reconcile.Dependency.FENCE;
 import static io.acko.domain.reconcile.Dependency.FINALIZER;
@@ -169,6 +170,11 @@ final class ReconcilePipeline {
                   new StatefulSetPolicy())
               .dependingOn(FINALIZER, CONFIG_MAP, NETWORK_CREATION, PVC_RESIZE)
               .with(INDEPENDENT),
+          new PipelineStage(
+              "Bootstrap",
+              Set.of(ACTIVE, HIBERNATED),
+              Set.of(INVALID_SPEC, WAIT),
+              new BootstrapPolicy()),
           new PipelineStage(
                   "Monitoring",
                   Set.of(ACTIVE, HIBERNATED),

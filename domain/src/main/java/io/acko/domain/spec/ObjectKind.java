@@ -18,13 +18,15 @@ public enum ObjectKind {
   CILIUM_NETWORK_POLICY("cilium.io/v2", "CiliumNetworkPolicy", "ciliumnetworkpolicies"),
   POD("v1", "Pod", "pods"),
   SERVICE_MONITOR("monitoring.coreos.com/v1", "ServiceMonitor", "servicemonitors"),
-  PROMETHEUS_RULE("monitoring.coreos.com/v1", "PrometheusRule", "prometheusrules");
+  PROMETHEUS_RULE("monitoring.coreos.com/v1", "PrometheusRule", "prometheusrules"),
+  /** Written for {@code spec.bootstrap}, and observed together with the cluster's backups. */
+  AEROSPIKE_RESTORE(BackupKind.API_VERSION, BackupKind.RESTORE.kind(), BackupKind.RESTORE.plural());
 
   /**
    * Kinds whose CRDs may not be installed. They are not watched, but read when a reconcile needs
    * them.
    */
-  private static final Set<ObjectKind> UNWATCHED = EnumSet.of(SERVICE_MONITOR, PROMETHEUS_RULE);
+  private static final Set<ObjectKind> UNWATCHED = EnumSet.of(SERVICE_MONITOR, PROMETHEUS_RULE, AEROSPIKE_RESTORE);
 
   private static final List<ObjectKind> WATCHED =
       Arrays.stream(values()).filter(kind -> !kind.isUnwatched()).toList();

@@ -18,7 +18,7 @@ public record ObjectNames(ClusterKey cluster, String defaultClusterName) {
 
   public static final String RACK_LABEL = "acko.io/rack";
 
-  /** PVC label: the UID of the cluster that owns the data. */
+  /** Label of a PVC or a bootstrap restore: the UID of the cluster that it belongs to. */
   public static final String CLUSTER_UID_LABEL = "acko.io/cluster-uid";
 
   /** PVC label: the name of the volume. */
@@ -171,8 +171,9 @@ public record ObjectNames(ClusterKey cluster, String defaultClusterName) {
       case NETWORK_POLICY, CILIUM_NETWORK_POLICY -> ref.equals(networkPolicy(ref.kind()));
       case SERVICE_MONITOR -> ref.equals(serviceMonitor());
       case PROMETHEUS_RULE -> ref.equals(prometheusRule());
-      // The StatefulSet controller adopts pods, and PVCs have no owner.
-      case AEROSPIKE_CLUSTER, POD, PERSISTENT_VOLUME_CLAIM -> false;
+      // The StatefulSet controller adopts pods, and PVCs have no owner. The result of a restore
+      // holds only for the cluster that created it.
+      case AEROSPIKE_CLUSTER, POD, PERSISTENT_VOLUME_CLAIM, AEROSPIKE_RESTORE -> false;
     };
   }
 
@@ -218,6 +219,11 @@ public record ObjectNames(ClusterKey cluster, String defaultClusterName) {
 
   public ObjectRef prometheusRule() {
     return new ObjectRef(ObjectKind.PROMETHEUS_RULE, cluster.name() + "-alerts");
+  }
+
+  /** Returns the AerospikeRestore of {@code spec.bootstrap}. */
+  public ObjectRef bootstrapRestore() {
+    return new ObjectRef(ObjectKind.AEROSPIKE_RESTORE, cluster.name() + "-bootstrap");
   }
 
   /** Returns the preflight pod with the given digest of its content. */

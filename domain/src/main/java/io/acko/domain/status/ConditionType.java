@@ -8,6 +8,7 @@ public enum ConditionType {
   READY("Ready"),
   RECONCILING("Reconciling"),
   STALLED("Stalled"),
+  BOOTSTRAPPED("Bootstrapped"),
   SPEC_WARNINGS("SpecWarnings"),
   CONFIG_APPLIED("ConfigApplied"),
   DYNAMIC_CONFIG_DEGRADED("DynamicConfigDegraded"),

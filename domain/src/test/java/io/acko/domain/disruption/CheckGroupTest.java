@@ -62,6 +62,7 @@ class CheckGroupTest {
       ENOUGH_NODES                    . . . . . . x . . .
       ENOUGH_CAPACITY                 . . . . . . x . . .
       RECORDS_COUNTED                 . . . . . . x . . .
+      NO_BACKUP_RUNNING               . x . . . . x . x x
       """;
 
   @Test

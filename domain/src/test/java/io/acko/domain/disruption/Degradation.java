@@ -1,5 +1,7 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.status.BackupPhase;
+import io.acko.domain.BackupFixtures;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
 import io.acko.domain.failure.Reading;
@@ -86,12 +88,14 @@ record Degradation(String name, Consumer<TestCluster> change) {
       }
     }
     all.addAll(ofTime());
+    all.add(runningBackup());
     return all;
   }
 
   /** Returns the changes that must block hibernation. */
   static List<Degradation> ofHibernation(TestCluster cluster) {
     List<Degradation> all = new ArrayList<>(ofTime());
+    all.add(runningBackup());
     for (String pod : cluster.podNames()) {
       all.addAll(ofServer(pod, NEGATIVE));
       all.addAll(ofPod(pod));
@@ -222,6 +226,12 @@ record Degradation(String name, Consumer<TestCluster> change) {
             "the cluster is paused", at -> at.withSpec(with(at.spec(), "paused", true))),
         new Degradation("a pod too many is there", at -> at.addPod("demo-0-7", 0, TestCluster.KEY)),
         new Degradation("another pod is under way", Degradation::busy));
+  }
+
+  private static Degradation runningBackup() {
+    return new Degradation(
+        "a backup is running",
+        at -> at.withBackups(BackupFixtures.backup("b", BackupFixtures.status(BackupPhase.RUNNING, ""))));
   }
 
   private static void busy(TestCluster cluster) {

@@ -40,6 +40,7 @@ class ReconcilePipelineTest {
             ReplicationFactor    | ACTIVE                                | INVALID_SPEC WAIT | ReplicationFactorPolicy
             Resources            | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | ConfigMapPolicy ServicePolicy NetworkIsolationPolicy PvcPolicy
             StatefulSets         | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | StatefulSetPolicy
+            Bootstrap            | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | BootstrapPolicy
             Monitoring           | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT | MonitoringPolicy
             ServerRejection      | ACTIVE                                | INVALID_SPEC WAIT | ServerRejectionPolicy
             Rollout              | ACTIVE                                | INVALID_SPEC WAIT | ScaleDownVerificationPolicy DynamicConfigPolicy RollingRestartPolicy

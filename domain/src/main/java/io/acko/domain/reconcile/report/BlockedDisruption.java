@@ -136,15 +136,11 @@ record BlockedDisruption(String reason, String message) {
         .min(Instant::compareTo);
   }
 
-  /** Returns whether the condition describes a wait that can become overdue. */
+  /** A wait for a maintenance window or a backup is never overdue. The timer starts after it. */
   static boolean canBecomeOverdue(Condition blocked) {
-    return blocked.status() == Status.TRUE && !isMaintenanceWindowWait(blocked.reason());
+    return blocked.status() == Status.TRUE && !SafetyCheck.isTimedWait(blocked.reason());
   }
 
-  /** A wait for a maintenance window is never overdue. The timer starts when the window opens. */
-  static boolean isMaintenanceWindowWait(String reason) {
-    return reason.equals(SafetyCheck.IN_MAINTENANCE_WINDOW.reason());
-  }
 
   /** Returns the start times of the current disruption and scale-down. */
   static Stream<Instant> since(PersistedOperatorState state) {

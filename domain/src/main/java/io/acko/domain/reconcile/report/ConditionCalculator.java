@@ -1,5 +1,7 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.observation.BootstrapState;
+import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenCause;
@@ -65,6 +67,7 @@ final class ConditionCalculator {
     ConditionCalculator calculator = new ConditionCalculator(input, health, phase);
     calculator.readiness();
     calculator.progress();
+    calculator.bootstrap();
     calculator.specWarnings();
     calculator.dynamicConfig();
     calculator.migrations();
@@ -103,12 +106,14 @@ final class ConditionCalculator {
       return;
     }
     // A hibernated cluster is Ready too, because it matches its spec and tools wait for Ready.
-    boolean ready = phase.phase() == ClusterPhase.COMPLETED || hibernated;
+    boolean ready =
+        phase.phase() == ClusterPhase.COMPLETED
+            || (hibernated && input.unfinishedBootstrap().isEmpty());
     put(
         ConditionType.READY,
         Status.of(ready),
         hibernated ? HIBERNATED : ready ? "AllPodsReady" : phase.phase().text(),
-        ready ? count : count + "; " + phase.reason());
+        ready || hibernated ? count : count + "; " + phase.reason());
   }
 
   private void progress() {
@@ -136,6 +141,19 @@ final class ConditionCalculator {
                 + (health.configPending().isEmpty()
                     ? "no pod is ready"
                     : String.join(", ", health.configPending())));
+  }
+
+  /** Present only while the spec has {@code bootstrap}. */
+  private void bootstrap() {
+    BootstrapState.of(input.inEffect())
+        .ifPresent(
+            state -> {
+              Status ended = Status.of(state.hasEnded());
+              put(ConditionType.BOOTSTRAPPED, ended, state.reason(), state.message());
+              if (state.stage() == BootstrapState.Stage.FAILED) {
+                put(ConditionType.STALLED, Status.TRUE, state.reason(), state.message());
+              }
+            });
   }
 
   /** Repeats the admission warnings, because the webhook may be disabled. */
@@ -424,8 +442,8 @@ final class ConditionCalculator {
             .filter(before -> before.status() == truth)
             .filter(
                 before ->
-                    BlockedDisruption.isMaintenanceWindowWait(before.reason())
-                        == BlockedDisruption.isMaintenanceWindowWait(reason))
+                    SafetyCheck.isTimedWait(before.reason())
+                        == SafetyCheck.isTimedWait(reason))
             .map(Condition::lastTransitionTime)
             .orElse(input.now().truncatedTo(ChronoUnit.SECONDS));
     conditions.put(

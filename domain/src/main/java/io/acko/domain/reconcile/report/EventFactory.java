@@ -233,6 +233,12 @@ public final class EventFactory {
     becameTrue(before, after, ConditionType.DISRUPTION_OVERDUE)
         .ifPresent(condition -> events.add(overdue(condition, before)));
     podFailure(resource, after).ifPresent(events::add);
+    becameTrue(before, after, ConditionType.BOOTSTRAPPED)
+        .ifPresent(
+            ended ->
+                events.add(
+                    new ClusterEvent(
+                        Severity.NORMAL, "Bootstrapped", ended.message(), "bootstrapped")));
     foreignNode(after)
         .filter(_ -> foreignNode(before).isEmpty())
         .ifPresent(condition -> events.add(warning("ForeignNode", condition, before)));

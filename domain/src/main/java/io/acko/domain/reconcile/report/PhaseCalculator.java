@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
@@ -41,6 +42,21 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
         Stream.of(foreignNode, Stream.of(main.reason), pods, members)
             .flatMap(part -> part)
             .collect(Collectors.joining("; ")));
+  }
+
+  /** A cluster whose spec is applied is not complete until it has the data of its bootstrap. */
+  PhaseCalculator withBootstrap(StatusInput input) {
+    return input
+        .unfinishedBootstrap()
+        .filter(_ -> phase == ClusterPhase.COMPLETED)
+        .map(
+            state ->
+                new PhaseCalculator(
+                    state.stage() == BootstrapState.Stage.FAILED
+                        ? ClusterPhase.ERROR
+                        : ClusterPhase.IN_PROGRESS,
+                    state.message()))
+        .orElse(this);
   }
 
   private static String describe(PendingPods.Cause cause) {

@@ -1,5 +1,10 @@
 package io.acko.domain.reconcile.report;
 
+import java.util.Comparator;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.BackupPhase;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.status.LastBackup;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
@@ -57,8 +62,10 @@ public final class StatusCalculator {
     ClusterHealth health = ClusterHealth.of(input.inEffect(), resource.spec());
     SortedMap<String, Member> members = MemberTracker.of(input);
     MissingMembers missing = MissingMembers.of(members);
-    PhaseCalculator phase = PhaseCalculator.of(input, health, missing);
-    boolean completed = phase.phase() == ClusterPhase.COMPLETED;
+    PhaseCalculator ofSpec = PhaseCalculator.of(input, health, missing);
+    // The spec counts as applied during a bootstrap, because the update rules protect its data.
+    boolean completed = ofSpec.phase() == ClusterPhase.COMPLETED;
+    PhaseCalculator phase = ofSpec.withBootstrap(input);
     Optional<JsonObject> current =
         Optional.of(resource.spec().document()).filter(StatusCalculator::fits);
     Optional<JsonObject> applied = completed ? current : before.appliedSpec();
@@ -82,7 +89,7 @@ public final class StatusCalculator {
             .lastReconcileTime(before.lastReconcileTime())
             .aerospikeClusterSize(health.size())
             .migration(migration)
-            .progress(ProgressCalculator.of(input, health, phase.phase(), migration))
+            .progress(ProgressCalculator.of(input, health, ofSpec.phase(), migration))
             .failedReconcileCount(input.breaker().state().failures())
             .lastReconcileError(TextTruncation.truncate(lastError(input), ERROR_BYTES))
             .breaker(input.breaker())
@@ -93,6 +100,7 @@ public final class StatusCalculator {
             .seedsEndpoint(SeedEndpointResolver.endpoint(input.inEffect()))
             .restarts(RestartHistory.after(input))
             .namespaces(health.namespaces())
+            .lastBackup(lastBackup(input.observed()))
             .build();
     return next.equals(before)
         ? before
@@ -212,6 +220,7 @@ public final class StatusCalculator {
         status.lastReconcileError(),
         status.operatorState(),
         status.templateSnapshot(),
+        status.lastBackup(),
         status.appliedSpec(),
         status.acceptedSpec());
   }
@@ -233,6 +242,35 @@ public final class StatusCalculator {
                     .orElse(
                         new MigrationStatus(
                             left > 0, left, input.now().truncatedTo(ChronoUnit.SECONDS))));
+  }
+
+  /** Keeps the stored backup if its resource was deleted, because that deletes no data. */
+  private static Optional<LastBackup> lastBackup(ObservedCluster observed) {
+    ClusterResource cluster = observed.resource();
+    return Stream.concat(
+            cluster.status().lastBackup().stream(),
+            observed.kubernetes().backups().stream()
+                .flatMap(one -> completedBackup(one, cluster.uid()).stream()))
+        .max(Comparator.comparing(LastBackup::startTime).thenComparing(LastBackup::name));
+  }
+
+  /** A backup of a former cluster with the same name does not protect this one. */
+  private static Optional<LastBackup> completedBackup(BackupResource resource, Uid cluster) {
+    if (!(resource instanceof BackupResource.Backup(var metadata, _, var status))
+        || status.phase() != BackupPhase.COMPLETED
+        || !status.clusterUid().equals(Optional.of(cluster))) {
+      return Optional.empty();
+    }
+    Instant start = status.startTime().orElse(metadata.created());
+    return status
+        .backup()
+        .map(
+            stored ->
+                new LastBackup(
+                    metadata.name(),
+                    start,
+                    status.completionTime().orElse(start),
+                    stored.location()));
   }
 
   /** A resource is limited to about 1.5 MB, including its spec. */

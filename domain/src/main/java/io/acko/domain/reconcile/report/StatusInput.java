@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.ObservedCluster;
@@ -37,6 +38,10 @@ public record StatusInput(
     Instant now) {
   public StatusInput {
     warnings = List.copyOf(warnings);
+  }
+
+  Optional<BootstrapState> unfinishedBootstrap() {
+    return BootstrapState.of(inEffect()).filter(state -> !state.hasEnded());
   }
 
   /** Returns the observation with the spec that is in effect. */

@@ -51,6 +51,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks the status, reason and message of every condition. */
 class AllConditionsTest {
 
+  private static final String BOOTSTRAP = "{bootstrap: {restoreFrom: {pvc: {claimName: b}}}}";
+
   private static final Set<ConditionType> ABSENT_UNLESS_TRUE =
       Set.of(
           ConditionType.MEMBER_MISSING,
@@ -116,6 +118,19 @@ class AllConditionsTest {
         whenTrue(ConditionType.RECONCILING, "InProgress", "CrashLoopBackOff", down),
         whenFalse(ConditionType.RECONCILING, "Completed", "healthy and stable", lastStable),
         whenTrue(ConditionType.STALLED, "PermanentError", "xdr", AllConditionsTest::enterprise),
+        whenFalse(
+            ConditionType.BOOTSTRAPPED,
+            "Restoring",
+            "AerospikeRestore demo-bootstrap",
+            cluster -> cluster.withSpec(with(cluster, BOOTSTRAP))),
+        whenTrue(
+            ConditionType.BOOTSTRAPPED,
+            "ExistingCluster",
+            "is not new",
+            cluster -> {
+              cluster.reconcile();
+              return cluster.withSpec(with(cluster, BOOTSTRAP));
+            }),
         whenTrue(ConditionType.CONFIG_APPLIED, "ConfigApplied", "All pods", lastStable),
         whenFalse(
             ConditionType.CONFIG_APPLIED, "ConfigPending", "demo-0-1", AllConditionsTest::changed),

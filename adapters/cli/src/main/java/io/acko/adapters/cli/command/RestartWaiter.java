@@ -106,12 +106,12 @@ final class RestartWaiter {
     };
   }
 
-  /** Running migrations and a closed maintenance window end without the user's help. */
+  /** Migrations, a backup and a closed maintenance window end without the user's help. */
   private Optional<Result> blocked(ClusterStatus status, Duration elapsed) {
     Optional<Condition> blocked =
         status
             .trueCondition(ConditionType.DISRUPTION_BLOCKED)
-            .filter(one -> !one.reason().equals(SafetyCheck.IN_MAINTENANCE_WINDOW.reason()))
+            .filter(one -> !SafetyCheck.isTimedWait(one.reason()))
             .filter(_ -> status.migration().filter(MigrationStatus::inProgress).isEmpty());
     if (blocked.isEmpty()) {
       lastUnblocked = elapsed;

@@ -83,7 +83,7 @@ final class NamespaceInformers {
             case POD_DISRUPTION_BUDGET -> factory.owned(PodDisruptionBudget.class);
             case NETWORK_POLICY -> factory.owned(NetworkPolicy.class);
             case CILIUM_NETWORK_POLICY -> factory.owned(kind);
-            case SERVICE_MONITOR, PROMETHEUS_RULE ->
+            case SERVICE_MONITOR, PROMETHEUS_RULE, AEROSPIKE_RESTORE ->
                 throw new IllegalStateException("there is no informer for " + kind);
           });
     }

@@ -1,0 +1,148 @@
+package io.acko.domain.observation;
+
+import io.acko.domain.spec.BootstrapSettings;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.status.BackupPhase;
+import io.acko.domain.status.BackupStatus;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The progress of {@code spec.bootstrap}, as the condition {@code Bootstrapped} reports it.
+ *
+ * <p>A bootstrap is unfinished unless something proves that it has ended. A lost status or a stale
+ * cache can therefore delay readiness, but cannot make an empty cluster Ready (ADR 0084).
+ */
+public record BootstrapState(Stage stage, String reason, String message) {
+
+  /** Cluster annotation that ends the bootstrap. Its value is the UID, so a copy has no effect. */
+  public static final String SKIP = "acko.io/skip-bootstrap";
+
+  /** Whether the cluster still waits for its data. */
+  public enum Stage {
+    RESTORING,
+    FAILED,
+    ENDED
+  }
+
+  public boolean hasEnded() {
+    return stage == Stage.ENDED;
+  }
+
+  /** Returns the state; empty without {@code spec.bootstrap}. */
+  public static Optional<BootstrapState> of(ObservedCluster observed) {
+    return observed.resource().spec().bootstrap().map(settings -> of(observed, settings));
+  }
+
+  private static BootstrapState of(ObservedCluster observed, BootstrapSettings settings) {
+    ClusterResource cluster = observed.resource();
+    Optional<Condition> stored = cluster.status().trueCondition(ConditionType.BOOTSTRAPPED);
+    if (stored.isPresent()) {
+      return ended(stored.get().reason(), stored.get().message());
+    }
+    Optional<BackupResource.Restore> restore = restore(observed);
+    if (restore.filter(one -> one.status().phase() == BackupPhase.COMPLETED).isPresent()) {
+      return completed(restore.get().status(), settings);
+    }
+    if (cluster.uid().text().equals(cluster.annotations().get(SKIP))) {
+      return ended("BootstrapSkipped", "The annotation " + SKIP + " has ended the bootstrap");
+    }
+    if (StatusBackup.hasBootstrapEnded(observed)
+        || (restore.isEmpty() && ranWithoutBootstrap(cluster.status()))) {
+      return ended(
+          "ExistingCluster",
+          "spec.bootstrap has no effect, because the cluster is not new. To restore a backup into it, create an AerospikeRestore");
+    }
+    return unfinished(cluster, restore, settings);
+  }
+
+  /** Returns whether the cluster may lack the data of its bootstrap, by its stored status alone. */
+  public static boolean isUnfinished(ClusterResource cluster) {
+    return cluster
+        .status()
+        .condition(ConditionType.BOOTSTRAPPED)
+        .map(condition -> condition.status() != Condition.Status.TRUE)
+        .orElseGet(
+            () -> cluster.spec().bootstrap().isPresent() && !ranWithoutBootstrap(cluster.status()));
+  }
+
+  /** Returns the AerospikeRestore that this cluster, and not a former one, has created. */
+  public static Optional<BackupResource.Restore> restore(ObservedCluster observed) {
+    ClusterResource cluster = observed.resource();
+    return observed.kubernetes().backups().stream()
+        .flatMap(
+            one -> one instanceof BackupResource.Restore restore ? Stream.of(restore) : Stream.of())
+        .filter(one -> one.metadata().name().equals(cluster.names().bootstrapRestore().name()))
+        .filter(
+            one ->
+                cluster
+                    .uid()
+                    .text()
+                    .equals(one.metadata().labels().get(ObjectNames.CLUSTER_UID_LABEL)))
+        .findAny();
+  }
+
+  private static boolean ranWithoutBootstrap(ClusterStatus status) {
+    return status.appliedSpec().isPresent()
+        && status.condition(ConditionType.BOOTSTRAPPED).isEmpty();
+  }
+
+  private static BootstrapState completed(BackupStatus restore, BootstrapSettings settings) {
+    return restore
+        .backup()
+        .map(
+            backup ->
+                ended(
+                    "Restored",
+                    "Restored " + backup.records() + " records from " + backup.location()))
+        .orElseGet(
+            () ->
+                ended(
+                    "NoBackupFound",
+                    "The cluster started empty, because there was no complete backup at "
+                        + settings.url()));
+  }
+
+  private static BootstrapState unfinished(
+      ClusterResource cluster,
+      Optional<BackupResource.Restore> restore,
+      BootstrapSettings settings) {
+    String name = "AerospikeRestore " + cluster.names().bootstrapRestore().name();
+    if (restore.isEmpty()) {
+      return new BootstrapState(
+          Stage.RESTORING,
+          "Restoring",
+          name + " does not exist yet. If that persists, check that its CRD is installed");
+    }
+    Optional<BackupStatus> status =
+        restore
+            .filter(one -> one.status().observedGeneration() == one.metadata().generation())
+            .map(BackupResource.Restore::status);
+    String detail =
+        status.flatMap(BackupStatus::ready).map(ready -> ": " + ready.message()).orElse("");
+    if (status.filter(one -> one.phase() == BackupPhase.FAILED).isPresent()) {
+      return new BootstrapState(
+          Stage.FAILED,
+          "BootstrapFailed",
+          "%s has failed%s. To keep the present data instead, run: kubectl annotate aerospikecluster %s -n %s %s=%s"
+              .formatted(
+                  name,
+                  detail.replaceFirst("\\.$", ""),
+                  cluster.key().name(),
+                  cluster.key().namespace(),
+                  SKIP,
+                  cluster.uid().text()));
+    }
+    return new BootstrapState(
+        Stage.RESTORING,
+        "Restoring",
+        "Waiting for " + name + " to restore the newest backup at " + settings.url() + detail);
+  }
+
+  private static BootstrapState ended(String reason, String message) {
+    return new BootstrapState(Stage.ENDED, reason, message);
+  }
+}

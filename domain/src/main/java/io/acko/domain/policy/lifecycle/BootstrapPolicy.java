@@ -1,0 +1,71 @@
+package io.acko.domain.policy.lifecycle;
+
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.BackupMetadata;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.observation.BootstrapState;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.spec.BootstrapSettings;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.status.BackupPhase;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * Keeps the AerospikeRestore of {@code spec.bootstrap} in step with the spec until the bootstrap
+ * has ended.
+ *
+ * <p>It never waits, so a failing restore holds up no repair. A completed restore is kept as a
+ * record. Any other is deleted when it is no longer wanted, or it could write records later.
+ */
+public final class BootstrapPolicy implements ReconcilePolicy {
+
+  @Override
+  public PolicyResult evaluate(ReconcileContext context) {
+    Optional<BackupResource.Restore> restore = BootstrapState.restore(context.observed());
+    if (restore
+        .filter(one -> one.metadata().deleting() || one.status().phase() == BackupPhase.COMPLETED)
+        .isPresent()) {
+      return new PolicyResult.InSync();
+    }
+    boolean wanted = BootstrapState.of(context.observed()).filter(one -> !one.hasEnded()).isPresent();
+    return PolicyResult.of(
+        wanted
+            ? apply(context, context.spec().bootstrap().orElseThrow(), restore)
+            : restore.stream().map(one -> delete(context, one.metadata())).toList());
+  }
+
+  private static List<WriteStep> apply(
+      ReconcileContext context,
+      BootstrapSettings settings,
+      Optional<BackupResource.Restore> restore) {
+    SortedMap<String, String> labels = context.names().labels();
+    labels.put(ObjectNames.CLUSTER_UID_LABEL, context.resource().uid().text());
+    Manifest manifest =
+        Manifest.owned(
+            context.resource(),
+            context.names().bootstrapRestore(),
+            labels,
+            JsonObject.EMPTY,
+            JsonObject.of("spec", settings.restoreSpec(context.resource().key().name())));
+    if (restore.isEmpty()) {
+      return context.apply(manifest);
+    }
+    return settings.isAppliedTo(restore.get().spec())
+        ? List.of()
+        : List.of(new WriteStep.Apply(manifest, Optional.of(restore.get().metadata().uid())));
+  }
+
+  private static WriteStep delete(ReconcileContext context, BackupMetadata restore) {
+    return new WriteStep.Delete(
+        context.names().bootstrapRestore(),
+        new WritePrecondition(restore.uid(), restore.version()),
+        "the bootstrap was skipped or removed");
+  }
+}
