@@ -54,7 +54,11 @@ public final class BackupFixtures {
   }
 
   private static BackupStatus status(
-      BackupPhase phase, String message, Uid cluster, Instant start, Optional<BackupSummary> backup) {
+      BackupPhase phase,
+      String message,
+      Uid cluster,
+      Instant start,
+      Optional<BackupSummary> backup) {
     boolean done = phase == BackupPhase.COMPLETED;
     return new BackupStatus(
         phase,
@@ -77,6 +81,7 @@ public final class BackupFixtures {
     return BackupMetadata.read(
         kind,
         object.overlaidBy(
-            Doc.of("{metadata: {namespace: data, uid: uid-job, resourceVersion: 5, generation: 1}}")));
+            Doc.of(
+                "{metadata: {namespace: data, uid: uid-job, resourceVersion: 5, generation: 1}}")));
   }
 }

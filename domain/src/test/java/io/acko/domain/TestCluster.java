@@ -1,6 +1,5 @@
 package io.acko.domain;
 
-import io.acko.domain.observation.BackupResource;
 import io.acko.domain.admission.ValidatedSpec;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.breaker.CircuitBreakerConfig;
@@ -12,6 +11,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.KubernetesNodeAddresses;
 import io.acko.domain.observation.ObservedCluster;

@@ -69,7 +69,8 @@ public record KubernetesState(
                 all.put(ref, object);
               }
             });
-    return new KubernetesState(all, pods, seenUpTo, unserved, hosts, read, preflight, openShift, backups);
+    return new KubernetesState(
+        all, pods, seenUpTo, unserved, hosts, read, preflight, openShift, backups);
   }
 
   KubernetesState withOpenShift(boolean value) {

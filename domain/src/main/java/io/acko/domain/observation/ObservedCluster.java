@@ -33,7 +33,7 @@ public record ObservedCluster(
             UnwatchedResources.NOT_QUERIED,
             ObservedPreflight.NONE,
             /* openShift= */ false,
- List.of()),
+            List.of()),
         AerospikeState.NOT_QUERIED);
   }
 

@@ -23,9 +23,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Copies the template snapshot, the on-demand operation and the end of the bootstrap to annotations of the ConfigMaps, and
- * restores them if the status lacks them (ADR 0072). Without the copies, losing the status would
- * apply the current template, and repeat the operation and the bootstrap.
+ * Copies the template snapshot, the on-demand operation and the end of the bootstrap to annotations
+ * of the ConfigMaps, and restores them if the status lacks them (ADR 0072). Without the copies,
+ * losing the status would apply the current template, and repeat the operation and the bootstrap.
  *
  * <p>No pod is restarted before the ConfigMaps are written, so a copy is never too late.
  */

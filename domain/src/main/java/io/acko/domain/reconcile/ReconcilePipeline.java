@@ -1,6 +1,5 @@
 package io.acko.domain.reconcile;
 
-import io.acko.domain.policy.lifecycle.BootstrapPolicy;
 import static io.acko.domain.reconcile.Dependency.CONFIG_MAP;
 import static io.acko.domain.reconcile.Dependency.FENCE;
 import static io.acko.domain.reconcile.Dependency.FINALIZER;
@@ -21,6 +20,7 @@ import static io.acko.domain.reconcile.PipelineStage.Steps.MONITORING;
 
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.lifecycle.BootstrapPolicy;
 import io.acko.domain.policy.lifecycle.DeletionPolicy;
 import io.acko.domain.policy.lifecycle.DeletionProtectionPolicy;
 import io.acko.domain.policy.lifecycle.HibernationPolicy;

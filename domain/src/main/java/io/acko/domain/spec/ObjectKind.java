@@ -26,7 +26,8 @@ public enum ObjectKind {
    * Kinds whose CRDs may not be installed. They are not watched, but read when a reconcile needs
    * them.
    */
-  private static final Set<ObjectKind> UNWATCHED = EnumSet.of(SERVICE_MONITOR, PROMETHEUS_RULE, AEROSPIKE_RESTORE);
+  private static final Set<ObjectKind> UNWATCHED =
+      EnumSet.of(SERVICE_MONITOR, PROMETHEUS_RULE, AEROSPIKE_RESTORE);
 
   private static final List<ObjectKind> WATCHED =
       Arrays.stream(values()).filter(kind -> !kind.isUnwatched()).toList();

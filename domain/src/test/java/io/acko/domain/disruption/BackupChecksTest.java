@@ -2,23 +2,23 @@ package io.acko.domain.disruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.time.Duration;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.status.ConditionType;
-import io.acko.domain.observation.BackupResource;
-import io.acko.domain.status.BackupPhase;
-import io.acko.domain.TestCluster;
 import io.acko.domain.BackupFixtures;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.BackupResource;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.BackupSpec;
+import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupStatus;
 import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class BackupChecksTest {
   private static final BackupStatus RUNNING = BackupFixtures.status(BackupPhase.RUNNING, "");
@@ -36,9 +36,11 @@ class BackupChecksTest {
     cluster.withBackups(job);
 
     assertThat(removesPod()).isFalse();
-    Condition blocked = cluster.status().trueCondition(ConditionType.DISRUPTION_BLOCKED).orElseThrow();
+    Condition blocked =
+        cluster.status().trueCondition(ConditionType.DISRUPTION_BLOCKED).orElseThrow();
     assertThat(blocked.reason()).isEqualTo("BackupInProgress");
-    assertThat(blocked.message()).contains(job.metadata().name() + " is running, until 2026-06-01T18:00:00Z");
+    assertThat(blocked.message())
+        .contains(job.metadata().name() + " is running, until 2026-06-01T18:00:00Z");
 
     cluster.later(Duration.ofHours(5));
     assertThat(removesPod()).isFalse();

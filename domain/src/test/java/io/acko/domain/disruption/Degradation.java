@@ -1,6 +1,5 @@
 package io.acko.domain.disruption;
 
-import io.acko.domain.status.BackupPhase;
 import io.acko.domain.BackupFixtures;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
@@ -12,6 +11,7 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.LostNode;
@@ -231,7 +231,9 @@ record Degradation(String name, Consumer<TestCluster> change) {
   private static Degradation runningBackup() {
     return new Degradation(
         "a backup is running",
-        at -> at.withBackups(BackupFixtures.backup("b", BackupFixtures.status(BackupPhase.RUNNING, ""))));
+        at ->
+            at.withBackups(
+                BackupFixtures.backup("b", BackupFixtures.status(BackupPhase.RUNNING, ""))));
   }
 
   private static void busy(TestCluster cluster) {

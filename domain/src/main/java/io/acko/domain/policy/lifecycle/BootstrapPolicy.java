@@ -34,7 +34,8 @@ public final class BootstrapPolicy implements ReconcilePolicy {
         .isPresent()) {
       return new PolicyResult.InSync();
     }
-    boolean wanted = BootstrapState.of(context.observed()).filter(one -> !one.hasEnded()).isPresent();
+    boolean wanted =
+        BootstrapState.of(context.observed()).filter(one -> !one.hasEnded()).isPresent();
     return PolicyResult.of(
         wanted
             ? apply(context, context.spec().bootstrap().orElseThrow(), restore)

@@ -141,7 +141,6 @@ record BlockedDisruption(String reason, String message) {
     return blocked.status() == Status.TRUE && !SafetyCheck.isTimedWait(blocked.reason());
   }
 
-
   /** Returns the start times of the current disruption and scale-down. */
   static Stream<Instant> since(PersistedOperatorState state) {
     return Stream.concat(

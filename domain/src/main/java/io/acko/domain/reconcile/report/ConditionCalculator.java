@@ -1,7 +1,5 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.observation.BootstrapState;
-import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenCause;
@@ -9,9 +7,11 @@ import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.DisruptionProgress;
 import io.acko.domain.disruption.RestartDowntime;
+import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ReconcileMode;
@@ -442,8 +442,7 @@ final class ConditionCalculator {
             .filter(before -> before.status() == truth)
             .filter(
                 before ->
-                    SafetyCheck.isTimedWait(before.reason())
-                        == SafetyCheck.isTimedWait(reason))
+                    SafetyCheck.isTimedWait(before.reason()) == SafetyCheck.isTimedWait(reason))
             .map(Condition::lastTransitionTime)
             .orElse(input.now().truncatedTo(ChronoUnit.SECONDS));
     conditions.put(

@@ -1,8 +1,8 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WriteRetries;

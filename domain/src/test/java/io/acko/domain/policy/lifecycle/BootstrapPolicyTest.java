@@ -2,39 +2,40 @@ package io.acko.domain.policy.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-import io.acko.domain.policy.ReconcileContext;
-import io.acko.domain.policy.PolicyResult;
-import io.acko.domain.reconcile.ReconcilePlanner;
-import io.acko.domain.plan.WriteStep;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.time.Duration;
-import java.util.List;
-import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.BackupFixtures;
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.TestCluster;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.disruption.BackupChecks;
-import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.spec.Uid;
 import io.acko.domain.observation.BootstrapState;
-import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.status.BackupPhase;
-import io.acko.domain.status.BackupStatus;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.TestCluster;
-import io.acko.domain.BackupFixtures;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.BackupPhase;
+import io.acko.domain.status.BackupStatus;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
-import io.acko.domain.Doc;
-import io.acko.domain.Clusters;
+import io.acko.domain.status.ConditionType;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class BootstrapPolicyTest {
   private static final ObjectRef RESTORE = new ObjectNames(Clusters.KEY).bootstrapRestore();
-  private static final BackupStatus RESTORED = BackupFixtures.completed(Clusters.UID, Clusters.NOON);
+  private static final BackupStatus RESTORED =
+      BackupFixtures.completed(Clusters.UID, Clusters.NOON);
   private static final BackupStatus RUNNING =
       BackupFixtures.status(BackupPhase.RUNNING, "Writing records");
   private static final BackupStatus FAILED =
@@ -54,7 +55,8 @@ class BootstrapPolicyTest {
         .extracting(step -> step.target().kind())
         .contains(ObjectKind.STATEFUL_SET, ObjectKind.AEROSPIKE_RESTORE);
     assertThat(manifest().map("spec"))
-        .isEqualTo(Doc.of("{clusterName: demo, source: {s3: {bucket: backups}}, allowNoBackup: true}"));
+        .isEqualTo(
+            Doc.of("{clusterName: demo, source: {s3: {bucket: backups}}, allowNoBackup: true}"));
   }
 
   @ParameterizedTest
@@ -74,7 +76,9 @@ class BootstrapPolicyTest {
     observe(RUNNING);
     cluster.withBackups(BackupFixtures.restore(manifest(), RESTORED)).reconcile();
 
-    assertThat(cluster.lastResult().events()).extracting(ClusterEvent::reason).contains("Bootstrapped");
+    assertThat(cluster.lastResult().events())
+        .extracting(ClusterEvent::reason)
+        .contains("Bootstrapped");
     settle();
     assertEnded("Restored");
     assertThat(bootstrapped().message()).contains("7 records", BackupFixtures.LOCATION);
@@ -146,7 +150,8 @@ class BootstrapPolicyTest {
             WriteStep.Apply.class,
             apply -> {
               assertThat(apply.expected()).contains(new Uid("uid-job"));
-              assertThat(apply.manifest().body().text("spec", "source", "s3", "bucket")).contains("other");
+              assertThat(apply.manifest().body().text("spec", "source", "s3", "bucket"))
+                  .contains("other");
             });
   }
 

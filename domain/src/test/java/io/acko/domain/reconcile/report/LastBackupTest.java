@@ -2,15 +2,15 @@ package io.acko.domain.reconcile.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-import java.time.Instant;
-import io.acko.domain.spec.Uid;
-import io.acko.domain.status.LastBackup;
-import io.acko.domain.observation.BackupResource;
-import io.acko.domain.status.BackupPhase;
-import io.acko.domain.TestCluster;
 import io.acko.domain.BackupFixtures;
 import io.acko.domain.Clusters;
+import io.acko.domain.TestCluster;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.BackupPhase;
+import io.acko.domain.status.LastBackup;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
 
 class LastBackupTest {
   private static final Instant EARLIER = Clusters.NOON.minusSeconds(3600);
@@ -25,7 +25,8 @@ class LastBackupTest {
             completed("a", Clusters.UID, EARLIER),
             completed("z", Clusters.UID, EARLIER.minusSeconds(1)),
             BackupFixtures.backup("failed", BackupFixtures.status(BackupPhase.FAILED, "")),
-            BackupFixtures.restore("restore", BackupFixtures.completed(Clusters.UID, Clusters.NOON)))
+            BackupFixtures.restore(
+                "restore", BackupFixtures.completed(Clusters.UID, Clusters.NOON)))
         .reconcile();
 
     assertThat(cluster.status().lastBackup())
