@@ -56,7 +56,8 @@ final class JobScripts {
   /**
    * {@code list GLOB} writes the manifests and owner files of the matching backups to {@code
    * listing}. rclone reports every local directory that it cannot access as not found, so {@code
-   * ls} decides whether the directory is absent.
+   * ls} decides whether the directory is absent. Without a final slash, rclone first tests whether
+   * the path is a file, and the response to that request has no error code.
    *
    * <p>{@code checksums} reads the data files of backup {@code $id} into the file {@code actual}.
    */
@@ -66,13 +67,13 @@ final class JobScripts {
           list() {
             : >listing
             if [ "$KIND" = pvc ] && ls "$STORE" 2>&1 >/dev/null | grep -q 'No such file'; then return; fi
-            run "list $URL" rclone lsf "$STORE" --recursive --max-depth 2 --files-only \\
+            run "list $URL" rclone lsf "$STORE/" --recursive --max-depth 2 --files-only \\
               --include "/$1/manifest.json" --include "/$1/owner.*"
             sed -nE '\\,^ID_PATTERN/,p' out | sort -t / -k 1,1 >listing
           }
           having() { awk -F / -v file="$1" '$2 == file { print $1 }' listing; }
           checksums() {
-            run "read $URL/$id" rclone hashsum sha256 --download "$STORE/$id" --include '/*/*.asb'
+            run "read $URL/$id" rclone hashsum sha256 --download "$STORE/$id/" --include '/*/*.asb'
             sed -E 's/^([0-9a-f]{64})  (.*)$/"\\2":"\\1"/' out | sort >actual
           }
           seal() { printf '"sha256":"%s"}\\n' "$(sha256sum | cut -c 1-64)"; }
@@ -221,9 +222,8 @@ final class JobScripts {
           list "${BACKUP_ID:-[0-9]*}"
           id=$(having manifest.json | tail -n 1)
           if [ -z "$id" ]; then
-            if [ "$KIND" = s3 ]; then
-              run "list $URL" rclone lsjson --stat --files-only "$STORE/absent-$POD_UID"
-              grep -qx null out || fail StoreUnavailable "The endpoint of $URL does not answer like an S3 store"
+            if rclone lsjson --stat --files-only "$STORE/absent-$POD_UID" 2>/dev/null | grep -q '"Path"'; then
+              fail StoreUnavailable "The endpoint of $URL does not answer like an S3 store"
             fi
             [ -z "${BACKUP_ID:-}" ] || fail BackupNotFound "$URL/$BACKUP_ID has no manifest.json, so it is not a complete backup"
             succeed NoBackup
@@ -322,8 +322,8 @@ final class JobScripts {
             elif ! grep -qxF "$id" incomplete; then
               continue
             fi
-            run "delete $URL/$id" rclone delete "$STORE/$id" --exclude "/$OWNER_FILE"
-            run "delete $URL/$id" rclone delete "$STORE/$id" --rmdirs
+            run "delete $URL/$id" rclone delete "$STORE/$id/" --exclude "/$OWNER_FILE"
+            run "delete $URL/$id" rclone delete "$STORE/$id/" --rmdirs
             [ "$KIND" != pvc ] || rmdir "$STORE/$id" || true
           done
           succeed Deleted

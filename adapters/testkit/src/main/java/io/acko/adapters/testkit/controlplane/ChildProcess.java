@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * A child process with a log file. A watchdog kills it when this JVM exits, even if no shutdown
  * hook runs.
  */
-final class ChildProcess {
+public final class ChildProcess {
   private static final Duration GRACE = Duration.ofSeconds(30);
   private static final int TAIL_LINES = 25;
 
@@ -30,7 +30,8 @@ final class ChildProcess {
     this.watchdog = watchdog;
   }
 
-  static ChildProcess start(Path executable, List<String> flags, Path folder) {
+  /** Starts a program in a folder, which also gets its log. */
+  public static ChildProcess start(Path executable, List<String> flags, Path folder) {
     String name = executable.getFileName().toString();
     Path log = folder.resolve(name + ".log");
     try {
@@ -60,7 +61,7 @@ final class ChildProcess {
   }
 
   /** Throws an exception with the end of the log if the process has exited. */
-  void check(Path folder) {
+  public void check(Path folder) {
     if (!isAlive()) {
       throw failure("exited with code " + process.exitValue(), folder);
     }
@@ -103,7 +104,7 @@ final class ChildProcess {
   }
 
   /** Sends SIGKILL and waits for the exit. */
-  void kill() {
+  public void kill() {
     watchdog.destroyForcibly();
     process.destroyForcibly();
     if (!hasEndedWithin(GRACE)) {

@@ -1,0 +1,278 @@
+package io.acko.bootstrap.backupjob;
+
+import static io.acko.bootstrap.backupjob.StoreContract.failure;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.acko.adapters.testkit.controlplane.ChildProcess;
+import io.acko.adapters.testkit.controlplane.FreePort;
+import io.acko.domain.backup.job.JobResult;
+import io.acko.domain.backup.job.JobResult.RestoredNamespace;
+import io.acko.domain.backup.job.JobTask;
+import io.acko.domain.backup.job.SampleJobs;
+import io.acko.domain.backup.job.StoredBackup;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.ServerProbes;
+import io.acko.domain.spec.BackupDestination;
+import io.acko.domain.spec.BackupJobSettings;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the Jobs with the binaries in {@code ABSCTL} and {@code AEROSPIKE_SERVER}. */
+@Tag("integration")
+class RealAbsctlTest {
+  private static final Instant AEROSPIKE_EPOCH = Instant.parse("2010-01-01T00:00:00Z");
+  private static final String CONF =
+      """
+      service {
+        cluster-name backup
+        node-id a1
+        work-directory .
+        proto-fd-max 1024
+      }
+      logging {
+        console {
+          context any warning
+        }
+      }
+      network {
+        service {
+          address 127.0.0.1
+          port %d
+        }
+        heartbeat {
+          mode mesh
+          address 127.0.0.1
+          port %d
+        }
+        fabric {
+          address 127.0.0.1
+          port %d
+        }
+      }
+      mod-lua {
+        user-path lua
+      }
+      """;
+  private static final String NAMESPACE =
+      """
+      namespace %s {
+        replication-factor 2
+        nsup-period %d
+        storage-engine memory {
+          data-size 512M
+        }
+      }
+      """;
+
+  private static SeaweedFs store;
+
+  private final List<ChildProcess> servers = new ArrayList<>();
+  private Path home;
+  private JobRunner runner;
+  private BackupDestination destination = SampleJobs.PVC;
+  private int port;
+
+  @BeforeAll
+  static void startStore(@TempDir Path home) throws Exception {
+    assumeTrue(
+        System.getenv("ABSCTL") != null && System.getenv("AEROSPIKE_SERVER") != null,
+        "ABSCTL or AEROSPIKE_SERVER is not set; skipping the test with the real absctl");
+    store = new SeaweedFs(home);
+  }
+
+  @AfterAll
+  static void stopStore() {
+    if (store != null) {
+      store.close();
+    }
+  }
+
+  @BeforeEach
+  void startSource(@TempDir Path home) throws Exception {
+    this.home = home;
+    runner = new JobRunner(home);
+    runner.secret.putAll(SeaweedFs.ADMIN);
+    runner.shell("ln -s \"$ABSCTL\" bin/absctl");
+    replaceServer(120);
+  }
+
+  @AfterEach
+  void stopServers() {
+    servers.forEach(ChildProcess::kill);
+  }
+
+  private void replaceServer(int nsupPeriod) throws Exception {
+    stopServers();
+    port = FreePort.next();
+    Path directory = Files.createTempDirectory(home, "server");
+    Files.createDirectory(directory.resolve("smd"));
+    Files.createDirectory(directory.resolve("lua"));
+    Files.writeString(
+        directory.resolve("aerospike.conf"),
+        CONF.formatted(port, FreePort.next(), FreePort.next())
+            + NAMESPACE.formatted("test", nsupPeriod)
+            + NAMESPACE.formatted("cache", nsupPeriod));
+    ChildProcess server =
+        ChildProcess.start(
+            Path.of(System.getenv("AEROSPIKE_SERVER")),
+            List.of("--config-file", "aerospike.conf", "--foreground"),
+            directory);
+    servers.add(server);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .failFast(() -> server.check(directory))
+        .untilAsserted(() -> assertThat(info("partition-generation")).matches("\\d+"));
+  }
+
+  private String info(String command) throws Exception {
+    Files.writeString(home.resolve("info"), ServerProbes.remoteInfo() + "info \"$3\"; echo \"$value\"");
+    return runner.shell("bash info %d 127.0.0.1 '%s'".formatted(port, command));
+  }
+
+  /** Writes records, of which every tenth has a TTL, through a file in absctl's format. */
+  private void load(int records, Duration ttl, String metadata) throws Exception {
+    long expiry = Duration.between(AEROSPIKE_EPOCH, Instant.now().plus(ttl)).toSeconds();
+    Random random = new Random(1);
+    try (Writer file = Files.newBufferedWriter(home.resolve("seed.asb"))) {
+      file.write("Version 3.1\n# namespace test\n# first-file\n" + metadata);
+      for (int i = 0; i < records; i++) {
+        byte[] digest = MessageDigest.getInstance("SHA-1").digest(("key" + i).getBytes(UTF_8));
+        byte[] bytes = new byte[150];
+        random.nextBytes(bytes);
+        file.write(
+            "+ n test\n+ d %s\n+ s items\n+ g 1\n+ t %d\n+ b 2\n- I n %d\n- S text 200 %s\n"
+                .formatted(
+                    Base64.getEncoder().encodeToString(digest),
+                    i % 10 == 0 ? expiry : 0,
+                    i,
+                    Base64.getEncoder().encodeToString(bytes)));
+      }
+    }
+    runner.shell("bin/absctl restore -n test -i seed.asb -h 127.0.0.1:" + port);
+  }
+
+  private JobResult run(JobTask task) throws Exception {
+    JsonObject limits =
+        JsonObject.ofTexts(
+            Map.of("recordsPerSecond", "9000000", "bandwidthMiBPerSecond", "9000", "parallel", "2"));
+    return runner.run(SampleJobs.job(destination, BackupJobSettings.read(limits), task));
+  }
+
+  private List<JobTask.Node> nodes() {
+    return List.of(new JobTask.Node("127.0.0.1", port));
+  }
+
+  private JobTask backup() throws Exception {
+    return SampleJobs.backup("nightly", 1, nodes(), info("cluster-stable"), JsonObject.EMPTY);
+  }
+
+  private StoredBackup backUp() throws Exception {
+    JobResult result = run(backup());
+    assertThat(result).as("%s", result).isInstanceOf(JobResult.BackedUp.class);
+    return ((JobResult.BackedUp) result).backup();
+  }
+
+  private static JobResult restored(long written, long expired, long existed) {
+    return new JobResult.Restored(
+        List.of(
+            new RestoredNamespace("test", written, expired, existed),
+            new RestoredNamespace("cache", 0, 0, 0)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void restoresRecordsIndexesAndUdfs(boolean s3) throws Exception {
+    destination = s3 ? store.destination("backups", "shop/demo") : SampleJobs.PVC;
+    load(1000, Duration.ofDays(1), "* i test items by-n N 1 n N\n* u L one.lua 8 return 1\n");
+    StoredBackup backup = backUp();
+    replaceServer(120);
+
+    assertThat(backup.namespaces().getFirst().dataBytes()).isBetween(200_000L, 400_000L);
+    assertThat(backup.namespaces().getFirst().indexes()).isOne();
+    String directory = s3 ? store.remote("shop/demo") : runner.volume().toString();
+    assertThat(runner.shell("rclone size --json --include '*.asb' " + directory))
+        .contains("\"bytes\":" + backup.sizeBytes() + ",");
+    assertThat(run(new JobTask.Find(Optional.empty()))).isEqualTo(new JobResult.Found(backup));
+    assertThat(run(new JobTask.Restore(backup.id(), nodes(), false)))
+        .isEqualTo(restored(1000, 0, 0));
+    assertThat(info("namespace/test"))
+        .contains(";master_objects=1000;", ";non_expirable_objects=900;");
+    assertThat(info("sindex-list:")).contains("indexname=by-n");
+    assertThat(info("udf-list")).contains("one.lua");
+    assertThat(run(new JobTask.Restore(backup.id(), nodes(), false)))
+        .isEqualTo(restored(0, 0, 1000));
+    assertThat(run(new JobTask.Restore(backup.id(), nodes(), true)))
+        .isEqualTo(restored(1000, 0, 0));
+  }
+
+  @Test
+  void backsUpAnEmptyCluster() throws Exception {
+    assertThat(run(new JobTask.Restore(backUp().id(), nodes(), false)))
+        .isEqualTo(restored(0, 0, 0));
+  }
+
+  @Test
+  void countsExpiredRecords() throws Exception {
+    load(100, Duration.ofSeconds(10), "");
+    StoredBackup backup = backUp();
+    replaceServer(120);
+
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .pollInterval(Duration.ofSeconds(2))
+        .untilAsserted(
+            () ->
+                assertThat(run(new JobTask.Restore(backup.id(), nodes(), true)))
+                    .isEqualTo(restored(90, 10, 0)));
+  }
+
+  @Test
+  void rejectedRecordsFailTheRestore() throws Exception {
+    load(100, Duration.ofDays(1), "");
+    StoredBackup backup = backUp();
+    replaceServer(0);
+
+    assertThat(failure(run(new JobTask.Restore(backup.id(), nodes(), false))))
+        .startsWith("PERMANENT RejectedByAerospike: Namespace test rejected 10 of 100");
+  }
+
+  @Test
+  void restartedServerFailsTheBackup() throws Exception {
+    String key = info("cluster-stable");
+    replaceServer(120);
+
+    assertThat(failure(run(SampleJobs.backup("nightly", 1, nodes(), key, JsonObject.EMPTY))))
+        .startsWith("TRANSIENT ClusterChanged");
+  }
+
+  @Test
+  void stoppedServerIsTransient() throws Exception {
+    JobTask backup = backup();
+    stopServers();
+
+    assertThat(failure(run(backup)))
+        .startsWith("TRANSIENT JobFailed: Cannot back up namespace test: failed to");
+  }
+}

@@ -1,0 +1,56 @@
+package io.acko.domain.backup.job;
+
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.BackupDestination;
+import io.acko.domain.spec.BackupId;
+import io.acko.domain.spec.BackupJobSettings;
+import io.acko.domain.spec.Uid;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Inputs of backup Jobs for tests. */
+public final class SampleJobs {
+  public static final BackupId ID = new BackupId("20260101T000000Z-nightly-1-5f0c2a9e");
+  public static final String CLUSTER_KEY = "A1B2C3D4E5F6";
+  public static final BackupDestination S3 =
+      new BackupDestination.S3(
+          "backups", "demo", Optional.empty(), Optional.empty(), Optional.of("keys"));
+  public static final BackupDestination PVC = new BackupDestination.Pvc("backups", "");
+
+  private static final List<JobTask.Node> NODES = List.of(new JobTask.Node("demo-0-0", 3000));
+
+  private SampleJobs() {}
+
+  /** Returns a Job in the namespace {@code shop}. */
+  public static BackupJob job(
+      BackupDestination destination, BackupJobSettings settings, JobTask task) {
+    BackupJob.Owner owner = new BackupJob.Owner("AerospikeBackup", "nightly-1", new Uid("uid-1"));
+    return new BackupJob("shop", "nightly-1", owner, destination, settings, false, task);
+  }
+
+  /** Returns a backup of the namespaces {@code test} and {@code cache} on a day of January. */
+  public static JobTask.Backup backup(
+      String schedule, int day, List<JobTask.Node> nodes, String key, JsonObject spec) {
+    return new JobTask.Backup(
+        schedule + "-" + day,
+        Optional.of(schedule),
+        Instant.parse("2026-01-%02dT00:00:00Z".formatted(day)),
+        "demo",
+        nodes,
+        key,
+        List.of("test", "cache"),
+        "aerospike:ce-8.1.1.1",
+        spec);
+  }
+
+  /** Returns one task of each kind. */
+  public static List<JobTask> tasks() {
+    return List.of(
+        backup("nightly", 1, NODES, CLUSTER_KEY, JsonObject.EMPTY),
+        new JobTask.Find(Optional.empty()),
+        new JobTask.Restore(ID, NODES, false),
+        new JobTask.ListBackups("nightly"),
+        new JobTask.Delete("nightly", List.of(ID)));
+  }
+}
