@@ -41,7 +41,11 @@ class JobPodSecurityTest {
                       .build());
       client
           .resource(
-              new ServiceAccountBuilder().withNewMetadata().withName("backup").endMetadata().build())
+              new ServiceAccountBuilder()
+                  .withNewMetadata()
+                  .withName("backup")
+                  .endMetadata()
+                  .build())
           .inNamespace(namespace.name())
           .create();
       JsonObject settings = JsonObject.of("serviceAccountName", "backup");
@@ -53,7 +57,8 @@ class JobPodSecurityTest {
       await()
           .untilAsserted(
               () ->
-                  assertThatThrownBy(() -> createPod(client, namespace, SampleJobs.S3, root, backup))
+                  assertThatThrownBy(
+                          () -> createPod(client, namespace, SampleJobs.S3, root, backup))
                       .hasMessageContaining("violates PodSecurity"));
       for (BackupDestination destination : List.of(SampleJobs.S3, SampleJobs.PVC)) {
         SampleJobs.tasks()

@@ -135,6 +135,8 @@ final class JobRunner {
         .replaceAll(
             found ->
                 Matcher.quoteReplacement(
-                    found.group(1) == null ? "$" : env.getOrDefault(found.group(1), found.group())));
+                    found.group(1) == null
+                        ? "$"
+                        : env.getOrDefault(found.group(1), found.group())));
   }
 }

@@ -147,7 +147,8 @@ class RealAbsctlTest {
   }
 
   private String info(String command) throws Exception {
-    Files.writeString(home.resolve("info"), ServerProbes.remoteInfo() + "info \"$3\"; echo \"$value\"");
+    Files.writeString(
+        home.resolve("info"), ServerProbes.remoteInfo() + "info \"$3\"; echo \"$value\"");
     return runner.shell("bash info %d 127.0.0.1 '%s'".formatted(port, command));
   }
 
@@ -176,7 +177,8 @@ class RealAbsctlTest {
   private JobResult run(JobTask task) throws Exception {
     JsonObject limits =
         JsonObject.ofTexts(
-            Map.of("recordsPerSecond", "9000000", "bandwidthMiBPerSecond", "9000", "parallel", "2"));
+            Map.of(
+                "recordsPerSecond", "9000000", "bandwidthMiBPerSecond", "9000", "parallel", "2"));
     return runner.run(SampleJobs.job(destination, BackupJobSettings.read(limits), task));
   }
 

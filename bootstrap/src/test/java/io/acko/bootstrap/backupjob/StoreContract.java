@@ -202,7 +202,8 @@ abstract class StoreContract {
   void damagedManifestDoesNotSelectAnOlderBackup() throws Exception {
     backUp("nightly", 1);
     String manifest = remote(backUp("nightly", 2).id() + "/manifest.json");
-    runner.shell("rclone cat %s | sed s/:100,/:101,/ >m; rclone copyto -I m %1$s".formatted(manifest));
+    runner.shell(
+        "rclone cat %s | sed s/:100,/:101,/ >m; rclone copyto -I m %1$s".formatted(manifest));
 
     assertThat(failure(run(NEWEST))).startsWith("PERMANENT BackupDamaged");
   }

@@ -27,7 +27,8 @@ class JobResultsTest {
   }
 
   private static List<JsonObject> pod(String phase, String list, String state, JsonObject details) {
-    JsonObject container = JsonObject.of("name", "step").with("state", JsonObject.of(state, details));
+    JsonObject container =
+        JsonObject.of("name", "step").with("state", JsonObject.of(state, details));
     return List.of(
         JsonObject.of("status", JsonObject.of("phase", phase).with(list, JsonArray.of(container))));
   }
@@ -78,7 +79,8 @@ class JobResultsTest {
     JsonObject end = exit(137, "OOMKilled", "");
 
     assertThat(
-            failure(JobResults.of(ACTIVE, pod("Failed", "initContainerStatuses", "terminated", end))))
+            failure(
+                JobResults.of(ACTIVE, pod("Failed", "initContainerStatuses", "terminated", end))))
         .isEqualTo("OOMKilled: Container step ended with exit code 137 (OOMKilled)");
   }
 
