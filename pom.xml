@@ -38,6 +38,7 @@
 
     <fabric8.version>8.0.0</fabric8.version>
     <aerospike.version>8.0.0</aerospike.version>
+    <cron-utils.version>9.2.1</cron-utils.version>
     <guice.version>7.0.0</guice.version>
     <guava.version>33.5.0-jre</guava.version>
     <jmustache.version>1.16</jmustache.version>
@@ -113,6 +114,11 @@
         <groupId>com.aerospike</groupId>
         <artifactId>aerospike-client</artifactId>
         <version>${aerospike.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.cronutils</groupId>
+        <artifactId>cron-utils</artifactId>
+        <version>${cron-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.inject</groupId>

@@ -13,6 +13,7 @@ final class KnownGaps {
   static final Set<String> PORTS_WITHOUT_A_CONTRACT =
       Set.of(
           "CertificateMetrics",
+          "CronCalendar",
           "ReconcileExecutor",
           "LeaderStatus",
           "ReconcileListener",

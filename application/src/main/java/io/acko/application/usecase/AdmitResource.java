@@ -2,6 +2,7 @@ package io.acko.application.usecase;
 
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.application.port.runtime.CronCalendar;
 import io.acko.domain.admission.AdmissionRequest;
 import io.acko.domain.admission.AdmissionResult;
 import io.acko.domain.admission.SpecDefaulter;
@@ -10,12 +11,14 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Use case: validates a cluster or template and applies its defaults.
+ * Use case: validates a resource and applies its defaults.
  *
  * <p>Looks up the templates and stored clusters that the validation rules need. The webhook, the
  * CLI and the reconciler all use the same rules.
@@ -23,15 +26,22 @@ import java.util.TreeMap;
 public final class AdmitResource {
   private final TemplateRepository templates;
   private final ClusterObserver clusters;
+  private final CronCalendar calendar;
 
-  public AdmitResource(TemplateRepository templates, ClusterObserver clusters) {
+  public AdmitResource(
+      TemplateRepository templates, ClusterObserver clusters, CronCalendar calendar) {
     this.templates = templates;
     this.clusters = clusters;
+    this.calendar = calendar;
   }
 
   /** Validates a request. */
   public AdmissionResult validate(AdmissionRequest request) {
-    return SpecValidator.validate(withTemplates(request));
+    Optional<String> cronError =
+        request
+            .cronExpression()
+            .flatMap(expression -> calendar.next(expression, "UTC", Instant.EPOCH).unknownReason());
+    return SpecValidator.validate(withTemplates(request).withCronError(cronError));
   }
 
   /** Returns the requested object with its defaults filled in. */

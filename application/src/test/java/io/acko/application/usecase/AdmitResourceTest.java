@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.application.port.runtime.CronCalendar;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.admission.AdmissionOperation;
@@ -11,6 +12,7 @@ import io.acko.domain.admission.AdmissionRequest;
 import io.acko.domain.admission.AdmissionResult;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AdmitResourceTest {
+  private static final CronCalendar NO_CRON = (_, _, _) -> new Reading.Unknown<>("not a schedule");
   private final List<String> asked = new ArrayList<>();
 
   private AdmitResource withTemplate(ReadResult<JsonObject> template) {
@@ -29,12 +32,12 @@ class AdmitResourceTest {
           asked.add(name);
           return template;
         };
-    return new AdmitResource(catalog, _ -> new ReadResult.NotFound<>());
+    return new AdmitResource(catalog, _ -> new ReadResult.NotFound<>(), NO_CRON);
   }
 
   private static AdmitResource withCluster(ReadResult<ObservedCluster> sighting) {
     ClusterObserver observer = _ -> sighting;
-    return new AdmitResource(_ -> new ReadResult.NotFound<>(), observer);
+    return new AdmitResource(_ -> new ReadResult.NotFound<>(), observer, NO_CRON);
   }
 
   private static AdmissionRequest create(JsonObject spec) {

@@ -5,6 +5,7 @@ import com.google.inject.Provides;
 import com.google.inject.Singleton;
 import com.google.inject.name.Named;
 import io.acko.adapters.aerospike.AerospikeModule;
+import io.acko.adapters.crd.cron.UnixCronCalendar;
 import io.acko.adapters.kubernetes.KubernetesModule;
 import io.acko.adapters.kubernetes.client.KubernetesSession;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
@@ -25,6 +26,7 @@ import io.acko.adapters.webhook.WebhookSettings;
 import io.acko.adapters.webhook.server.WebhookServer;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.application.port.runtime.CronCalendar;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.TimeSource;
@@ -70,6 +72,7 @@ public final class OperatorModule extends AbstractModule {
     install(new ObservabilityModule(settings.telemetryPort(), VERSION));
     install(new StatusPageModule(settings.statusPagePort()));
     install(new WebhookModule(webhook()));
+    bind(CronCalendar.class).toInstance(new UnixCronCalendar());
     bind(TimeSource.class).toInstance(time);
     bind(KubernetesSettings.class).toInstance(kubernetes());
   }
@@ -110,8 +113,9 @@ public final class OperatorModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static AdmitResource admission(TemplateRepository templates, ClusterObserver clusters) {
-    return new AdmitResource(templates, clusters);
+  static AdmitResource admission(
+      TemplateRepository templates, ClusterObserver clusters, CronCalendar calendar) {
+    return new AdmitResource(templates, clusters, calendar);
   }
 
   @Provides

@@ -6,6 +6,7 @@ import io.acko.adapters.kubernetes.informer.ChangeListener;
 import io.acko.adapters.kubernetes.informer.ClusterWatch;
 import io.acko.adapters.kubernetes.leader.LeaderElection;
 import io.acko.adapters.webhook.server.WebhookServer;
+import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +48,14 @@ class ProcessHealthTest {
 
     @Override
     public List<ObservedCluster> clusters() {
+      return List.of();
+    }
+
+    @Override
+    public void onBackupChange(Consumer<BackupResource> listener) {}
+
+    @Override
+    public List<BackupResource> backups() {
       return List.of();
     }
 

@@ -17,16 +17,28 @@ import java.util.stream.Stream;
  * @param before the stored object; empty for a creation
  * @param after the object as it would be stored; the stored object for a deletion
  * @param templates the result of each template lookup, by name; a missing key was not looked up
+ * @param cronError why the {@link #cronExpression} is invalid, as reported by the cron parser
  */
 public record AdmissionRequest(
     AdmissionOperation operation,
     ValidatedResourceKind kind,
     Optional<JsonObject> before,
     JsonObject after,
-    Map<String, ReadResult<JsonObject>> templates) {
+    Map<String, ReadResult<JsonObject>> templates,
+    Optional<String> cronError) {
 
   public AdmissionRequest {
     templates = Map.copyOf(templates);
+  }
+
+  /** Creates a request without a cron error. */
+  public AdmissionRequest(
+      AdmissionOperation operation,
+      ValidatedResourceKind kind,
+      Optional<JsonObject> before,
+      JsonObject after,
+      Map<String, ReadResult<JsonObject>> templates) {
+    this(operation, kind, before, after, templates, Optional.empty());
   }
 
   /** Creates a request without template lookups. */
@@ -66,11 +78,20 @@ public record AdmissionRequest(
   }
 
   public AdmissionRequest withTemplates(Map<String, ReadResult<JsonObject>> found) {
-    return new AdmissionRequest(operation, kind, before, after, found);
+    return new AdmissionRequest(operation, kind, before, after, found, cronError);
   }
 
   public AdmissionRequest withAfter(JsonObject other) {
-    return new AdmissionRequest(operation, kind, before, other, templates);
+    return new AdmissionRequest(operation, kind, before, other, templates, cronError);
+  }
+
+  /** Returns the expression that must be parsed before a schedule is validated. */
+  public Optional<String> cronExpression() {
+    return after.text("spec", "schedule").filter(_ -> kind == ValidatedResourceKind.SCHEDULE);
+  }
+
+  public AdmissionRequest withCronError(Optional<String> error) {
+    return new AdmissionRequest(operation, kind, before, after, templates, error);
   }
 
   ReadResult<JsonObject> template(String name) {

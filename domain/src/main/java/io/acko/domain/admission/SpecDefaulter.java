@@ -36,6 +36,7 @@ public final class SpecDefaulter {
     return switch (request.kind()) {
       case CLUSTER -> ofCluster(request);
       case TEMPLATE -> ofTemplate();
+      case BACKUP, RESTORE, SCHEDULE -> List.of();
     };
   }
 

@@ -75,6 +75,14 @@ public final class SpecValidator {
           ValidationInputFactory.ofCluster(
               ValidationInputFactory.names(request), object, template(request, object), before);
       case TEMPLATE -> ValidationInputFactory.ofTemplate(object, before);
+      case BACKUP, RESTORE, SCHEDULE ->
+          ValidationInputFactory.ofBackup(
+              request.kind(),
+              object,
+              request
+                  .cronError()
+                  .filter(_ -> object.text("spec", "schedule").equals(request.cronExpression())),
+              before);
     };
   }
 

@@ -41,6 +41,7 @@ public final class ValidationInputFactory {
         template,
         configuration,
         configuration.findings(),
+        Optional.empty(),
         before);
   }
 
@@ -78,6 +79,26 @@ public final class ValidationInputFactory {
         new ReadResult.NotFound<>(),
         new ConfigValidator(NO_CLUSTER, List.of()),
         TemplateConfigValidator.findings(object.map("spec")),
+        Optional.empty(),
+        before);
+  }
+
+  /** Creates the input for a backup, restore or schedule. */
+  static ValidationInput ofBackup(
+      ValidatedResourceKind kind,
+      JsonObject object,
+      Optional<String> cronError,
+      Optional<ValidationInput> before) {
+    return new ValidationInput(
+        kind,
+        object,
+        object,
+        NO_CLUSTER,
+        names(object),
+        NO_TEMPLATE,
+        new ConfigValidator(NO_CLUSTER, List.of()),
+        List.of(),
+        cronError,
         before);
   }
 

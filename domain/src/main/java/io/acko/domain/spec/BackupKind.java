@@ -1,5 +1,8 @@
 package io.acko.domain.spec;
 
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** The kinds of custom resource for backup and restore. */
 public enum BackupKind {
   BACKUP("AerospikeBackup", "aerospikebackups"),
@@ -15,6 +18,11 @@ public enum BackupKind {
   BackupKind(String kind, String plural) {
     this.kind = kind;
     this.plural = plural;
+  }
+
+  /** Returns the constant with this value of {@code kind}. */
+  public static Optional<BackupKind> of(String kind) {
+    return Stream.of(values()).filter(one -> one.kind.equals(kind)).findAny();
   }
 
   public String kind() {

@@ -19,18 +19,34 @@ public enum ObjectKind {
   POD("v1", "Pod", "pods"),
   SERVICE_MONITOR("monitoring.coreos.com/v1", "ServiceMonitor", "servicemonitors"),
   PROMETHEUS_RULE("monitoring.coreos.com/v1", "PrometheusRule", "prometheusrules"),
-  /** Written for {@code spec.bootstrap}, and observed together with the cluster's backups. */
-  AEROSPIKE_RESTORE(BackupKind.API_VERSION, BackupKind.RESTORE.kind(), BackupKind.RESTORE.plural());
+  AEROSPIKE_RESTORE(BackupKind.API_VERSION, BackupKind.RESTORE.kind(), BackupKind.RESTORE.plural()),
+  AEROSPIKE_BACKUP(BackupKind.API_VERSION, BackupKind.BACKUP.kind(), BackupKind.BACKUP.plural()),
+  AEROSPIKE_BACKUP_SCHEDULE(
+      BackupKind.API_VERSION, BackupKind.SCHEDULE.kind(), BackupKind.SCHEDULE.plural());
 
   /**
-   * Kinds whose CRDs may not be installed. They are not watched, but read when a reconcile needs
-   * them.
+   * Kinds whose CRDs may not be installed. They are not among the watched objects of a cluster, but
+   * read when a reconcile needs them.
    */
   private static final Set<ObjectKind> UNWATCHED =
-      EnumSet.of(SERVICE_MONITOR, PROMETHEUS_RULE, AEROSPIKE_RESTORE);
+      EnumSet.of(
+          SERVICE_MONITOR,
+          PROMETHEUS_RULE,
+          AEROSPIKE_RESTORE,
+          AEROSPIKE_BACKUP,
+          AEROSPIKE_BACKUP_SCHEDULE);
 
   private static final List<ObjectKind> WATCHED =
       Arrays.stream(values()).filter(kind -> !kind.isUnwatched()).toList();
+
+  /** Returns the constant for a backup, restore or schedule. */
+  public static ObjectKind of(BackupKind kind) {
+    return switch (kind) {
+      case BACKUP -> AEROSPIKE_BACKUP;
+      case RESTORE -> AEROSPIKE_RESTORE;
+      case SCHEDULE -> AEROSPIKE_BACKUP_SCHEDULE;
+    };
+  }
 
   /** Returns the kinds that are watched. */
   public static List<ObjectKind> watched() {
@@ -64,8 +80,8 @@ public enum ObjectKind {
     return plural;
   }
 
-  /** Returns whether this is a watched kind whose CRD may not be installed. */
+  /** Returns whether this is a kind with an informer whose CRD may not be installed. */
   public boolean mayBeUninstalled() {
-    return this == CILIUM_NETWORK_POLICY;
+    return this == CILIUM_NETWORK_POLICY || BackupKind.of(kind).isPresent();
   }
 }

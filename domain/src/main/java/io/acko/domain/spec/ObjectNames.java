@@ -171,9 +171,10 @@ public record ObjectNames(ClusterKey cluster, String defaultClusterName) {
       case NETWORK_POLICY, CILIUM_NETWORK_POLICY -> ref.equals(networkPolicy(ref.kind()));
       case SERVICE_MONITOR -> ref.equals(serviceMonitor());
       case PROMETHEUS_RULE -> ref.equals(prometheusRule());
-      // The StatefulSet controller adopts pods, and PVCs have no owner. The result of a restore
-      // holds only for the cluster that created it.
-      case AEROSPIKE_CLUSTER, POD, PERSISTENT_VOLUME_CLAIM, AEROSPIKE_RESTORE -> false;
+      // The StatefulSet controller adopts pods, and PVCs have no owner.
+      case AEROSPIKE_CLUSTER, POD, PERSISTENT_VOLUME_CLAIM -> false;
+      // The result of a restore holds only for the cluster that created it.
+      case AEROSPIKE_RESTORE, AEROSPIKE_BACKUP, AEROSPIKE_BACKUP_SCHEDULE -> false;
     };
   }
 

@@ -160,6 +160,8 @@ class EveryRuleTest {
             .replace("\\[*\\]", "\\[\\d+\\]")
             .replace("*", "[^.]*(\\[.*\\])?")
             .replace("<any>", ".*")
+            .replace(".destination", ".(destination|source|bootstrap\\.restoreFrom)")
+            .replace(".job", ".(bootstrap\\.)?job")
             .replace("\\.[^.]*(\\[.*\\])?", "(\\.[^.]*)?(\\[.*\\])?");
     return Pattern.compile(
         regex.replaceFirst(

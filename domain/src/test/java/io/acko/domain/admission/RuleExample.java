@@ -9,6 +9,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonString;
 import io.acko.domain.json.JsonValue;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -67,17 +68,29 @@ public record RuleExample(String rule, boolean valid, String text, AdmissionRequ
   }
 
   private static AdmissionRequest request(JsonObject example) {
-    boolean template = example.text("kind").equals(Optional.of("template"));
-    JsonObject below = template ? JsonObject.EMPTY : SPEC;
+    ValidatedResourceKind kind =
+        ValidatedResourceKind.valueOf(
+            example.text("kind").orElse("cluster").toUpperCase(Locale.ROOT));
+    JsonObject below =
+        switch (kind) {
+          case CLUSTER -> SPEC;
+          case TEMPLATE -> JsonObject.EMPTY;
+          case BACKUP -> Doc.of("{clusterName: demo, destination: {s3: {bucket: backups}}}");
+          case RESTORE -> Doc.of("{clusterName: demo, backupName: nightly}");
+          case SCHEDULE ->
+              Doc.of(
+                  "{clusterName: demo, destination: {pvc: {claimName: c}}, schedule: \"0 2 * * *\"}");
+        };
     JsonObject after = object(example, below, example.map("spec"));
     Optional<JsonObject> before =
         example.get("before").map(spec -> object(example, below, spec.asMap()));
     return new AdmissionRequest(
         before.isPresent() ? AdmissionOperation.UPDATE : AdmissionOperation.CREATE,
-        template ? ValidatedResourceKind.TEMPLATE : ValidatedResourceKind.CLUSTER,
+        kind,
         before,
         after,
-        templates(example));
+        templates(example),
+        example.text("cronError"));
   }
 
   private static JsonObject object(JsonObject example, JsonObject below, JsonObject spec) {

@@ -16,7 +16,8 @@ final class RulesPage {
       The webhook, the reconcile and `acko validate` apply the same rules. A finding is printed as
       `path: message; fix [rule]`. In a message, `{}` stands for a value. In a path, `[*]` is any list item,
       `*` any name and `**` any nested path. Rules for `spec.storage` and `spec.aerospikeConfig` also apply
-      to racks, and rules for templates also apply to `spec.overrides`.
+      to racks, and rules for templates also apply to `spec.overrides`. Rules for `spec.destination` also apply to
+      `spec.source` and `spec.bootstrap.restoreFrom`, and rules for `spec.job` to `spec.bootstrap.job`.
 
       | severity | effect |
       |---|---|

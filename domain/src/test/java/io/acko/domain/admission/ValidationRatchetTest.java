@@ -31,7 +31,8 @@ class ValidationRatchetTest {
             example.request().kind(),
             Optional.of(before),
             after,
-            example.request().templates()));
+            example.request().templates(),
+            example.request().cronError()));
   }
 
   private static AdmissionResult update(JsonObject before, JsonObject after) {

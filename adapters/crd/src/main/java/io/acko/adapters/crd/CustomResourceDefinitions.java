@@ -8,12 +8,18 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The two CRDs, which the build generates from the model classes. */
+/** The CRDs, which the build generates from the model classes. */
 public enum CustomResourceDefinitions {
   /** AerospikeCluster. */
   CLUSTERS("aerospikeclusters.acko.io"),
   /** AerospikeClusterTemplate. */
-  TEMPLATES("aerospikeclustertemplates.acko.io");
+  TEMPLATES("aerospikeclustertemplates.acko.io"),
+  /** AerospikeBackup. */
+  BACKUPS("aerospikebackups.acko.io"),
+  /** AerospikeRestore. */
+  RESTORES("aerospikerestores.acko.io"),
+  /** AerospikeBackupSchedule. */
+  SCHEDULES("aerospikebackupschedules.acko.io");
 
   private final String definitionName;
 
@@ -21,7 +27,7 @@ public enum CustomResourceDefinitions {
     this.definitionName = definitionName;
   }
 
-  /** Returns both CRDs. */
+  /** Returns all CRDs. */
   public static List<CustomResourceDefinitions> all() {
     return List.of(values());
   }

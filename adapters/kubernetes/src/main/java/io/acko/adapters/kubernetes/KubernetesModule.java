@@ -31,16 +31,20 @@ import io.acko.adapters.kubernetes.read.ListingTemplateRepository;
 import io.acko.adapters.kubernetes.webhook.ApiWebhookInstaller;
 import io.acko.adapters.kubernetes.webhook.KubernetesWebhookCertificateStore;
 import io.acko.adapters.kubernetes.webhook.WebhookInstaller;
+import io.acko.adapters.kubernetes.write.KubernetesBackupRepository;
 import io.acko.adapters.kubernetes.write.KubernetesClusterEditor;
 import io.acko.adapters.kubernetes.write.KubernetesEventRecorder;
 import io.acko.adapters.kubernetes.write.KubernetesForceRetryRequester;
+import io.acko.adapters.kubernetes.write.KubernetesJobRepository;
 import io.acko.adapters.kubernetes.write.KubernetesResourceWriter;
 import io.acko.adapters.kubernetes.write.KubernetesStatusWriter;
+import io.acko.application.port.kubernetes.BackupRepository;
 import io.acko.application.port.kubernetes.ClusterEditor;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.ClusterReader;
 import io.acko.application.port.kubernetes.EventRecorder;
 import io.acko.application.port.kubernetes.ForceRetryRequester;
+import io.acko.application.port.kubernetes.JobRepository;
 import io.acko.application.port.kubernetes.LiveVersionReader;
 import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.application.port.kubernetes.StatusWriter;
@@ -77,6 +81,7 @@ public final class KubernetesModule extends AbstractModule {
     bind(ClusterWatch.class).to(CompositeWatch.class);
     bind(TemplateRepository.class).to(InformerTemplateRepository.class);
     bind(ClusterObserver.class).to(InformerClusterObserver.class);
+    bind(EventRecorder.class).to(KubernetesEventRecorder.class);
     bind(LeaderStatus.class).to(LeaderElectionLoop.class);
     bind(LeaderElection.class).to(LeaderElectionLoop.class);
   }
@@ -236,12 +241,31 @@ public final class KubernetesModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static EventRecorder eventRecorder(
+  static KubernetesEventRecorder eventRecorder(
       RestClient api,
       KubernetesFailureMapper mapper,
       TimeSource time,
       KubernetesSettings settings) {
     return new KubernetesEventRecorder(api.forLeader(), mapper, time, settings.lease().identity());
+  }
+
+  @Provides
+  @Singleton
+  static BackupRepository backups(
+      InformerClusterWatch caches,
+      RestClient api,
+      KubernetesFailureMapper mapper,
+      KubernetesEventRecorder events,
+      KubernetesSettings settings) {
+    return new KubernetesBackupRepository(
+        caches, api.forLeader(), mapper, events, settings.fieldManager());
+  }
+
+  @Provides
+  @Singleton
+  static JobRepository jobs(
+      RestClient api, KubernetesFailureMapper mapper, KubernetesSettings settings) {
+    return new KubernetesJobRepository(api.forLeader(), mapper, settings.fieldManager());
   }
 
   @Provides

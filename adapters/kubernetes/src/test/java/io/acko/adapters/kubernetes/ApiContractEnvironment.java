@@ -15,6 +15,7 @@ import io.acko.adapters.testkit.cluster.CrdStatus;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.ScratchNamespace;
 import io.acko.application.port.ContractEnvironment;
+import io.acko.application.port.ContractEnvironment.RecordedEvent;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
@@ -46,6 +47,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 
 /** Runs the port contracts against an API server, with a client separate from the operator's. */
@@ -82,13 +84,24 @@ public final class ApiContractEnvironment implements ContractEnvironment, AutoCl
     if (WITH_CRD.contains(controlPlane)) {
       return client;
     }
-    var definition = CustomResourceDefinitions.CLUSTERS.parsed();
+    install(client, CustomResourceDefinitions.CLUSTERS);
+    WITH_CRD.add(controlPlane);
+    return client;
+  }
+
+  /** Installs more CRDs, unless they exist. */
+  public void install(CustomResourceDefinitions... kinds) {
+    Stream.of(kinds)
+        .filter(kind -> !CrdStatus.isServed(client.resource(kind.parsed()).get()))
+        .forEach(kind -> install(client, kind));
+  }
+
+  private static void install(KubernetesClient client, CustomResourceDefinitions kind) {
+    var definition = kind.parsed();
     client.resource(definition).serverSideApply();
     client
         .resource(definition)
         .waitUntilCondition(CrdStatus::isServed, TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-    WITH_CRD.add(controlPlane);
-    return client;
   }
 
   public KubernetesClient client() {

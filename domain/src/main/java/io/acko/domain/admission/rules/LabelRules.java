@@ -44,23 +44,25 @@ final class LabelRules {
               ifEntry((key, _) -> OWN_ANNOTATIONS.contains(key))
                   .at("podSpec.metadata.annotations")),
           ValidationRule.error(
-              "label-malformed",
-              "spec.**.labels.*",
-              "value '{}' or key '{}' is not valid for a label",
-              "use a key such as team or example.org/team, and a value of at most 63 "
-                  + "letters, digits, '-', '_' and '.'",
-              ifEntry(
-                      (key, value) ->
-                          isInvalidKey(key) || KubernetesNameFormat.LABEL_VALUE.rejects(value))
-                  .in(LabelRules::labelOwners, "labels")),
+                  "label-malformed",
+                  "spec.**.labels.*",
+                  "value '{}' or key '{}' is not valid for a label",
+                  "use a key such as team or example.org/team, and a value of at most 63 "
+                      + "letters, digits, '-', '_' and '.'",
+                  ifEntry(
+                          (key, value) ->
+                              isInvalidKey(key) || KubernetesNameFormat.LABEL_VALUE.rejects(value))
+                      .in(LabelRules::labelOwners, "labels"))
+              .alsoForBackups(),
           ValidationRule.error(
-              "annotation-malformed",
-              "spec.**.annotations.*",
-              "the annotation with value '{}' has the invalid key '{}'",
-              "use a key such as note or example.org/note",
-              // The API server validates annotation keys case-insensitively.
-              ifEntry((key, _) -> isInvalidKey(key.toLowerCase(Locale.ROOT)))
-                  .in(LabelRules::metadata, "annotations")));
+                  "annotation-malformed",
+                  "spec.**.annotations.*",
+                  "the annotation with value '{}' has the invalid key '{}'",
+                  "use a key such as note or example.org/note",
+                  // The API server validates annotation keys case-insensitively.
+                  ifEntry((key, _) -> isInvalidKey(key.toLowerCase(Locale.ROOT)))
+                      .in(LabelRules::metadata, "annotations"))
+              .alsoForBackups());
 
   private LabelRules() {}
 
@@ -92,7 +94,8 @@ final class LabelRules {
                 "headlessService.metadata",
                 "podService.metadata",
                 "seedsFinderServices.loadBalancer"),
-        PvcRules.pvcs(input).map(claim -> claim.at("metadata")));
+        Stream.concat(PvcRules.pvcs(input), BackupRules.jobs(input))
+            .map(owner -> owner.at("metadata")));
   }
 
   private static Stream<SpecField> labelOwners(ValidationInput input) {

@@ -6,10 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Validates the CPU and memory resources of the server and the exporter in clusters, templates and
- * overrides.
- */
+/** Validates the CPU and memory resources of the server, the exporter and backup Jobs. */
 final class ResourceRules {
   private static final String RESOURCES = "spec.**.resources.";
   private static final List<String> BOUNDS = List.of("requests", "limits");
@@ -27,14 +24,16 @@ final class ResourceRules {
                           .flatMap(one -> BOUNDS.stream().flatMap(bound -> one.at(bound).entries()))
                           .filter(field -> quantity(field).filter(n -> n.signum() >= 0).isEmpty())
                           .map(SpecField::invalid))
-              .forClustersAndTemplates(),
+              .forClustersAndTemplates()
+              .alsoForBackups(),
           ValidationRule.error(
                   "resource-request-above-limit",
                   RESOURCES + "requests.*",
                   "{} exceeds the limit of {}",
                   "lower the request or raise the limit",
                   input -> resources(input).flatMap(ResourceRules::aboveLimit))
-              .forClustersAndTemplates(),
+              .forClustersAndTemplates()
+              .alsoForBackups(),
           ValidationRule.warning(
                   "template-resources-not-guaranteed",
                   "spec.resources",
@@ -56,13 +55,14 @@ final class ResourceRules {
         switch (input.kind()) {
           case CLUSTER ->
               input.spec().select("podSpec.aerospikeContainer.resources", "monitoring.resources");
-          case TEMPLATE -> Stream.<SpecField>empty();
+          case TEMPLATE, BACKUP, RESTORE, SCHEDULE -> Stream.<SpecField>empty();
         };
     Stream<SpecField> templates =
         input
             .templateContents()
             .flatMap(content -> content.select("resources", "monitoring.resources"));
-    return Stream.concat(own, templates);
+    return Stream.concat(
+        Stream.concat(own, templates), BackupRules.jobs(input).map(job -> job.at("resources")));
   }
 
   private static Stream<RuleMatch> aboveLimit(SpecField resources) {

@@ -44,7 +44,8 @@ public final class RuleCatalog {
               UpdateRules.ALL,
               DowngradeRules.ALL,
               StorageChangeRules.ALL,
-              DataSafetyUpdateRules.ALL)
+              DataSafetyUpdateRules.ALL,
+              BackupRules.ALL)
           .flatMap(List::stream)
           .toList();
 

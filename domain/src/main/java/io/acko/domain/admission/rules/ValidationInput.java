@@ -16,10 +16,11 @@ import java.util.stream.Stream;
  *
  * @param object the whole object
  * @param effective the object with the template's values in its unset fields
- * @param cluster the typed effective spec; empty for a template
+ * @param cluster the typed effective spec; empty for other kinds
  * @param template the result of looking up the referenced template
  * @param configuration the parsed Aerospike configuration of each rack
  * @param configFindings the findings for these configurations
+ * @param cronError why the cron expression of a schedule is invalid
  * @param before the stored state; empty for a new resource, and when the stored state itself is
  *     validated
  */
@@ -32,6 +33,7 @@ public record ValidationInput(
     ReadResult<JsonObject> template,
     ConfigValidator configuration,
     List<ValidationFinding> configFindings,
+    Optional<String> cronError,
     Optional<ValidationInput> before) {
 
   /** Returns this input as an update of another state. */
@@ -45,6 +47,7 @@ public record ValidationInput(
         template,
         configuration,
         configFindings,
+        cronError,
         Optional.of(other));
   }
 
@@ -94,6 +97,7 @@ public record ValidationInput(
     return switch (kind) {
       case CLUSTER -> written().at("overrides").ifPresent().filter(SpecField::isMap);
       case TEMPLATE -> Stream.of(written());
+      case BACKUP, RESTORE, SCHEDULE -> Stream.empty();
     };
   }
 

@@ -5,6 +5,7 @@ import io.acko.domain.failure.Severity;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.FieldPath;
 import io.acko.domain.json.JsonNull;
+import io.acko.domain.spec.BackupKind;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -109,12 +110,24 @@ public record ValidationRule(
 
   /** Returns this rule for both clusters and templates. */
   public ValidationRule forClustersAndTemplates() {
-    return new ValidationRule(text, EnumSet.allOf(ValidatedResourceKind.class), check);
+    return forKinds(ValidatedResourceKind.CLUSTER, ValidatedResourceKind.TEMPLATE);
+  }
+
+  /** Returns this rule for exactly these kinds. */
+  ValidationRule forKinds(ValidatedResourceKind first, ValidatedResourceKind... others) {
+    return new ValidationRule(text, EnumSet.of(first, others), check);
+  }
+
+  /** Returns this rule for its kinds, and for backups, restores and schedules. */
+  ValidationRule alsoForBackups() {
+    EnumSet<ValidatedResourceKind> all = EnumSet.copyOf(kinds);
+    Stream.of(BackupKind.values()).map(ValidatedResourceKind::of).forEach(all::add);
+    return new ValidationRule(text, all, check);
   }
 
   /** Returns this rule for templates only. */
   public ValidationRule forTemplates() {
-    return new ValidationRule(text, Set.of(ValidatedResourceKind.TEMPLATE), check);
+    return forKinds(ValidatedResourceKind.TEMPLATE);
   }
 
   public String id() {

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "validate",
     description = {
-      "Validate AerospikeCluster and template files offline.",
+      "Validate files with acko.io resources offline.",
       "Applies the CRD schema and the admission webhook's rules. Templates are "
           + "resolved from the same files."
     },
@@ -73,10 +73,7 @@ public final class ValidateCommand implements Callable<Integer> {
     if (results.isEmpty()) {
       all.requireValid();
       throw new UsageException(
-          "no AerospikeCluster or AerospikeClusterTemplate in "
-              + files.text()
-              + "; "
-              + InputFiles.describe(given));
+          "no acko.io resource in " + files.text() + "; " + InputFiles.describe(given));
     }
     print(new ValidationPrinter(results, others));
     all.requireValid();

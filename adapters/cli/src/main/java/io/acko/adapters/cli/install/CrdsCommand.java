@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Prints both CRDs. */
+/** Prints all CRDs. */
 @Command(
     name = "crds",
     description = "Print the CustomResourceDefinitions.",

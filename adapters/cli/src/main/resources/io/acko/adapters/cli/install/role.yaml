@@ -19,6 +19,23 @@ rules:
   - apiGroups: [acko.io]
     resources: [aerospikeclusters/finalizers]
     verbs: [update]
+  # The patch removes the force-reconcile annotation.
+  - apiGroups: [acko.io]
+    resources: [aerospikebackups, aerospikerestores, aerospikebackupschedules]
+    verbs: [list, watch, patch]
+  - apiGroups: [acko.io]
+    resources: [aerospikebackups/status, aerospikerestores/status, aerospikebackupschedules/status]
+    verbs: [patch]
+  # A schedule creates and deletes its backups, and a cluster the restore for spec.bootstrap.
+  - apiGroups: [acko.io]
+    resources: [aerospikebackups, aerospikerestores]
+    verbs: [create, delete]
+  - apiGroups: [acko.io]
+    resources: [aerospikerestores]
+    verbs: [get]
+  - apiGroups: [batch]
+    resources: [jobs]
+    verbs: [get, create, delete]
   - apiGroups: [""]
     resources: [configmaps, services]
     verbs: [get, list, watch, create, patch, delete]
@@ -147,6 +164,9 @@ rules:
   - apiGroups: [acko.io]
     resources: [aerospikeclusters, aerospikeclusters/status, aerospikeclusters/scale, aerospikeclustertemplates]
     verbs: [get, list, watch]
+  - apiGroups: [acko.io]
+    resources: [aerospikebackups, aerospikerestores, aerospikebackupschedules]
+    verbs: [get, list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -158,4 +178,7 @@ metadata:
 rules:
   - apiGroups: [acko.io]
     resources: [aerospikeclusters, aerospikeclusters/scale, aerospikeclustertemplates]
+    verbs: [create, update, patch, delete, deletecollection]
+  - apiGroups: [acko.io]
+    resources: [aerospikebackups, aerospikerestores, aerospikebackupschedules]
     verbs: [create, update, patch, delete, deletecollection]

@@ -79,6 +79,51 @@ webhooks:
     sideEffects: None
     timeoutSeconds: 10
     admissionReviewVersions: [v1]
+  - name: vaerospikebackup.kb.io
+    clientConfig: {{client /validate-acko-io-v1alpha1-aerospikebackup}}
+    namespaceSelector: {{namespaces}}
+    rules:
+      - apiGroups: [acko.io]
+        apiVersions: [v1alpha1]
+        operations: [CREATE, UPDATE]
+        resources: [aerospikebackups]
+    matchConditions:
+      - name: is-not-on-its-way-out
+        expression: "!has(object.metadata.deletionTimestamp)"
+    failurePolicy: Fail
+    sideEffects: None
+    timeoutSeconds: 10
+    admissionReviewVersions: [v1]
+  - name: vaerospikerestore.kb.io
+    clientConfig: {{client /validate-acko-io-v1alpha1-aerospikerestore}}
+    namespaceSelector: {{namespaces}}
+    rules:
+      - apiGroups: [acko.io]
+        apiVersions: [v1alpha1]
+        operations: [CREATE, UPDATE]
+        resources: [aerospikerestores]
+    matchConditions:
+      - name: is-not-on-its-way-out
+        expression: "!has(object.metadata.deletionTimestamp)"
+    failurePolicy: Fail
+    sideEffects: None
+    timeoutSeconds: 10
+    admissionReviewVersions: [v1]
+  - name: vaerospikebackupschedule.kb.io
+    clientConfig: {{client /validate-acko-io-v1alpha1-aerospikebackupschedule}}
+    namespaceSelector: {{namespaces}}
+    rules:
+      - apiGroups: [acko.io]
+        apiVersions: [v1alpha1]
+        operations: [CREATE, UPDATE]
+        resources: [aerospikebackupschedules]
+    matchConditions:
+      - name: is-not-on-its-way-out
+        expression: "!has(object.metadata.deletionTimestamp)"
+    failurePolicy: Fail
+    sideEffects: None
+    timeoutSeconds: 10
+    admissionReviewVersions: [v1]
   - name: vaerospikeclustertemplate.kb.io
     clientConfig: {{client /validate-acko-io-v1alpha1-aerospikeclustertemplate}}
     namespaceSelector: {{namespaces}}

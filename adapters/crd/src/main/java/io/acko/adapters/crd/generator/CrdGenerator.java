@@ -1,7 +1,10 @@
 package io.acko.adapters.crd.generator;
 
+import io.acko.adapters.crd.model.AerospikeBackup;
+import io.acko.adapters.crd.model.AerospikeBackupSchedule;
 import io.acko.adapters.crd.model.AerospikeCluster;
 import io.acko.adapters.crd.model.AerospikeClusterTemplate;
+import io.acko.adapters.crd.model.AerospikeRestore;
 import io.fabric8.crdv2.generator.CRDGenerator;
 import io.fabric8.crdv2.generator.CRDPostProcessor;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -27,9 +30,16 @@ import java.util.Set;
 final class CrdGenerator {
   private static final List<String> COLUMNS =
       List.of(
+          "Cluster",
+          "Schedule",
           "RackSize",
           "Health",
           "Phase",
+          "Ready",
+          "Reason",
+          "Records",
+          "Bytes",
+          "LastBackup",
           "Age",
           "Available",
           "Progress",
@@ -39,15 +49,22 @@ final class CrdGenerator {
           "AS-Size",
           "AntiAffinity",
           "StorageClass",
-          "Description");
+          "Description",
+          "NextBackup",
+          "Location",
+          "Message");
 
   private static final Set<String> TIMES =
       Set.of(
+          "completionTime",
           "lastChecked",
           "lastReconcileTime",
           "lastRestartTime",
+          "lastScheduleTime",
+          "lastSuccessfulTime",
           "lastTransitionTime",
           "nextRetryTime",
+          "nextScheduleTime",
           "nextTrialTime",
           "snapshotTimestamp",
           "startTime",
@@ -59,7 +76,12 @@ final class CrdGenerator {
   public static void main(String[] directory) throws IOException {
     Path target = Files.createDirectories(Path.of(directory[0]));
     new CRDGenerator()
-        .customResourceClasses(AerospikeCluster.class, AerospikeClusterTemplate.class)
+        .customResourceClasses(
+            AerospikeCluster.class,
+            AerospikeClusterTemplate.class,
+            AerospikeBackup.class,
+            AerospikeRestore.class,
+            AerospikeBackupSchedule.class)
         // Keep fields of Kubernetes types that are newer than this client.
         .withImplicitPreserveUnknownFields(true)
         .withPostProcessor(new PostProcessor())

@@ -23,8 +23,11 @@ public final class StatusMapping {
 
   /** Returns the JSON to store. Absent values and empty strings and collections are left out. */
   public static JsonObject write(ClusterStatus status) {
-    return JsonConverter.read(JSON.convertValue(AerospikeClusterStatus.of(status), Object.class))
-        .asMap();
+    return toJson(AerospikeClusterStatus.of(status));
+  }
+
+  static JsonObject toJson(Record status) {
+    return JsonConverter.read(JSON.convertValue(status, Object.class)).asMap();
   }
 
   /** Reads a stored status. Never fails, even if it is malformed or from another operator. */

@@ -16,6 +16,8 @@ public enum ChangeEffect {
   DATA_DELETION("controls when data is deleted"),
   ADMISSION("used for validation only; does not change the running cluster"),
   TEMPLATE("copied to a cluster when it is created, and again only on a resync"),
+  FIXED("cannot be changed; create a new resource instead"),
+  NEXT_JOB("applies to the next Job; a change retries a failed backup or restore"),
   STATUS("written by the operator; manual changes are overwritten"),
   NO_EFFECT("accepted for compatibility; has no effect");
 

@@ -41,6 +41,16 @@ public final class FieldReferenceWriter {
     section(page, "AerospikeClusterTemplate: spec", CustomResourceDefinitions.TEMPLATES, "spec.");
     section(
         page, "AerospikeClusterTemplate: status", CustomResourceDefinitions.TEMPLATES, "status.");
+    section(page, "AerospikeBackup: spec", CustomResourceDefinitions.BACKUPS, "spec.");
+    section(page, "AerospikeRestore: spec", CustomResourceDefinitions.RESTORES, "spec.");
+    section(
+        page,
+        "AerospikeBackup and AerospikeRestore: status",
+        CustomResourceDefinitions.BACKUPS,
+        "status.");
+    section(page, "AerospikeBackupSchedule: spec", CustomResourceDefinitions.SCHEDULES, "spec.");
+    section(
+        page, "AerospikeBackupSchedule: status", CustomResourceDefinitions.SCHEDULES, "status.");
     return page.toString();
   }
 

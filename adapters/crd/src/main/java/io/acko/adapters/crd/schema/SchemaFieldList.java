@@ -27,6 +27,9 @@ public final class SchemaFieldList {
             switch (definition) {
               case CLUSTERS -> "cluster";
               case TEMPLATES -> "template";
+              case BACKUPS -> "backup";
+              case RESTORES -> "restore";
+              case SCHEDULES -> "schedule";
             });
     fields.addProperties("", Schema.of(definition));
     return fields;

@@ -6,9 +6,9 @@ import io.acko.adapters.crd.CustomResourceDefinitions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,9 +67,14 @@ class SchemaFieldListTest {
   @Test
   void everyDeclaredEffectRefersToAnExistingField() {
     Set<String> known =
-        Stream.concat(
-                CLUSTER.all().stream().map(field -> "cluster." + field.plainPath()),
-                TEMPLATE.all().stream().map(field -> "template." + field.plainPath()))
+        CustomResourceDefinitions.all().stream()
+            .flatMap(
+                kind ->
+                    SchemaFieldList.of(kind).all().stream()
+                        .map(
+                            field ->
+                                kind.name().toLowerCase(Locale.ROOT).replaceFirst("s$", ".")
+                                    + field.plainPath()))
             .collect(Collectors.toSet());
     assertThat(known).containsAll(FieldEffects.rows());
   }

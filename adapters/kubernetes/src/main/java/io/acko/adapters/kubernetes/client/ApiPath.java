@@ -1,5 +1,7 @@
 package io.acko.adapters.kubernetes.client;
 
+import io.acko.domain.spec.BackupKey;
+import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -18,6 +20,11 @@ public record ApiPath(String text) {
   public static ApiPath of(ClusterKey key, ObjectRef ref) {
     return collection(key.namespace(), ref.kind().apiVersion(), ref.kind().plural())
         .below(ref.name());
+  }
+
+  public static ApiPath of(BackupKey key) {
+    return collection(key.namespace(), BackupKind.API_VERSION, key.kind().plural())
+        .below(key.name());
   }
 
   public static ApiPath pod(ClusterKey key, String name) {

@@ -37,6 +37,12 @@ public final class GuardedJsonPatch {
     return this;
   }
 
+  /** Removes an annotation if it still has this value. */
+  public GuardedJsonPatch removeAnnotation(String key, String value) {
+    String path = "/metadata/annotations/" + escaped(key);
+    return test(path, JsonValue.of(value)).remove(path);
+  }
+
   public JsonArray build() {
     return new JsonArray(operations);
   }

@@ -56,6 +56,15 @@ public final class KubernetesFailureMapper {
     }
   }
 
+  /** Like {@link #write}, for a deletion. An object that is already gone is unchanged. */
+  public StepOutcome delete(Supplier<ApiResponse> request) {
+    StepOutcome outcome = write(request);
+    return outcome instanceof StepOutcome.Failed(Failure failure)
+            && failure.reason() == FailureReason.NOT_FOUND
+        ? new StepOutcome.Unchanged()
+        : outcome;
+  }
+
   public StepOutcome outcome(Rejected response) {
     if (DENIED.matcher(response.message()).find()) {
       return rejected(FailureReason.WEBHOOK_DENIED, response);

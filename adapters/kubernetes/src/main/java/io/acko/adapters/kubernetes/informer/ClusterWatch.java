@@ -1,11 +1,13 @@
 package io.acko.adapters.kubernetes.informer;
 
+import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 
 /** The lifecycle and health of the informers. Start it once, before the first observation. */
 public interface ClusterWatch extends AutoCloseable {
@@ -44,6 +46,15 @@ public interface ClusterWatch extends AutoCloseable {
    * Returns every selected cluster with only its pods, for display. Not sufficient for a reconcile.
    */
   List<ObservedCluster> clusters();
+
+  /**
+   * Registers a listener for backups, restores and schedules. Call it before {@link #start}. It
+   * runs on informer threads and must not block.
+   */
+  void onBackupChange(Consumer<BackupResource> listener);
+
+  /** Returns the backups, restores and schedules of this operator's shard. */
+  List<BackupResource> backups();
 
   @Override
   void close();

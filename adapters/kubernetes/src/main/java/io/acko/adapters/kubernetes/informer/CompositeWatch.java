@@ -1,11 +1,13 @@
 package io.acko.adapters.kubernetes.informer;
 
+import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 
 /** Combines the watches on clusters and templates. A template change enqueues its clusters. */
 public final class CompositeWatch implements ClusterWatch {
@@ -56,6 +58,16 @@ public final class CompositeWatch implements ClusterWatch {
   @Override
   public List<ObservedCluster> clusters() {
     return clusters.clusters();
+  }
+
+  @Override
+  public void onBackupChange(Consumer<BackupResource> listener) {
+    clusters.onBackupChange(listener);
+  }
+
+  @Override
+  public List<BackupResource> backups() {
+    return clusters.backups();
   }
 
   @Override

@@ -1,12 +1,15 @@
 package io.acko.adapters.kubernetes.informer;
 
+import io.acko.adapters.crd.mapping.BackupMapping;
 import io.acko.adapters.crd.mapping.ClusterMapping;
 import io.acko.adapters.crd.mapping.JsonConverter;
 import io.acko.adapters.kubernetes.read.ControllingOwner;
 import io.acko.adapters.kubernetes.read.PodMapper;
+import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
@@ -33,6 +36,17 @@ public final class ConversionCache {
 
   public ClusterResource cluster(GenericKubernetesResource cluster) {
     return once(cluster, ClusterResource.class, () -> ClusterMapping.read(cluster));
+  }
+
+  /** Converts a backup, restore or schedule. */
+  public BackupResource backup(GenericKubernetesResource resource) {
+    return once(
+        resource,
+        BackupResource.class,
+        () ->
+            BackupMapping.read(
+                BackupKind.of(resource.getKind()).orElseThrow(),
+                JsonConverter.fromModel(resource)));
   }
 
   public ObservedPod pod(Pod pod) {

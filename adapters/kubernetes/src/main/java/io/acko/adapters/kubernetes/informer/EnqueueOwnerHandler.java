@@ -1,9 +1,11 @@
 package io.acko.adapters.kubernetes.informer;
 
 import io.acko.adapters.kubernetes.read.ControllingOwner;
+import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -59,6 +61,10 @@ final class EnqueueOwnerHandler implements ResourceEventHandler<HasMetadata> {
     ObjectMeta meta = object.getMetadata();
     if (isCluster(object.getApiVersion(), object.getKind())) {
       return Optional.of(new ClusterKey(meta.getNamespace(), meta.getName()));
+    }
+    if (object instanceof GenericKubernetesResource backup
+        && BackupKind.of(backup.getKind()).isPresent()) {
+      return Optional.of(NamespaceInformers.clusterOf(backup));
     }
     if (ObjectKind.PERSISTENT_VOLUME_CLAIM.kind().equals(object.getKind())
         || ControllingOwner.of(object).isEmpty()) {

@@ -5,6 +5,7 @@ import io.acko.adapters.kubernetes.read.NodeAddressReader;
 import io.acko.adapters.kubernetes.read.OpenShiftDetector;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
@@ -18,7 +19,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -45,23 +45,16 @@ public final class InformerClusterObserver implements ClusterObserver {
   @Override
   public ReadResult<ObservedCluster> observe(ClusterKey key) {
     try {
-      return watch
-          .of(key)
-          .map(caches -> openShift.addTo(observe(key, caches)))
-          .orElseGet(
-              () ->
-                  new ReadResult.Unknown<>("the namespace " + key.namespace() + " is not watched"));
+      return switch (watch.syncedCaches(key.namespace())) {
+        case Reading.Known(NamespaceInformers caches) -> openShift.addTo(observe(key, caches));
+        case Reading.Unknown<NamespaceInformers>(String why) -> new ReadResult.Unknown<>(why);
+      };
     } catch (RuntimeException e) {
       return new ReadResult.Unknown<>("the informer caches could not be read: " + e);
     }
   }
 
   private ReadResult<ObservedCluster> observe(ClusterKey key, NamespaceInformers caches) {
-    Optional<ObjectKind> unsynced = caches.unsynced();
-    if (unsynced.isPresent()) {
-      return new ReadResult.Unknown<>(
-          "the " + unsynced.get().plural() + " have not been listed yet");
-    }
     // Read before the objects, so that they are at least as new as these versions.
     Map<ObjectKind, ResourceVersion> seenUpTo = caches.seenUpTo();
     return ReadResult.of(caches.cluster(key).map(conversions::cluster))

@@ -1,13 +1,18 @@
 package io.acko.adapters.kubernetes.informer;
 
 import io.acko.application.port.runtime.TimeSource;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.BackupKey;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ManagedClusterSelector;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The informers of all watched namespaces. */
@@ -130,6 +136,61 @@ public final class InformerClusterWatch implements ClusterWatch {
   }
 
   @Override
+  public void onBackupChange(Consumer<BackupResource> listener) {
+    all().forEach(caches -> caches.onBackupChange(one -> listener.accept(conversions.backup(one))));
+  }
+
+  @Override
+  public List<BackupResource> backups() {
+    return all().stream()
+        .flatMap(NamespaceInformers::backups)
+        .map(conversions::backup)
+        .filter(this::isInShard)
+        .toList();
+  }
+
+  /** Returns a backup, restore or schedule of this operator's shard. */
+  public ReadResult<BackupResource> backup(BackupKey key) {
+    return switch (syncedCaches(key.namespace())) {
+      case Reading.Known(NamespaceInformers caches) ->
+          ReadResult.of(caches.backup(key).map(conversions::backup).filter(this::isInShard));
+      case Reading.Unknown<NamespaceInformers>(String why) -> new ReadResult.Unknown<>(why);
+    };
+  }
+
+  /** Returns the backups, restores and schedules in a namespace, ordered by kind and name. */
+  public Reading<List<BackupResource>> backupsIn(String namespace) {
+    return syncedCaches(namespace)
+        .map(
+            caches ->
+                caches
+                    .backupsIn(namespace)
+                    .map(conversions::backup)
+                    .sorted(Comparator.comparing(one -> one.metadata().key()))
+                    .toList());
+  }
+
+  /** Without its cluster a resource belongs to every shard, so that one of them reports that. */
+  private boolean isInShard(BackupResource resource) {
+    ClusterKey cluster = resource.cluster();
+    return isSelected(cluster) || of(cluster).flatMap(caches -> caches.cluster(cluster)).isEmpty();
+  }
+
+  /** Returns the informers for a namespace, once they have completed their initial lists. */
+  Reading<NamespaceInformers> syncedCaches(String namespace) {
+    Optional<NamespaceInformers> caches = in(namespace);
+    if (caches.isEmpty()) {
+      return new Reading.Unknown<>("the namespace " + namespace + " is not watched");
+    }
+    return caches
+        .get()
+        .unsynced()
+        .<Reading<NamespaceInformers>>map(
+            kind -> new Reading.Unknown<>("the " + kind.plural() + " have not been listed yet"))
+        .orElseGet(() -> new Reading.Known<>(caches.get()));
+  }
+
+  @Override
   public void close() {
     healthChecker.close();
     all().forEach(NamespaceInformers::stop);
@@ -137,7 +198,11 @@ public final class InformerClusterWatch implements ClusterWatch {
 
   /** Returns the informers for the cluster's namespace, or empty if it is not watched. */
   public Optional<NamespaceInformers> of(ClusterKey key) {
-    return Optional.ofNullable(scopes.get(key.namespace()))
+    return in(key.namespace());
+  }
+
+  private Optional<NamespaceInformers> in(String namespace) {
+    return Optional.ofNullable(scopes.get(namespace))
         .or(() -> Optional.ofNullable(scopes.get(ALL_NAMESPACES)));
   }
 

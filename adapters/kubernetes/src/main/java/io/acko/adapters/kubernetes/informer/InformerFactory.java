@@ -1,5 +1,6 @@
 package io.acko.adapters.kubernetes.informer;
 
+import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -34,12 +35,15 @@ final class InformerFactory {
     this.namespace = namespace;
   }
 
-  /** Uses the generic type, so that one malformed resource does not break the informer. */
-  SharedIndexInformer<GenericKubernetesResource> clusters() {
-    var clusters = generic(ObjectKind.AEROSPIKE_CLUSTER);
+  /**
+   * Returns an informer for all resources of a kind. It uses the generic type, so that one
+   * malformed resource does not break it.
+   */
+  SharedIndexInformer<GenericKubernetesResource> all(ObjectKind kind) {
+    var all = generic(kind);
     return namespace
-        .map(name -> clusters.inNamespace(name).withLimit(PAGE).runnableInformer(NO_RESYNC))
-        .orElseGet(() -> clusters.inAnyNamespace().withLimit(PAGE).runnableInformer(NO_RESYNC));
+        .map(name -> all.inNamespace(name).withLimit(PAGE).runnableInformer(NO_RESYNC))
+        .orElseGet(() -> all.inAnyNamespace().withLimit(PAGE).runnableInformer(NO_RESYNC));
   }
 
   InformerErrors errors(ObjectKind kind) {
@@ -106,7 +110,7 @@ final class InformerFactory {
     if (!next.isEmpty()) {
       options.withContinue(next);
     }
-    if (kind != ObjectKind.AEROSPIKE_CLUSTER) {
+    if (kind != ObjectKind.AEROSPIKE_CLUSTER && BackupKind.of(kind.kind()).isEmpty()) {
       options.withLabelSelector(ObjectNames.NAME_LABEL + "=" + ObjectNames.APPLICATION);
     }
     var all = generic(kind);

@@ -4,6 +4,8 @@ import io.acko.adapters.crd.mapping.ClusterMapping;
 import io.acko.adapters.kubernetes.read.ControllingOwner;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.TemplateResolver;
+import io.acko.domain.spec.BackupKey;
+import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -33,6 +35,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -44,6 +47,7 @@ final class NamespaceInformers {
   private static final String BY_OWNER = "controlling owner";
   private static final String BY_TEMPLATE = "template";
   private static final String BY_INSTANCE = "instance";
+  private static final String BY_CLUSTER = "cluster";
   private static final Logger LOG = LoggerFactory.getLogger(NamespaceInformers.class);
 
   private final Map<ObjectKind, SharedIndexInformer<? extends HasMetadata>> informers;
@@ -51,6 +55,8 @@ final class NamespaceInformers {
   private final SharedIndexInformer<StatefulSet> statefulSets;
   private final SharedIndexInformer<Pod> pods;
 
+  private final Map<BackupKind, SharedIndexInformer<GenericKubernetesResource>> backups =
+      new EnumMap<>(BackupKind.class);
   private final InformerFactory factory;
   private final ApiDiscovery served;
   private final Set<ObjectKind> started = ConcurrentHashMap.newKeySet();
@@ -61,11 +67,7 @@ final class NamespaceInformers {
   NamespaceInformers(InformerFactory factory, Instant begin) {
     this.factory = factory;
     served = new ApiDiscovery(factory);
-    for (ObjectKind kind : ObjectKind.watched()) {
-      detectors.put(kind, new CacheStalenessDetector(begin));
-      errors.put(kind, factory.errors(kind));
-    }
-    clusters = factory.clusters();
+    clusters = factory.all(ObjectKind.AEROSPIKE_CLUSTER);
     statefulSets = factory.owned(StatefulSet.class);
     pods = factory.owned(Pod.class);
 
@@ -83,9 +85,22 @@ final class NamespaceInformers {
             case POD_DISRUPTION_BUDGET -> factory.owned(PodDisruptionBudget.class);
             case NETWORK_POLICY -> factory.owned(NetworkPolicy.class);
             case CILIUM_NETWORK_POLICY -> factory.owned(kind);
-            case SERVICE_MONITOR, PROMETHEUS_RULE, AEROSPIKE_RESTORE ->
-                throw new IllegalStateException("there is no informer for " + kind);
+            case SERVICE_MONITOR,
+                PROMETHEUS_RULE,
+                AEROSPIKE_RESTORE,
+                AEROSPIKE_BACKUP,
+                AEROSPIKE_BACKUP_SCHEDULE ->
+                throw new IllegalStateException(kind + " is not a watched kind");
           });
+    }
+    for (BackupKind kind : BackupKind.values()) {
+      SharedIndexInformer<GenericKubernetesResource> informer = factory.all(ObjectKind.of(kind));
+      backups.put(kind, informer);
+      informers.put(ObjectKind.of(kind), informer);
+    }
+    for (ObjectKind kind : informers.keySet()) {
+      detectors.put(kind, new CacheStalenessDetector(begin));
+      errors.put(kind, factory.errors(kind));
     }
   }
 
@@ -96,9 +111,11 @@ final class NamespaceInformers {
           informer.exceptionHandler(errors(kind));
         });
     Function<GenericKubernetesResource, List<String>> template =
-        cluster ->
-            TemplateResolver.nameIn(ClusterMapping.read(cluster).rawSpec()).stream().toList();
+        one -> TemplateResolver.nameIn(ClusterMapping.read(one).rawSpec()).stream().toList();
     clusters.addIndexers(Map.of(BY_TEMPLATE, template));
+    Function<GenericKubernetesResource, List<String>> cluster =
+        backup -> List.of(clusterOf(backup).toString());
+    backups.values().forEach(informer -> informer.addIndexers(Map.of(BY_CLUSTER, cluster)));
 
     // Runs before the informers start, so that their lists reuse its connection.
     discoverOptionalKinds(handler);
@@ -273,6 +290,7 @@ final class NamespaceInformers {
                     .filter(_ -> served.isServed(kind))
                     .map(ResourceVersion::new)
                     .orElse(ResourceVersion.ZERO)));
+    seen.keySet().retainAll(ObjectKind.watched());
     return seen;
   }
 
@@ -283,6 +301,59 @@ final class NamespaceInformers {
 
   Stream<GenericKubernetesResource> clusters() {
     return clusters.getIndexer().list().stream();
+  }
+
+  /** Calls a listener when a backup, restore or schedule changes, or the labels of its cluster. */
+  void onBackupChange(Consumer<GenericKubernetesResource> listener) {
+    backups
+        .values()
+        .forEach(
+            informer ->
+                informer.addEventHandler(
+                    new UpdateHandler<>(NamespaceInformers::version, listener)));
+    // The labels select the shard, which may now have to reconcile the cluster's backups.
+    clusters.addEventHandler(
+        new UpdateHandler<>(
+            cluster -> cluster.getMetadata().getLabels(),
+            cluster ->
+                backupsOf(
+                        new ClusterKey(
+                            cluster.getMetadata().getNamespace(), cluster.getMetadata().getName()))
+                    .forEach(listener)));
+  }
+
+  Optional<GenericKubernetesResource> backup(BackupKey key) {
+    return Optional.ofNullable(backups.get(key.kind()))
+        .map(
+            informer ->
+                informer
+                    .getIndexer()
+                    .getByKey(Cache.namespaceKeyFunc(key.namespace(), key.name())));
+  }
+
+  /** Returns all backups, restores and schedules. */
+  Stream<GenericKubernetesResource> backups() {
+    return backups.values().stream().flatMap(informer -> informer.getIndexer().list().stream());
+  }
+
+  /** Returns the backups, restores and schedules in a namespace. */
+  Stream<GenericKubernetesResource> backupsIn(String namespace) {
+    return backups.values().stream()
+        .flatMap(
+            informer -> informer.getIndexer().byIndex(Cache.NAMESPACE_INDEX, namespace).stream());
+  }
+
+  /** Returns the backups, restores and schedules that name a cluster. */
+  Stream<GenericKubernetesResource> backupsOf(ClusterKey cluster) {
+    return backups.values().stream()
+        .flatMap(
+            informer -> informer.getIndexer().byIndex(BY_CLUSTER, cluster.toString()).stream());
+  }
+
+  /** Returns the cluster that a backup, restore or schedule names. */
+  static ClusterKey clusterOf(GenericKubernetesResource backup) {
+    Object name = backup.get("spec", "clusterName");
+    return new ClusterKey(backup.getMetadata().getNamespace(), Objects.toString(name, ""));
   }
 
   /** Returns the UIDs of all cached objects. */

@@ -14,8 +14,11 @@ import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.spec.ObjectKind;
 import io.fabric8.kubernetes.api.model.EventBuilder;
+import io.fabric8.kubernetes.api.model.ObjectReference;
+import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import java.nio.charset.StandardCharsets;
 import java.time.temporal.ChronoUnit;
 import org.slf4j.Logger;
@@ -24,8 +27,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Creates core/v1 Events.
  *
- * <p>The name is derived from the cluster's UID and the deduplication key, so the API server
- * rejects duplicates, even after a crash or a leader change.
+ * <p>The name is derived from the object's UID and the deduplication key, so the API server rejects
+ * duplicates, even after a crash or a leader change.
  */
 public final class KubernetesEventRecorder implements EventRecorder {
   private static final Logger LOG = LoggerFactory.getLogger(KubernetesEventRecorder.class);
@@ -49,8 +52,32 @@ public final class KubernetesEventRecorder implements EventRecorder {
 
   @Override
   public void record(ClusterResource about, ClusterEvent clusterEvent) {
+    record(
+        ObjectKind.AEROSPIKE_CLUSTER,
+        about.key().namespace(),
+        about.key().name(),
+        new WritePrecondition(about.uid(), about.version()),
+        clusterEvent);
+  }
+
+  /** Records an event for any object. */
+  void record(
+      ObjectKind kind,
+      String namespace,
+      String name,
+      WritePrecondition seen,
+      ClusterEvent clusterEvent) {
+    ObjectReference about =
+        new ObjectReferenceBuilder()
+            .withApiVersion(kind.apiVersion())
+            .withKind(kind.kind())
+            .withNamespace(namespace)
+            .withName(name)
+            .withUid(seen.uid().text())
+            .withResourceVersion(seen.version().text())
+            .build();
     try {
-      ApiPath events = ApiPath.collection(about.key().namespace(), "v1", "events");
+      ApiPath events = ApiPath.collection(about.getNamespace(), "v1", "events");
       handleResponse(about, clusterEvent, api.create(events, event(about, clusterEvent)));
     } catch (RuntimeException e) {
       logFailure(about, clusterEvent, mapper.failure(e).message());
@@ -58,7 +85,7 @@ public final class KubernetesEventRecorder implements EventRecorder {
   }
 
   private static void handleResponse(
-      ClusterResource about, ClusterEvent clusterEvent, ApiResponse answer) {
+      ObjectReference about, ClusterEvent clusterEvent, ApiResponse answer) {
     switch (answer) {
       case Accepted _ -> {}
       case Rejected duplicate when duplicate.reason().equals("AlreadyExists") -> {}
@@ -68,26 +95,24 @@ public final class KubernetesEventRecorder implements EventRecorder {
     }
   }
 
-  private static void logFailure(ClusterResource about, ClusterEvent clusterEvent, String why) {
-    LOG.warn("{}: cannot record event {}: {}", about.key(), clusterEvent.reason(), why);
+  private static void logFailure(ObjectReference about, ClusterEvent clusterEvent, String why) {
+    LOG.warn(
+        "{}/{}: cannot record event {}: {}",
+        about.getNamespace(),
+        about.getName(),
+        clusterEvent.reason(),
+        why);
   }
 
-  private JsonObject event(ClusterResource about, ClusterEvent clusterEvent) {
+  private JsonObject event(ObjectReference about, ClusterEvent clusterEvent) {
     String now = time.now().truncatedTo(ChronoUnit.SECONDS).toString();
     return JsonConverter.fromModel(
         new EventBuilder()
             .withNewMetadata()
             .withName(name(about, clusterEvent))
-            .withNamespace(about.key().namespace())
+            .withNamespace(about.getNamespace())
             .endMetadata()
-            .withNewInvolvedObject()
-            .withApiVersion(ObjectKind.AEROSPIKE_CLUSTER.apiVersion())
-            .withKind(ObjectKind.AEROSPIKE_CLUSTER.kind())
-            .withNamespace(about.key().namespace())
-            .withName(about.key().name())
-            .withUid(about.uid().text())
-            .withResourceVersion(about.version().text())
-            .endInvolvedObject()
+            .withInvolvedObject(about)
             .withType(type(clusterEvent.severity()))
             .withReason(clusterEvent.reason())
             .withMessage(truncate(clusterEvent.message()))
@@ -102,10 +127,8 @@ public final class KubernetesEventRecorder implements EventRecorder {
             .build());
   }
 
-  private static String name(ClusterResource about, ClusterEvent clusterEvent) {
-    return about.key().name()
-        + "."
-        + JsonDigest.of(about.uid().text() + '\n' + clusterEvent.dedupKey());
+  private static String name(ObjectReference about, ClusterEvent clusterEvent) {
+    return about.getName() + "." + JsonDigest.of(about.getUid() + '\n' + clusterEvent.dedupKey());
   }
 
   private static String type(ClusterEvent.Severity severity) {

@@ -11,12 +11,14 @@ import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.application.port.kubernetes.StatusWriter;
 import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterStatus;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Replaces the status with a conditional JSON Patch.
@@ -39,25 +41,32 @@ public final class KubernetesStatusWriter implements StatusWriter {
   @Override
   public StepOutcome update(
       ClusterResource resource, ResourceVersion version, ClusterStatus status) {
+    return replace(
+        ApiPath.of(resource.key()),
+        resource.key().toString(),
+        new WritePrecondition(resource.uid(), version),
+        () -> StatusMapping.write(status));
+  }
+
+  /** Replaces the status of any custom resource. Never throws. */
+  StepOutcome replace(
+      ApiPath resource, String name, WritePrecondition seen, Supplier<JsonObject> status) {
     try {
-      ApiPath path = ApiPath.of(resource.key()).below("status").with("fieldManager", fieldManager);
-      JsonArray patch =
-          GuardedJsonPatch.ofVersion(new WritePrecondition(resource.uid(), version))
-              .add("/status", StatusMapping.write(status))
-              .build();
-      return outcome(resource, version, api.patch(path, RestClient.ContentType.JSON_PATCH, patch));
+      ApiPath path = resource.below("status").with("fieldManager", fieldManager);
+      JsonArray patch = GuardedJsonPatch.ofVersion(seen).add("/status", status.get()).build();
+      return outcome(
+          name, seen.version(), api.patch(path, RestClient.ContentType.JSON_PATCH, patch));
     } catch (RuntimeException e) {
       return mapper.outcome(new NoResponse(e));
     }
   }
 
-  private StepOutcome outcome(ClusterResource resource, ResourceVersion seen, ApiResponse answer) {
+  private StepOutcome outcome(String name, ResourceVersion seen, ApiResponse answer) {
     return switch (answer) {
       case Accepted same when same.version().equals(Optional.of(seen)) ->
           new StepOutcome.Unchanged();
       case Accepted done -> new StepOutcome.Done(done.version().orElse(ResourceVersion.ZERO));
-      case Rejected gone when gone.code() == 404 ->
-          new StepOutcome.Conflict(resource.key() + " is gone");
+      case Rejected gone when gone.code() == 404 -> new StepOutcome.Conflict(name + " is gone");
       case Rejected rejected -> mapper.outcome(rejected);
       case NoResponse unanswered -> mapper.outcome(unanswered);
     };

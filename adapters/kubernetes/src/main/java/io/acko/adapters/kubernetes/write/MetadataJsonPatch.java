@@ -2,7 +2,6 @@ package io.acko.adapters.kubernetes.write;
 
 import io.acko.adapters.kubernetes.client.GuardedJsonPatch;
 import io.acko.domain.json.JsonArray;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.WritePrecondition;
@@ -32,11 +31,8 @@ final class MetadataJsonPatch {
           finalizers.remove(finalizer)
               ? Optional.of(finalizers(seen, finalizers))
               : Optional.empty();
-      case MetadataPatch.RemoveAnnotation(String annotation, String value) -> {
-        String path = "/metadata/annotations/" + GuardedJsonPatch.escaped(annotation);
-        yield Optional.of(
-            GuardedJsonPatch.ofObject(seen).test(path, JsonValue.of(value)).remove(path).build());
-      }
+      case MetadataPatch.RemoveAnnotation(String annotation, String value) ->
+          Optional.of(GuardedJsonPatch.ofObject(seen).removeAnnotation(annotation, value).build());
     };
   }
 

@@ -9,12 +9,14 @@ import io.acko.adapters.kubernetes.client.RequestMetrics;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ObjectKind;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,7 +72,9 @@ class SilentWatchTest {
 
     assertThat(caches.ages(now).keySet())
         .isEqualTo(
-            ObjectKind.watched().stream()
+            Stream.concat(
+                    ObjectKind.watched().stream(),
+                    Stream.of(BackupKind.values()).map(ObjectKind::of))
                 .filter(kind -> !caches.unserved().contains(kind))
                 .collect(Collectors.toSet()));
     assertThat(caches.ages(now).values()).containsOnly(Duration.ZERO);

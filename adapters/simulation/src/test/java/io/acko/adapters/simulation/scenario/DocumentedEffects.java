@@ -31,6 +31,7 @@ final class DocumentedEffects {
 
   private static Set<ObservedEffect> ofEffect(ChangeEffect effect) {
     return switch (effect) {
+      case FIXED, NEXT_JOB -> throw new AssertionError(effect + " is only for backup resources");
       case LIVE ->
           EnumSet.of(
               ObservedEffect.DYNAMIC_CONFIG,

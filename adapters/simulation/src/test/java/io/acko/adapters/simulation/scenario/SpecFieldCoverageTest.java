@@ -106,6 +106,7 @@ class SpecFieldCoverageTest {
   private static boolean isSilent(Result walked) {
     SpecLeafField leaf = walked.variation().leaf();
     return switch (DocumentedEffects.effect(leaf)) {
+      case FIXED, NEXT_JOB -> throw new AssertionError(leaf.name() + " is not a backup field");
       case ADMISSION -> !walked.admission().changesWarnings();
       case NO_EFFECT ->
           leaf.kind() == CustomResourceDefinitions.CLUSTERS

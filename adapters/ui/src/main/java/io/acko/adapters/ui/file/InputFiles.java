@@ -30,7 +30,7 @@ public record InputFiles(List<ParsedResource> objects, List<String> errors) {
   private static final String KINDS =
       Stream.of(ValidatedResourceKind.values())
           .map(ValidatedResourceKind::text)
-          .collect(Collectors.joining(" or "));
+          .collect(Collectors.joining(", ", "one of ", ""));
   private static final String EXPECTED_TYPE = "apiVersion: acko.io/v1alpha1 and kind: " + KINDS;
 
   public InputFiles {

@@ -1,6 +1,7 @@
 package io.acko.adapters.ui.file;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.crd.cron.UnixCronCalendar;
 import io.acko.adapters.crd.schema.SchemaDefaults;
 import io.acko.adapters.crd.schema.SchemaValidator;
 import io.acko.adapters.crd.schema.SchemaViolation;
@@ -41,7 +42,8 @@ public final class OfflineValidator {
     admission =
         new AdmitResource(
             this::template,
-            _ -> new ReadResult.Unknown<>("offline validation does not read the cluster"));
+            _ -> new ReadResult.Unknown<>("offline validation does not read the cluster"),
+            new UnixCronCalendar());
   }
 
   /** Returns the resource's kind, or empty if it is not an {@code acko.io} kind. */
@@ -123,6 +125,9 @@ public final class OfflineValidator {
     return switch (kind) {
       case CLUSTER -> CustomResourceDefinitions.CLUSTERS;
       case TEMPLATE -> CustomResourceDefinitions.TEMPLATES;
+      case BACKUP -> CustomResourceDefinitions.BACKUPS;
+      case RESTORE -> CustomResourceDefinitions.RESTORES;
+      case SCHEDULE -> CustomResourceDefinitions.SCHEDULES;
     };
   }
 

@@ -2,6 +2,7 @@ package io.acko.adapters.webhook.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.crd.cron.UnixCronCalendar;
 import io.acko.application.usecase.AdmitResource;
 import io.acko.domain.Clusters;
 import io.acko.domain.failure.ReadResult;
@@ -181,7 +182,8 @@ class ReviewRequestTest {
     AdmitResource blind =
         new AdmitResource(
             _ -> new ReadResult.Unknown<>("no list yet"),
-            _ -> new ReadResult.Unknown<>("no list yet"));
+            _ -> new ReadResult.Unknown<>("no list yet"),
+            new UnixCronCalendar());
     try (WebhookFixture rig = new WebhookFixture(blind)) {
       JsonObject response = rig.answer(rig.client(), WebhookFixture.CLUSTERS, Reviews.scale(3));
       assertThat(allows(response)).isFalse();
@@ -196,7 +198,8 @@ class ReviewRequestTest {
             _ -> new ReadResult.NotFound<>(),
             _ -> {
               throw new IllegalStateException("secret inside");
-            });
+            },
+            new UnixCronCalendar());
     try (WebhookFixture rig = new WebhookFixture(mistaken)) {
       JsonObject response = rig.answer(rig.client(), WebhookFixture.CLUSTERS, Reviews.scale(3));
       assertThat(allows(response)).isFalse();

@@ -2,6 +2,7 @@ package io.acko.adapters.webhook.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.crd.cron.UnixCronCalendar;
 import io.acko.application.usecase.AdmitResource;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonPrinter;
@@ -31,7 +32,8 @@ class SlowReviewTest {
           }
           return new ReadResult.NotFound<>();
         },
-        _ -> new ReadResult.NotFound<>());
+        _ -> new ReadResult.NotFound<>(),
+        new UnixCronCalendar());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.acko.adapters.webhook.server;
 
+import io.acko.adapters.crd.cron.UnixCronCalendar;
 import io.acko.adapters.simulation.kubernetes.SimulatedWebhookCertificateStore;
 import io.acko.adapters.webhook.certificate.CertificateIssuer;
 import io.acko.adapters.webhook.certificate.CertificateReloader;
@@ -58,7 +59,9 @@ final class WebhookFixture implements AutoCloseable {
   private final ReloadableKeyStore keys = new ReloadableKeyStore();
 
   WebhookFixture() {
-    this(new AdmitResource(_ -> new ReadResult.NotFound<>(), WebhookFixture::observed));
+    this(
+        new AdmitResource(
+            _ -> new ReadResult.NotFound<>(), WebhookFixture::observed, new UnixCronCalendar()));
   }
 
   WebhookFixture(AdmitResource admission) {

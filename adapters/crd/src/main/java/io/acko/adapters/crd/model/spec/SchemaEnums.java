@@ -139,6 +139,17 @@ public final class SchemaEnums {
     HIBERNATED
   }
 
+  public enum BackupPhase {
+    @JsonProperty("Pending")
+    PENDING,
+    @JsonProperty("Running")
+    RUNNING,
+    @JsonProperty("Completed")
+    COMPLETED,
+    @JsonProperty("Failed")
+    FAILED
+  }
+
   public enum ConditionState {
     @JsonProperty("True")
     TRUE,

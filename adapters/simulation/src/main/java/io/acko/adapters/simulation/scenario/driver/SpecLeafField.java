@@ -4,13 +4,16 @@ import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.CrdField;
 import io.acko.adapters.crd.schema.SchemaFieldList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A spec field that has no child fields in the CRD schema. */
 public record SpecLeafField(CustomResourceDefinitions kind, CrdField field) {
 
-  /** Returns the leaf fields of both CRDs, in schema order. */
+  /** Returns the leaf fields of clusters and templates, in schema order. */
   public static List<SpecLeafField> all() {
-    return CustomResourceDefinitions.all().stream().flatMap(kind -> of(kind).stream()).toList();
+    return Stream.of(CustomResourceDefinitions.CLUSTERS, CustomResourceDefinitions.TEMPLATES)
+        .flatMap(kind -> of(kind).stream())
+        .toList();
   }
 
   private static List<SpecLeafField> of(CustomResourceDefinitions kind) {
@@ -29,9 +32,6 @@ public record SpecLeafField(CustomResourceDefinitions kind, CrdField field) {
 
   /** Returns the path prefixed with the kind. */
   public String name() {
-    return switch (kind) {
-      case CLUSTERS -> "cluster." + path();
-      case TEMPLATES -> "template." + path();
-    };
+    return (kind == CustomResourceDefinitions.TEMPLATES ? "template." : "cluster.") + path();
   }
 }

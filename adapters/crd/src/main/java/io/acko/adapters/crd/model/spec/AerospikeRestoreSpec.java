@@ -1,0 +1,50 @@
+package io.acko.adapters.crd.model.spec;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.ValidationRule;
+import org.jspecify.annotations.Nullable;
+
+/** The {@code spec} of an AerospikeRestore. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+@ValidationRule(
+    value = "self.clusterName == oldSelf.clusterName",
+    message = "clusterName cannot be changed: create a new AerospikeRestore")
+@ValidationRule(
+    value =
+        "has(self.backupName) == has(oldSelf.backupName) && (!has(self.backupName) || self.backupName == oldSelf.backupName)",
+    message = "backupName cannot be changed: create a new AerospikeRestore")
+@ValidationRule(
+    value =
+        "has(self.source) == has(oldSelf.source) && (!has(self.source) || self.source == oldSelf.source)",
+    message = "source cannot be changed: create a new AerospikeRestore")
+@ValidationRule(
+    value =
+        "has(self.backupId) == has(oldSelf.backupId) && (!has(self.backupId) || self.backupId == oldSelf.backupId)",
+    message = "backupId cannot be changed: create a new AerospikeRestore")
+public record AerospikeRestoreSpec(
+    @JsonPropertyDescription("Name of the AerospikeCluster to restore into, in the same namespace.")
+        @Required
+        @Nullable String clusterName,
+    @JsonPropertyDescription(
+            "Name of an AerospikeBackup in the same namespace. Set either backupName or "
+                + "source.")
+        @Nullable String backupName,
+    @JsonPropertyDescription(
+            "The destination to which the backup was written, for when its AerospikeBackup "
+                + "no longer exists.")
+        @Nullable BackupLocationSpec source,
+    @JsonPropertyDescription(
+            "The directory of one backup at the source, as in status.backup.id. Defaults to"
+                + " the newest complete backup.")
+        @Nullable String backupId,
+    @JsonPropertyDescription(
+            "Whether the restore completes without data if the source has no complete "
+                + "backup. An unreachable store is always a failure.")
+        @Nullable Boolean allowNoBackup,
+    @JsonPropertyDescription(
+            "Whether the namespaces may already have records. Records in the backup replace"
+                + " those with the same key, and all others are kept.")
+        @Nullable Boolean overwrite,
+    @JsonPropertyDescription("Settings of the Jobs.") @Nullable BackupJobSpec job) {}

@@ -1,0 +1,14 @@
+package io.acko.adapters.crd.model.spec;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Min;
+import org.jspecify.annotations.Nullable;
+
+/** Which backups of a schedule are deleted from the store. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record RetentionSpec(
+    @JsonPropertyDescription("Number of complete backups to keep.") @Min(1)
+        @Nullable Integer maxCount,
+    @JsonPropertyDescription("Age in days at which a backup is deleted.") @Min(1)
+        @Nullable Integer maxAgeDays) {}

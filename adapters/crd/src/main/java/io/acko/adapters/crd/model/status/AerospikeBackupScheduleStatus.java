@@ -1,0 +1,69 @@
+package io.acko.adapters.crd.model.status;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.spec.BackupId;
+import io.acko.domain.status.BackupScheduleStatus;
+import io.acko.domain.status.JobAttempts;
+import io.fabric8.generator.annotation.Min;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The {@code status} of an AerospikeBackupSchedule. */
+public record AerospikeBackupScheduleStatus(
+    @JsonPropertyDescription("The metadata.generation that the status describes.") @Min(0)
+        long observedGeneration,
+    @JsonPropertyDescription(
+            "The conditions Ready and Stalled. Ready is False while a backup is overdue, or"
+                + " the last backup or the retention has failed.")
+        List<ConditionStatus> conditions,
+    @JsonPropertyDescription("Number of Jobs started so far.") @Min(0) int attempts,
+    @JsonPropertyDescription("Name of the Job, until its result is recorded.")
+        Optional<String> activeJob,
+    @JsonPropertyDescription("State of the circuit breaker of this resource.")
+        CircuitBreakerStatus circuitBreaker,
+    @JsonPropertyDescription("Scheduled time of the last backup that was created.")
+        Optional<Instant> lastScheduleTime,
+    @JsonPropertyDescription(
+            "Time of the next backup. Absent while the schedule is suspended or invalid.")
+        Optional<Instant> nextScheduleTime,
+    @JsonPropertyDescription("Start of the newest completed backup.")
+        Optional<Instant> lastSuccessfulTime,
+    @JsonPropertyDescription(
+            "Identifies the newest backup and the spec for which the retention has been "
+                + "applied.")
+        Optional<String> retentionAppliedFor,
+    @JsonPropertyDescription(
+            "IDs of the backups that the retention has selected and not yet deleted.")
+        List<String> pendingDeletions) {
+
+  /** Converts a domain value. */
+  public static AerospikeBackupScheduleStatus of(BackupScheduleStatus status) {
+    return new AerospikeBackupScheduleStatus(
+        status.observedGeneration(),
+        status.conditions().stream().map(ConditionStatus::of).toList(),
+        status.attempts().count(),
+        status.attempts().activeJob(),
+        CircuitBreakerStatus.of(status.attempts().breaker()),
+        status.lastScheduleTime(),
+        status.nextScheduleTime(),
+        status.lastSuccessfulTime(),
+        status.retentionAppliedFor(),
+        status.pendingDeletions().stream().map(BackupId::text).toList());
+  }
+
+  /**
+   * Returns the domain value. A malformed ID is dropped, so that it cannot name another directory.
+   */
+  public BackupScheduleStatus toDomain() {
+    return new BackupScheduleStatus(
+        observedGeneration,
+        conditions.stream().flatMap(condition -> condition.toDomain().stream()).toList(),
+        new JobAttempts(attempts, activeJob, circuitBreaker.toDomain()),
+        lastScheduleTime,
+        nextScheduleTime,
+        lastSuccessfulTime,
+        retentionAppliedFor,
+        pendingDeletions.stream().flatMap(id -> BackupId.parse(id).stream()).toList());
+  }
+}

@@ -1,0 +1,27 @@
+package io.acko.adapters.kubernetes.informer;
+
+import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Passes on added and deleted objects, and updates in which one attribute has changed. */
+record UpdateHandler<T>(Function<T, ?> attribute, Consumer<T> listener)
+    implements ResourceEventHandler<T> {
+  @Override
+  public void onAdd(T object) {
+    listener.accept(object);
+  }
+
+  @Override
+  public void onUpdate(T before, T after) {
+    if (!Objects.equals(attribute.apply(before), attribute.apply(after))) {
+      listener.accept(after);
+    }
+  }
+
+  @Override
+  public void onDelete(T object, boolean lastStateUnknown) {
+    listener.accept(object);
+  }
+}

@@ -1,0 +1,117 @@
+package io.acko.adapters.kubernetes.write;
+
+import io.acko.adapters.crd.mapping.BackupMapping;
+import io.acko.adapters.kubernetes.client.ApiPath;
+import io.acko.adapters.kubernetes.client.GuardedJsonPatch;
+import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
+import io.acko.adapters.kubernetes.client.RestClient;
+import io.acko.adapters.kubernetes.informer.InformerClusterWatch;
+import io.acko.application.port.kubernetes.BackupRepository;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.BackupMetadata;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.spec.BackupKey;
+import io.acko.domain.spec.BackupKind;
+import io.acko.domain.spec.BackupSpec;
+import io.acko.domain.spec.ObjectKind;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Reads backups, restores and schedules from the informer caches, and writes them with
+ * preconditions.
+ */
+public final class KubernetesBackupRepository implements BackupRepository {
+  private final InformerClusterWatch caches;
+  private final RestClient api;
+  private final KubernetesFailureMapper mapper;
+  private final KubernetesEventRecorder events;
+  private final KubernetesStatusWriter statuses;
+  private final String fieldManager;
+
+  public KubernetesBackupRepository(
+      InformerClusterWatch caches,
+      RestClient api,
+      KubernetesFailureMapper mapper,
+      KubernetesEventRecorder events,
+      String fieldManager) {
+    this.caches = caches;
+    this.api = api;
+    this.mapper = mapper;
+    this.events = events;
+    this.statuses = new KubernetesStatusWriter(api, mapper, fieldManager);
+    this.fieldManager = fieldManager;
+  }
+
+  @Override
+  public ReadResult<BackupResource> read(BackupKey key) {
+    return caches.backup(key);
+  }
+
+  @Override
+  public Reading<List<BackupResource>> list(String namespace) {
+    return caches.backupsIn(namespace);
+  }
+
+  @Override
+  public StepOutcome updateStatus(BackupResource resource) {
+    BackupKey key = resource.metadata().key();
+    return statuses.replace(
+        ApiPath.of(key),
+        key.toString(),
+        precondition(resource.metadata()),
+        () -> BackupMapping.writeStatus(resource));
+  }
+
+  @Override
+  public StepOutcome removeRetryTokens(BackupMetadata resource) {
+    GuardedJsonPatch patch = GuardedJsonPatch.ofObject(precondition(resource));
+    resource
+        .retryTokens()
+        .forEach(token -> patch.removeAnnotation(token.annotation(), token.value()));
+    ApiPath path = ApiPath.of(resource.key()).with("fieldManager", fieldManager);
+    return mapper.write(() -> api.patch(path, RestClient.ContentType.JSON_PATCH, patch.build()));
+  }
+
+  @Override
+  public StepOutcome createBackup(BackupKey key, Map<String, String> labels, BackupSpec spec) {
+    JsonObject metadata =
+        JsonObject.of("name", key.name()).with("labels", JsonObject.ofTexts(labels));
+    JsonObject backup =
+        JsonObject.build()
+            .put("apiVersion", BackupKind.API_VERSION)
+            .put("kind", key.kind().kind())
+            .put("metadata", metadata)
+            .put("spec", spec.document())
+            .build();
+    ApiPath path =
+        ApiPath.collection(key.namespace(), BackupKind.API_VERSION, key.kind().plural())
+            .with("fieldManager", fieldManager);
+    return mapper.write(() -> api.create(path, backup));
+  }
+
+  @Override
+  public StepOutcome deleteBackup(BackupMetadata backup) {
+    JsonObject preconditions =
+        JsonObject.ofTexts(
+            Map.of("uid", backup.uid().text(), "resourceVersion", backup.version().text()));
+    return mapper.delete(
+        () -> api.delete(ApiPath.of(backup.key()), JsonObject.of("preconditions", preconditions)));
+  }
+
+  @Override
+  public void record(BackupMetadata about, ClusterEvent event) {
+    BackupKey key = about.key();
+    events.record(
+        ObjectKind.of(key.kind()), key.namespace(), key.name(), precondition(about), event);
+  }
+
+  private static WritePrecondition precondition(BackupMetadata resource) {
+    return new WritePrecondition(resource.uid(), resource.version());
+  }
+}
