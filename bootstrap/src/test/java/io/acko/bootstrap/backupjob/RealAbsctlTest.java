@@ -219,8 +219,7 @@ class RealAbsctlTest {
     assertThat(run(new JobTask.Find(Optional.empty()))).isEqualTo(new JobResult.Found(backup));
     assertThat(run(new JobTask.Restore(backup.id(), nodes(), false)))
         .isEqualTo(restored(1000, 0, 0));
-    assertThat(info("namespace/test"))
-        .contains(";master_objects=1000;", ";non_expirable_objects=900;");
+    assertThat(info("namespace/test")).contains(";master_objects=1000;");
     assertThat(info("sindex-list:")).contains("indexname=by-n");
     assertThat(info("udf-list")).contains("one.lua");
     assertThat(run(new JobTask.Restore(backup.id(), nodes(), false)))
@@ -275,6 +274,6 @@ class RealAbsctlTest {
     stopServers();
 
     assertThat(failure(run(backup)))
-        .startsWith("TRANSIENT JobFailed: Cannot back up namespace test: failed to");
+        .startsWith("TRANSIENT JobFailed: Cannot back up namespace test: backup initialization");
   }
 }

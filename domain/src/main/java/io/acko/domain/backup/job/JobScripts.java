@@ -37,7 +37,7 @@ final class JobScripts {
         rm -f succeeded
         { "$@" </dev/null 2>&1 >out && : >succeeded; } | tee log >&2
         [ ! -e succeeded ] || return 0
-        error=$(tail -n 1 log | redact | sed -E 's/^.*"error":"(.*)"}$/\\1/
+        error=$(tail -n 1 log | redact | sed -E 's/^.*[ "]error"?[:=]"(.*)"}?$/\\1/
           s/^.*(NOTICE|ERROR|CRITICAL) ?: //; s/^.*last error was: //
           s/(RequestID|HostID): [^,]*, //g; s/\\\\n/ /g; s/\\\\//g')
         case "$KIND $1 $error" in
