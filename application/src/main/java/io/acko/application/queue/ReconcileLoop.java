@@ -36,7 +36,7 @@ public final class ReconcileLoop {
   private final ReconcileExecutor executor;
   private final TimeSource time;
   private final ReconcileListener listener;
-  private final WorkQueue queue;
+  private final WorkQueue<ClusterKey> queue;
   private final Map<ClusterKey, ReconcileMemory> memories = new TreeMap<>();
   private final Map<ClusterKey, NodePoll> polls = new TreeMap<>();
   private final Set<ClusterKey> unfinishedPolls = new TreeSet<>();
@@ -58,7 +58,7 @@ public final class ReconcileLoop {
       TimeSource time,
       ReconcileListener listener,
       ReconcileDelays delays) {
-    this.queue = new WorkQueue(delays.pollInterval());
+    this.queue = new WorkQueue<>(delays.pollInterval());
     this.reconcile = reconcile;
     this.executor = executor;
     this.time = time;
@@ -133,13 +133,18 @@ public final class ReconcileLoop {
       ReconcileMemory memory = memoryOf(key);
       executor.start(key, () -> ended(key, reconcile.run(key, memory)));
     }
-    Instant latestWakeUp = now.plus(MAX_TIMER);
     startPolls(now);
-    new Requeue(queue.nextDue().map(at -> at.isAfter(now) ? at : now.plus(SATURATED_RETRY)))
-        .or(polls.isEmpty() ? Requeue.ON_CHANGE : Requeue.at(lastPoll.plus(NodePoll.INTERVAL)))
+    Requeue nextPoll = polls.isEmpty() ? Requeue.ON_CHANGE : Requeue.at(lastPoll.plus(NodePoll.INTERVAL));
+    wakeUp(queue, nextPoll, now).ifPresent(at -> executor.wakeAt(at, this::dispatch));
+  }
+
+  /** Returns when a loop must look at its queue again. What is due now waits for the executor. */
+  static Optional<Instant> wakeUp(WorkQueue<?> queue, Requeue other, Instant now) {
+    Instant latest = now.plus(MAX_TIMER);
+    return new Requeue(queue.nextDue().map(at -> at.isAfter(now) ? at : now.plus(SATURATED_RETRY)))
+        .or(other)
         .at()
-        .map(at -> at.isAfter(latestWakeUp) ? latestWakeUp : at)
-        .ifPresent(at -> executor.wakeAt(at, this::dispatch));
+        .map(at -> at.isAfter(latest) ? latest : at);
   }
 
   private Optional<ClusterKey> take(Instant now) {

@@ -1,7 +1,6 @@
 package io.acko.application.queue;
 
 import io.acko.domain.plan.Requeue;
-import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -12,23 +11,23 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Tracks when each cluster is due. Changes are coalesced, and a cluster has at most one running
+ * Tracks when each resource is due. Changes are coalesced, and a resource has at most one running
  * reconcile.
  *
- * <p>Not thread-safe: {@link ReconcileLoop} synchronizes access.
+ * <p>Not thread-safe: its loop synchronizes access.
  */
-public final class WorkQueue {
+public final class WorkQueue<K extends Comparable<K>> {
   /** How long a change waits for related changes. */
   static final Duration DEBOUNCE = Duration.ofMillis(100);
 
   /** A larger backward step of the clock is treated as a clock adjustment. */
   static final Duration CLOCK_STEP_THRESHOLD = Duration.ofSeconds(5);
 
-  private final Map<ClusterKey, Entry> entries = new TreeMap<>();
+  private final Map<K, Entry> entries = new TreeMap<>();
 
   /** Sorted by due time, because the first entry is needed after every reconcile. */
-  private final TreeSet<DueTime> dueTimes =
-      new TreeSet<>(Comparator.comparing(DueTime::at).thenComparing(DueTime::key));
+  private final TreeSet<DueTime<K>> dueTimes =
+      new TreeSet<>(Comparator.comparing(DueTime<K>::at).thenComparing(DueTime::key));
 
   private final Duration spacing;
   private Instant latest = Instant.MIN;
@@ -36,16 +35,16 @@ public final class WorkQueue {
   /**
    * Creates an empty queue.
    *
-   * @param spacing the minimum interval between two change-triggered reconciles of a cluster
+   * @param spacing the minimum interval between two change-triggered reconciles of a resource
    */
   public WorkQueue(Duration spacing) {
     this.spacing = spacing;
   }
 
-  private record DueTime(Instant at, ClusterKey key) {}
+  private record DueTime<K>(Instant at, K key) {}
 
   /**
-   * The state of one cluster. It has no due time while it is being reconciled.
+   * The state of one resource. It has no due time while it is being reconciled.
    *
    * @param dirty whether it has changed since the last reconcile started
    * @param triggered whether a change, and not only a requeue, preceded the last reconcile
@@ -65,26 +64,26 @@ public final class WorkQueue {
     }
   }
 
-  /** Enqueues a cluster that has changed. */
-  public void changed(ClusterKey key, Instant now) {
+  /** Enqueues a resource that has changed. */
+  public void changed(K key, Instant now) {
     adjustForClock(now);
     Entry entry = entries.getOrDefault(key, Entry.NEW);
     Entry dirty = new Entry(entry.due(), entry.running(), true, entry.triggered(), entry.started());
     put(key, dirty.running() ? dirty : dirty.dueAt(afterChange(dirty, now)));
   }
 
-  /** Enqueues a cluster without the debounce delay. */
-  public void enqueueNow(ClusterKey key, Instant now) {
+  /** Enqueues a resource without the debounce delay. */
+  public void enqueueNow(K key, Instant now) {
     changed(key, now);
     Optional.ofNullable(entries.get(key))
         .filter(entry -> !entry.running())
         .ifPresent(entry -> put(key, entry.dueAt(now)));
   }
 
-  /** Returns the most overdue cluster and marks it as running until {@link #finished}. */
-  public Optional<ClusterKey> take(Instant now) {
+  /** Returns the most overdue resource and marks it as running until {@link #finished}. */
+  public Optional<K> take(Instant now) {
     adjustForClock(now);
-    Optional<ClusterKey> next =
+    Optional<K> next =
         first().filter(dueTime -> !dueTime.at().isAfter(now)).map(DueTime::key);
     next.ifPresent(
         key -> {
@@ -94,8 +93,8 @@ public final class WorkQueue {
     return next;
   }
 
-  /** Requeues a cluster after its reconcile; earlier if it changed in the meantime. */
-  public void finished(ClusterKey key, Requeue requeue, Instant now) {
+  /** Requeues a resource after its reconcile; earlier if it changed in the meantime. */
+  public void finished(K key, Requeue requeue, Instant now) {
     adjustForClock(now);
     Entry entry = entries.get(key);
     if (entry == null || !entry.running()) {
@@ -105,8 +104,8 @@ public final class WorkQueue {
     put(key, entry.dirty() ? idle.dueAt(afterChange(idle, now)) : idle);
   }
 
-  /** Removes a deleted cluster, unless it has been enqueued again. */
-  public void forget(ClusterKey key) {
+  /** Removes a deleted resource, unless it has been enqueued again. */
+  public void forget(K key) {
     Entry entry = entries.get(key);
     if (entry != null && !entry.running() && entry.due().isEmpty()) {
       entries.remove(key);
@@ -118,15 +117,15 @@ public final class WorkQueue {
     return first().map(DueTime::at);
   }
 
-  private Optional<DueTime> first() {
+  private Optional<DueTime<K>> first() {
     return dueTimes.isEmpty() ? Optional.empty() : Optional.of(dueTimes.first());
   }
 
-  private void put(ClusterKey key, Entry entry) {
+  private void put(K key, Entry entry) {
     Optional.ofNullable(entries.put(key, entry))
         .flatMap(Entry::due)
-        .ifPresent(at -> dueTimes.remove(new DueTime(at, key)));
-    entry.due().ifPresent(at -> dueTimes.add(new DueTime(at, key)));
+        .ifPresent(at -> dueTimes.remove(new DueTime<>(at, key)));
+    entry.due().ifPresent(at -> dueTimes.add(new DueTime<>(at, key)));
   }
 
   /** Returns a snapshot for metrics. */
@@ -151,7 +150,7 @@ public final class WorkQueue {
         .orElse(Duration.ZERO);
   }
 
-  /** Returns the number of known clusters. */
+  /** Returns the number of known resources. */
   public int size() {
     return entries.size();
   }

@@ -5,7 +5,7 @@ import java.time.Duration;
 /** Timeouts and requeue delays of a reconcile. */
 public final class ReconcileTimeouts {
   /** How long the Aerospike nodes have to answer a query or a command. */
-  static final Duration NODE_REQUEST = Duration.ofSeconds(2);
+  public static final Duration NODE_REQUEST = Duration.ofSeconds(2);
 
   /** The limit for all dry runs of a plan, so that a slow webhook cannot prevent every write. */
   public static final Duration DRY_RUN = Duration.ofSeconds(30);

@@ -21,7 +21,7 @@ class WorkQueueTest {
   private static final Instant T0 = Instant.parse("2026-06-01T12:00:00Z");
   private static final ClusterKey A = new ClusterKey("data", "a");
   private static final ClusterKey B = new ClusterKey("data", "b");
-  private final WorkQueue queue = new WorkQueue(SPACING);
+  private final WorkQueue<ClusterKey> queue = new WorkQueue<>(SPACING);
 
   @Test
   void coalescesChanges() {

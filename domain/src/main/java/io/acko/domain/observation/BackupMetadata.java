@@ -53,4 +53,8 @@ public record BackupMetadata(
         .map(entry -> new ForceRetryAnnotation(entry.getKey(), entry.getValue()))
         .toList();
   }
+
+  BackupMetadata withVersion(ResourceVersion other) {
+    return new BackupMetadata(key, uid, other, generation, created, deleting, labels, annotations);
+  }
 }

@@ -1,5 +1,9 @@
 package io.acko.domain.observation;
 
+import java.util.Comparator;
+import io.acko.domain.status.JobAttempts;
+import io.acko.domain.spec.ResourceVersion;
+
 import io.acko.domain.spec.BackupScheduleSpec;
 import io.acko.domain.status.BackupScheduleStatus;
 import io.acko.domain.spec.BackupSpec;
@@ -11,7 +15,30 @@ import io.acko.domain.spec.RestoreSpec;
 /** A backup, restore or schedule, as last read from the API server. */
 public sealed interface BackupResource {
 
+  /** Orders by creation time, then by name. */
+  Comparator<BackupResource> OLDEST_FIRST =
+      Comparator.comparing(BackupResource::metadata, Comparator.comparing(BackupMetadata::created).thenComparing(BackupMetadata::key));
+
   BackupMetadata metadata();
+
+  /** Returns the Jobs that the status records. */
+  default JobAttempts attempts() {
+    return switch (this) {
+      case Backup backup -> backup.status().attempts();
+      case Restore restore -> restore.status().attempts();
+      case Schedule schedule -> schedule.status().attempts();
+    };
+  }
+
+  /** Returns the resource as it is after a write. */
+  default BackupResource withVersion(ResourceVersion version) {
+    BackupMetadata written = metadata().withVersion(version);
+    return switch (this) {
+      case Backup backup -> new Backup(written, backup.spec(), backup.status());
+      case Restore restore -> new Restore(written, restore.spec(), restore.status());
+      case Schedule schedule -> new Schedule(written, schedule.spec(), schedule.status());
+    };
+  }
 
   /** Returns {@code spec.clusterName}. */
   String clusterName();

@@ -36,4 +36,14 @@ public record RestoreSpec(
         BackupJobSettings.read(spec.map("job")),
         spec);
   }
+
+  /**
+   * Returns {@code spec.job} with the backup's settings as defaults, because the same identity and
+   * images are needed to read it. The backup's limits would only delay the restore.
+   */
+  public BackupJobSettings jobFor(BackupSpec backup) {
+    return BackupJobSettings.read(
+        backup.document().map("job").without("recordsPerSecond").without("bandwidthMiBPerSecond").without("activeDeadlineSeconds")
+            .overlaidBy(document.map("job")));
+  }
 }

@@ -47,4 +47,22 @@ public record BackupStatus(
   public Optional<Condition> ready() {
     return conditions.stream().filter(one -> one.type() == ConditionType.READY).findAny();
   }
+
+  /** Returns a copy that records the start of an attempt on a cluster. */
+  public BackupStatus withAttempt(Uid cluster, Instant start) {
+    return with(Optional.of(cluster), Optional.of(start), backup);
+  }
+
+  /** Returns a copy for a restore that has written nothing. */
+  public BackupStatus withoutAttempt() {
+    return with(Optional.empty(), Optional.empty(), backup);
+  }
+
+  public BackupStatus withBackup(BackupSummary summary) {
+    return with(clusterUid, startTime, Optional.of(summary));
+  }
+
+  private BackupStatus with(Optional<Uid> cluster, Optional<Instant> start, Optional<BackupSummary> summary) {
+    return new BackupStatus(phase, observedGeneration, conditions, attempts, cluster, start, completionTime, summary);
+  }
 }

@@ -1,5 +1,8 @@
 package io.acko.domain.backup.job;
 
+import io.acko.domain.spec.BackupDestination;
+import io.acko.domain.status.BackupSummary;
+
 import io.acko.domain.spec.BackupId;
 import java.util.List;
 
@@ -26,5 +29,11 @@ public record StoredBackup(
   /** Returns the number of records in all namespaces. */
   public long records() {
     return namespaces.stream().mapToLong(Namespace::records).sum();
+  }
+
+  /** Returns the backup as a status shows it. */
+  public BackupSummary summary(BackupDestination destination) {
+    return new BackupSummary(id, destination.url(id), serverVersion, records(), sizeBytes,
+        namespaces.stream().map(one -> new BackupSummary.Namespace(one.name(), one.records(), one.dataBytes())).toList());
   }
 }

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /** Builds the message of an open circuit breaker, with a remedy for each failure reason. */
-final class RemediationHints {
+public final class RemediationHints {
   private RemediationHints() {}
 
   /** Returns the message for an open circuit breaker: cause, remedy and how to retry. */
@@ -47,7 +47,8 @@ final class RemediationHints {
     };
   }
 
-  static String forReason(FailureReason reason) {
+  /** Returns what the user can do about a failure. */
+  public static String forReason(FailureReason reason) {
     return switch (reason) {
       case INVALID_SPEC -> "Correct the spec; the operator then retries immediately.";
       case REJECTED_BY_API_SERVER ->
@@ -79,6 +80,9 @@ final class RemediationHints {
       case BUCKET_NOT_FOUND -> "Create the bucket, or check its name, the region and the endpoint.";
       case BACKUP_NOT_FOUND -> "Check the location of the backup.";
       case BACKUP_DAMAGED -> "Repair the file from a copy, or restore an older backup.";
+      case NAMESPACE_NOT_FOUND -> "Add the namespace to the cluster's spec.aerospikeConfig.";
+      case NAMESPACE_NOT_EMPTY -> "Restore into a new cluster, or set spec.overwrite to true to replace the records that are in the backup.";
+      case NAMESPACE_TOO_SMALL -> "Add pods or storage to the cluster.";
       case STORE_UNAVAILABLE -> "Check the endpoint, the network policies and the free space.";
       case CLUSTER_CHANGED -> "If this repeats, find out why Aerospike nodes leave the cluster.";
       case JOB_FAILED -> "Read the Job's log with kubectl logs --all-containers.";

@@ -3,13 +3,13 @@ package io.acko.domain.reconcile.report;
 import java.nio.charset.StandardCharsets;
 
 /** Truncates text to the size limit of a field. */
-final class TextTruncation {
+public final class TextTruncation {
   private static final String ELLIPSIS = "...";
 
   private TextTruncation() {}
 
   /** Truncates to at most {@code bytes} UTF-8 bytes at a code point boundary, ending in "...". */
-  static String truncate(String text, int bytes) {
+  public static String truncate(String text, int bytes) {
     if (text.getBytes(StandardCharsets.UTF_8).length <= bytes) {
       return text;
     }

@@ -1,0 +1,167 @@
+package io.acko.application.usecase;
+
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.application.port.runtime.AerospikeInfoReader;
+import io.acko.domain.spec.BackupKey;
+import io.acko.domain.observation.BackupMetadata;
+import io.acko.domain.backup.BackupObservation;
+import io.acko.domain.backup.BackupPlan;
+import io.acko.domain.backup.BackupPlanner;
+import io.acko.application.port.kubernetes.BackupRepository;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.backup.BackupWrite;
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.runtime.CronCalendar;
+import io.acko.domain.failure.Failure;
+import java.time.Instant;
+import io.acko.application.port.kubernetes.JobRepository;
+import io.acko.application.port.runtime.LeaderStatus;
+import java.util.List;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedJob;
+import java.util.Optional;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
+import io.acko.application.reconcile.ReconcileTimeouts;
+import io.acko.domain.plan.Requeue;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.application.port.runtime.TimeSource;
+
+/** Use case: reconciles one backup, restore or schedule. */
+public final class ReconcileBackup {
+
+  private static final StepOutcome NOT_LEADER =
+      new StepOutcome.Conflict("this replica is no longer the leader");
+
+  private final BackupPlanner planner;
+  private final BackupRepository resources;
+  private final JobRepository jobs;
+  private final ClusterObserver clusters;
+  private final AerospikeInfoReader infoReader;
+  private final CronCalendar calendar;
+  private final LeaderStatus leader;
+  private final TimeSource time;
+
+  /** How a reconcile ended. */
+  public sealed interface Result {}
+
+  /** Every write has succeeded. */
+  public record Finished(Requeue requeue) implements Result {}
+
+  /**
+   * A read or write did not succeed, so the reconcile has to be repeated.
+   *
+   * @param outcome a conflict if a cache is stale or not synced, which is routine
+   */
+  public record Interrupted(StepOutcome outcome) implements Result {}
+
+  public ReconcileBackup(
+      BackupPlanner planner,
+      BackupRepository resources,
+      JobRepository jobs,
+      ClusterObserver clusters,
+      AerospikeInfoReader infoReader,
+      CronCalendar calendar,
+      LeaderStatus leader,
+      TimeSource time) {
+    this.planner = planner;
+    this.resources = resources;
+    this.jobs = jobs;
+    this.clusters = clusters;
+    this.infoReader = infoReader;
+    this.calendar = calendar;
+    this.leader = leader;
+    this.time = time;
+  }
+
+  /** Reads, plans and writes. */
+  public Result run(BackupKey key) {
+    if (!leader.isLeader()) {
+      return new Interrupted(NOT_LEADER);
+    }
+    return switch (resources.read(key)) {
+      case ReadResult.NotFound<BackupResource> _ -> new Finished(Requeue.ON_CHANGE);
+      case ReadResult.Unknown<BackupResource>(String why) -> notSynced(why);
+      case ReadResult.Found<BackupResource>(var resource) ->
+          BackupPlanner.isSettled(resource, time.now()) ? new Finished(Requeue.ON_CHANGE) : observe(resource);
+    };
+  }
+
+  /** The nodes are read after the Job, so that a count includes every record that it wrote. */
+  private Result observe(BackupResource resource) {
+    BackupMetadata metadata = resource.metadata();
+    String namespace = metadata.key().namespace();
+    Reading<ObservedJob> job = jobs.read(namespace, BackupPlanner.jobName(metadata), metadata.uid());
+    if (job instanceof Reading.Unknown<ObservedJob>(String why)) {
+      return new Interrupted(new StepOutcome.Failed(new Failure.Unexpected("cannot read the Job: " + why)));
+    }
+    ReadResult<ObservedCluster> cluster = clusters.observe(resource.cluster());
+    if (cluster instanceof ReadResult.Unknown<ObservedCluster>(String why)) {
+      return notSynced(why);
+    }
+    Optional<ObservedCluster> withNodes =
+        cluster.found().map(one -> BackupPlanner.needsNodes(resource) ? withNodes(one) : one);
+    return switch (resources.list(namespace)) {
+      case Reading.Unknown<List<BackupResource>>(String why) -> notSynced(why);
+      case Reading.Known<List<BackupResource>>(var neighbors) ->
+          execute(
+              new BackupObservation(
+                  resource,
+                  neighbors,
+                  withNodes,
+                  job.known().orElseThrow(),
+                  after -> nextTime(resource, after),
+                  Optional.empty(),
+                  time.now()));
+    };
+  }
+
+  private ObservedCluster withNodes(ObservedCluster cluster) {
+    List<AerospikeEndpoint> nodes = cluster.startedServers();
+    return nodes.isEmpty() ? cluster : cluster.withNodes(infoReader.read(nodes, ReconcileTimeouts.NODE_REQUEST));
+  }
+
+  private Reading<Instant> nextTime(BackupResource resource, Instant after) {
+    return resource instanceof BackupResource.Schedule schedule
+        ? calendar.next(schedule.spec().schedule(), schedule.spec().timeZone(), after)
+        : new Reading.Unknown<>("not a schedule");
+  }
+
+  /** A write that fails is planned into the status, once. */
+  private Result execute(BackupObservation observed) {
+    BackupPlan plan = planner.plan(observed);
+    BackupResource written = observed.resource();
+    for (BackupWrite write : plan.writes()) {
+      StepOutcome outcome = leader.isLeader() ? perform(write, written.metadata()) : NOT_LEADER;
+      if (!outcome.succeeded()) {
+        if (write.isFailureReported() && observed.rejection().isEmpty() && outcome instanceof StepOutcome.Failed(Failure failure)) {
+          var _ = execute(observed.after(written, new BackupObservation.Rejection(write, failure)));
+        }
+        return new Interrupted(outcome);
+      }
+      if (write instanceof BackupWrite.UpdateStatus(var updated) && outcome instanceof StepOutcome.Done(var version)) {
+        written = updated.withVersion(version);
+      }
+    }
+    return new Finished(plan.requeue());
+  }
+
+  private StepOutcome perform(BackupWrite write, BackupMetadata about) {
+    return switch (write) {
+      case BackupWrite.UpdateStatus(var resource) -> resources.updateStatus(resource);
+      case BackupWrite.CreateJob(var manifest) -> jobs.create(manifest);
+      case BackupWrite.DeleteJob(String name, var uid) -> jobs.delete(about.key().namespace(), name, uid);
+      case BackupWrite.CreateBackup(var key, var labels, var spec) -> resources.createBackup(key, labels, spec);
+      case BackupWrite.DeleteBackup(var backup) -> resources.deleteBackup(backup);
+      case BackupWrite.RemoveRetryTokens _ -> resources.removeRetryTokens(about);
+      case BackupWrite.RecordEvent(var event) -> {
+        resources.record(about, event);
+        yield new StepOutcome.Unchanged();
+      }
+    };
+  }
+
+  private static Result notSynced(String why) {
+    return new Interrupted(new StepOutcome.Conflict(why));
+  }
+}

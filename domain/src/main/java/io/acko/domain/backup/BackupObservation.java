@@ -1,0 +1,73 @@
+package io.acko.domain.backup;
+
+import io.acko.domain.observation.BackupResource;
+import java.time.temporal.ChronoUnit;
+import io.acko.domain.failure.Failure;
+import java.util.function.Function;
+import java.time.Instant;
+import java.util.List;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedJob;
+import java.util.Optional;
+import io.acko.domain.failure.Reading;
+import java.util.stream.Stream;
+
+/**
+ * Everything that one reconcile of a backup, restore or schedule has read.
+ *
+ * @param neighbors the backups, restores and schedules in the same namespace
+ * @param cluster empty if it does not exist
+ * @param cron the first scheduled time after a given time, if the resource is a schedule
+ * @param rejection the write of this reconcile that failed, when the plan is made a second time
+ */
+public record BackupObservation(
+    BackupResource resource,
+    List<BackupResource> neighbors,
+    Optional<ObservedCluster> cluster,
+    ObservedJob job,
+    Function<Instant, Reading<Instant>> cron,
+    Optional<Rejection> rejection,
+    Instant now) {
+
+  /** A write that the API server rejected or did not answer. */
+  public record Rejection(BackupWrite write, Failure failure) {}
+
+  public BackupObservation {
+    neighbors = List.copyOf(neighbors);
+  }
+
+  /** Returns the observation after a failed write, with the resource as it was last written. */
+  public BackupObservation after(BackupResource written, Rejection failed) {
+    return new BackupObservation(written, neighbors, cluster, job, cron, Optional.of(failed), now);
+  }
+
+  /** Returns the other resources of a kind in the namespace, oldest first. */
+  <T extends BackupResource> Stream<T> others(Class<T> kind) {
+    return neighbors.stream()
+        .filter(other -> !other.metadata().key().equals(resource.metadata().key()))
+        .filter(kind::isInstance)
+        .sorted(BackupResource.OLDEST_FIRST)
+        .map(kind::cast);
+  }
+
+  /** Returns the other resources of a kind that refer to the same cluster, oldest first. */
+  <T extends BackupResource> Stream<T> othersOfCluster(Class<T> kind) {
+    return others(kind).filter(other -> other.clusterName().equals(resource.clusterName()));
+  }
+
+  /** Returns why a write of this type has failed in this reconcile. */
+  Optional<Failure> rejectionOf(Class<? extends BackupWrite> type) {
+    return rejection.filter(one -> type.isInstance(one.write())).map(Rejection::failure);
+  }
+
+  Optional<BackupResource.Backup> backupNamed(String name) {
+    return neighbors.stream().filter(BackupResource.Backup.class::isInstance).map(BackupResource.Backup.class::cast)
+        .filter(backup -> backup.metadata().name().equals(name))
+        .findAny();
+  }
+
+  /** Returns the present time with the precision of a status. */
+  Instant statusTime() {
+    return now.truncatedTo(ChronoUnit.SECONDS);
+  }
+}

@@ -1,0 +1,16 @@
+package io.acko.domain.backup;
+
+import java.util.List;
+import io.acko.domain.plan.Requeue;
+
+/**
+ * The result of planning one reconcile of a backup, restore or schedule.
+ *
+ * @param writes in order; each runs only if all earlier ones have succeeded
+ */
+public record BackupPlan(List<BackupWrite> writes, Requeue requeue) {
+
+  public BackupPlan {
+    writes = List.copyOf(writes);
+  }
+}

@@ -1,0 +1,105 @@
+package io.acko.domain.backup;
+
+import io.acko.domain.admission.AdmissionOperation;
+import io.acko.domain.admission.AdmissionRequest;
+import io.acko.domain.admission.AdmissionResult;
+import io.acko.domain.spec.BackupKey;
+import io.acko.domain.observation.BackupMetadata;
+import io.acko.domain.status.BackupPhase;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.status.BackupStatus;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import java.time.Duration;
+import io.acko.domain.failure.Failure;
+import java.time.Instant;
+import io.acko.domain.json.JsonDigest;
+import io.acko.domain.json.JsonObject;
+import java.util.Map;
+import java.util.Optional;
+import io.acko.domain.admission.SpecValidator;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
+
+/** Plans the reconcile of a backup, restore or schedule. It is a pure function. */
+public final class BackupPlanner {
+
+  /** How long after its completion a resource is still checked for a Job that was not deleted. */
+  private static final Duration CLEANUP_PERIOD = Duration.ofHours(1);
+
+  /** Leaves room for the suffix in a label value, which has at most 63 characters. */
+  private static final int JOB_NAME_PREFIX = 54;
+
+  private final CircuitBreakerConfig config;
+
+  public BackupPlanner(CircuitBreakerConfig config) {
+    this.config = config;
+  }
+
+  /** Returns the name of every Job of a resource, so that no two of them can exist together. */
+  public static String jobName(BackupMetadata owner) {
+    String name = owner.name().replace('.', '-');
+    return name.substring(0, Math.min(name.length(), JOB_NAME_PREFIX))
+        + "-"
+        + JsonDigest.of(owner.uid().text()).substring(0, 8);
+  }
+
+  /** Returns whether a resource needs no reconcile, so that nothing else has to be read. */
+  public static boolean isSettled(BackupResource resource, Instant now) {
+    return resource.metadata().deleting()
+        || transferStatus(resource)
+            .flatMap(BackupStatus::completionTime)
+            .filter(time -> now.isAfter(time.plus(CLEANUP_PERIOD)))
+            .isPresent();
+  }
+
+  /** Returns whether the plan may depend on the state of the Aerospike nodes. */
+  public static boolean needsNodes(BackupResource resource) {
+    return transferStatus(resource).filter(one -> one.phase() != BackupPhase.COMPLETED).isPresent();
+  }
+
+  /** Returns the writes and the time of the next reconcile. */
+  public BackupPlan plan(BackupObservation observed) {
+    JobAttemptPolicy job = new JobAttemptPolicy(observed, config);
+    return switch (observed.resource()) {
+      case BackupResource.Backup backup -> new BackupPolicy(backup, observed, job).plan();
+      case BackupResource.Restore restore -> new RestorePolicy(restore, observed, job).plan();
+      case BackupResource.Schedule schedule -> new SchedulePolicy(schedule, observed, job).plan();
+    };
+  }
+
+  /** Runs the rules of the webhook, so that a resource is equally safe without it. */
+  static Optional<Failure> validate(BackupObservation observed) {
+    BackupKey key = observed.resource().metadata().key();
+    JsonObject metadata =
+        JsonObject.ofTexts(Map.of("name", key.name(), "namespace", key.namespace()));
+    AdmissionRequest request =
+        switch (observed.resource()) {
+          case BackupResource.Backup backup ->
+              creation(ValidatedResourceKind.BACKUP, metadata, backup.spec().document());
+          case BackupResource.Restore restore ->
+              creation(ValidatedResourceKind.RESTORE, metadata, restore.spec().document());
+          case BackupResource.Schedule schedule ->
+              creation(ValidatedResourceKind.BACKUP_SCHEDULE, metadata, schedule.spec().document())
+                  .withCronError(observed.cron().apply(observed.now()).unknownReason());
+        };
+    return SpecValidator.validate(request) instanceof AdmissionResult.Denied denied
+        ? Optional.of(new Failure.InvalidSpec(denied.findings()))
+        : Optional.empty();
+  }
+
+  private static AdmissionRequest creation(
+      ValidatedResourceKind kind, JsonObject metadata, JsonObject spec) {
+    return AdmissionRequest.of(
+        AdmissionOperation.CREATE,
+        kind,
+        Optional.empty(),
+        JsonObject.of("metadata", metadata).with("spec", spec));
+  }
+
+  private static Optional<BackupStatus> transferStatus(BackupResource resource) {
+    return switch (resource) {
+      case BackupResource.Backup backup -> Optional.of(backup.status());
+      case BackupResource.Restore restore -> Optional.of(restore.status());
+      case BackupResource.Schedule _ -> Optional.empty();
+    };
+  }
+}

@@ -1,0 +1,106 @@
+package io.acko.domain.backup;
+
+import io.acko.domain.spec.BackupDestination;
+import io.acko.domain.status.BackupPhase;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.status.BackupStatus;
+import io.acko.domain.status.BackupSummary;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.backup.job.JobResult;
+import io.acko.domain.backup.job.JobTask;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObservedCluster;
+import java.util.Optional;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.backup.job.StoredBackup;
+
+/**
+ * Reconciles an AerospikeBackup. An attempt starts on a stable cluster, and its Job writes the
+ * manifest only if the cluster key has not changed since.
+ */
+record BackupPolicy(BackupResource.Backup backup, BackupObservation observed, JobAttemptPolicy job) {
+
+  BackupPlan plan() {
+    return backup.status().phase() == BackupPhase.COMPLETED
+        ? job.done().plan(backup, observed)
+        : job.advance(this::next, this::ended, this::report);
+  }
+
+  private BackupPlan next(ObservedCluster cluster) {
+    return otherTransfer(cluster)
+        .map(this::report)
+        .orElseGet(
+            () ->
+                switch (stable(cluster)) {
+                  case Reading.Known<StableCluster>(var stable) -> start(stable);
+                  case Reading.Unknown<StableCluster>(String why) -> report(job.waitingForCluster(why));
+                });
+  }
+
+  private Reading<StableCluster> stable(ObservedCluster cluster) {
+    return BackupChecks.reasonToDelayBackup(cluster.resource())
+        .<Reading<StableCluster>>map(Reading.Unknown::new)
+        .orElseGet(() -> StableCluster.of(cluster, observed.now()));
+  }
+
+  /** A backup of a partly restored cluster would become the newest one, and replace a good one. */
+  private Optional<JobProgress> otherTransfer(ObservedCluster cluster) {
+    return observed
+        .othersOfCluster(BackupResource.Restore.class)
+        .filter(
+            restore ->
+                RestorePolicy.isInProgress(restore, observed)
+                    || RestorePolicy.hasLeftPartialData(restore, cluster, observed))
+        .map(
+            restore ->
+                job.waiting(
+                    BackupReason.WAITING_FOR_RESTORE,
+                    "AerospikeRestore %s has not completed. Wait for it, or delete it if the cluster's data is complete"
+                        .formatted(restore.metadata().name())))
+        .findFirst()
+        .or(job::waitingForRunningBackup);
+  }
+
+  private BackupPlan start(StableCluster cluster) {
+    ClusterResource resource = cluster.observed().resource();
+    JobTask task =
+        new JobTask.Backup(
+            backup.metadata().name(),
+            backup.scheduleName(),
+            observed.statusTime(),
+            backup.clusterName(),
+            cluster.nodes(),
+            cluster.key(),
+            cluster.namespaces(),
+            cluster.image(),
+            resource.spec().document());
+    JobProgress started = job.start(task, destination(), backup.spec().job(), JsonObject.EMPTY);
+    return started.createsJob()
+        ? report(started, backup.status().withAttempt(resource.uid(), observed.statusTime()))
+        : report(started);
+  }
+
+  private BackupPlan ended(JobResult result) {
+    if (!(result instanceof JobResult.BackedUp(StoredBackup stored))) {
+      return report(job.failed(result));
+    }
+    BackupSummary summary = stored.summary(destination());
+    String message = "Backed up " + summary.records() + " records to " + summary.location();
+    return report(job.succeeded(BackupReason.BACKED_UP, message), backup.status().withBackup(summary));
+  }
+
+  /** It is present, because the spec was valid when the attempt started. */
+  private BackupDestination destination() {
+    return backup.spec().destination().orElseThrow();
+  }
+
+  private BackupPlan report(JobProgress progress) {
+    return report(progress, backup.status());
+  }
+
+  private BackupPlan report(JobProgress progress, BackupStatus status) {
+    return progress.plan(
+        new BackupResource.Backup(backup.metadata(), backup.spec(), progress.status(status, observed)),
+        observed);
+  }
+}

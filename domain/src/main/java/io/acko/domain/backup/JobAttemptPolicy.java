@@ -1,0 +1,419 @@
+package io.acko.domain.backup;
+
+import io.acko.domain.status.BackupPhase;
+
+import java.util.ArrayList;
+import io.acko.domain.spec.BackupDestination;
+import io.acko.domain.backup.job.BackupJob;
+import io.acko.domain.spec.BackupJobSettings;
+import io.acko.domain.observation.BackupMetadata;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.BreakerHalfOpenState;
+import io.acko.domain.breaker.BreakerOpenCause;
+import io.acko.domain.breaker.BreakerOpenState;
+import java.time.temporal.ChronoUnit;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.breaker.CircuitBreakerDecision;
+import io.acko.domain.breaker.CircuitBreakerTransition;
+import io.acko.domain.plan.ClusterEvent;
+import java.time.Duration;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.breaker.ForceRetryAnnotation;
+import java.util.function.Function;
+import java.time.Instant;
+import io.acko.domain.status.JobAttempts;
+import io.acko.domain.backup.job.JobManifest;
+import io.acko.domain.backup.job.JobResult;
+import io.acko.domain.backup.job.JobResults;
+import io.acko.domain.backup.job.JobTask;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonParser;
+import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.json.JsonValue;
+import java.util.List;
+import java.util.Locale;
+import io.acko.domain.observation.ObservedCluster;
+import java.util.Optional;
+import io.acko.domain.breaker.ReconcileInputHash;
+import io.acko.domain.reconcile.report.RemediationHints;
+import io.acko.domain.plan.Requeue;
+import java.util.Set;
+import java.util.stream.Stream;
+import io.acko.domain.spec.Uid;
+
+/**
+ * Starts, follows and retries the Jobs of one backup, restore or schedule.
+ *
+ * <p>A Job is created only right after the status write that counts it, and only when no former Job
+ * or pod is left. That write fails if the status was stale, so an attempt starts at most once. If
+ * the operator stops between the two writes, the attempt has failed.
+ */
+final class JobAttemptPolicy {
+
+  /** Annotation of a Job: a JSON object that says which attempt it is. */
+  static final String ATTEMPT = "acko.io/attempt";
+
+  /** Jobs and clusters are polled, less often the longer the wait has lasted. */
+  private static final Duration MIN_POLL = Duration.ofSeconds(1);
+
+  private static final Duration MAX_POLL = Duration.ofSeconds(15);
+  private static final int POLLS_PER_AGE = 20;
+
+  private final BackupObservation observed;
+  private final CircuitBreakerConfig config;
+  private final BackupMetadata owner;
+  private final String name;
+  private final JobAttempts stored;
+  private final CircuitBreakerDecision permit;
+
+  JobAttemptPolicy(BackupObservation observed, CircuitBreakerConfig config) {
+    this.observed = observed;
+    this.config = config;
+    this.owner = observed.resource().metadata();
+    this.name = BackupPlanner.jobName(owner);
+    this.stored = observed.resource().attempts();
+    this.permit = permit(observed, stored.breaker(), config);
+  }
+
+  /**
+   * An open breaker has no timed trials, because nobody expects a failed backup or restore to run
+   * hours later. The exception is a bootstrap, for which a whole cluster waits. The operator version
+   * is not an input for the same reason. Each new backup gives a schedule's retention another try.
+   */
+  private static CircuitBreakerDecision permit(
+      BackupObservation observed, CircuitBreaker breaker, CircuitBreakerConfig config) {
+    BackupMetadata owner = observed.resource().metadata();
+    String references =
+        observed.resource() instanceof BackupResource.Schedule schedule
+            ? RetentionPolicy.trigger(schedule, observed).orElse("")
+            : "";
+    CircuitBreakerDecision decision =
+        breaker.permit(
+            ReconcileInputHash.of(owner.uid().text(), owner.generation(), references, ""),
+            owner.retryTokens().stream().findFirst(),
+            observed.now(),
+            config);
+    return decision instanceof CircuitBreakerDecision.Trial
+            && breaker.state() instanceof BreakerOpenState open
+            && !hasTrials(observed.resource(), open)
+        ? new CircuitBreakerDecision.Deny(
+            new CircuitBreakerTransition(breaker, List.of()), open.nextTrial())
+        : decision;
+  }
+
+  private static boolean hasTrials(BackupResource resource, BreakerOpenState open) {
+    return resource instanceof BackupResource.Restore restore
+        && restore.spec().allowNoBackup()
+        && open.cause() == BreakerOpenCause.CONSECUTIVE_FAILURES;
+  }
+
+  /**
+   * Follows the active Job, or lets the caller decide what comes next if the breaker permits it.
+   *
+   * @param next is called without an active Job, if the spec is valid and the cluster exists
+   * @param ended is called with the result of the active Job
+   * @param report is called in every other case
+   */
+  BackupPlan advance(
+      Function<ObservedCluster, BackupPlan> next,
+      Function<JobResult, BackupPlan> ended,
+      Function<JobProgress, BackupPlan> report) {
+    if (stored.activeJob().isPresent()) {
+      return follow(ended, report);
+    }
+    if (permit instanceof CircuitBreakerDecision.Deny) {
+      return report.apply(backOff(permit.breaker()));
+    }
+    String missing = "AerospikeCluster %s does not exist in this namespace, or is being deleted";
+    return BackupPlanner.validate(observed)
+        .map(this::failed)
+        .map(report)
+        .or(() -> observed.cluster().filter(one -> !one.resource().deleting()).map(next))
+        .orElseGet(() -> report.apply(waiting(BackupReason.CLUSTER_NOT_FOUND, missing.formatted(observed.resource().clusterName()))));
+  }
+
+  private BackupPlan follow(Function<JobResult, BackupPlan> ended, Function<JobProgress, BackupPlan> report) {
+    Optional<JsonObject> job = observed.job().job().filter(_ -> number() == stored.count());
+    if (job.isEmpty()) {
+      Failure lost =
+          new Failure.Rejected(FailureReason.JOB_FAILED, "Job " + name + " was deleted, or the operator stopped before creating it");
+      return report.apply(failed(observed.rejectionOf(BackupWrite.CreateJob.class).orElse(lost)));
+    }
+    if (!notes().text("generation").equals(Optional.of(String.valueOf(owner.generation())))) {
+      return report.apply(waiting(BackupReason.WAITING_FOR_JOB, "Stopping the Job, because the spec has changed"));
+    }
+    List<JsonObject> pods =
+        observed.job().pods().stream().filter(pod -> isOwnedBy(pod, job.get())).toList();
+    return JobResults.of(job.get(), pods, observed.now())
+        .map(ended)
+        .orElseGet(() -> report.apply(running(BackupReason.JOB_RUNNING, "Job " + name + activity(pods))));
+  }
+
+  private static String activity(List<JsonObject> pods) {
+    return pods.stream()
+        .findFirst()
+        .flatMap(
+            pod ->
+                JobResults.problem(pod)
+                    .map(problem -> " cannot start: " + problem.text())
+                    .or(() -> JobResults.step(pod).map(step -> " is running step " + step)))
+        .orElse(" is waiting for its next container to start");
+  }
+
+  /** Returns what {@link #start} has noted on the existing Job. */
+  JsonObject notes() {
+    return observed
+        .job()
+        .job()
+        .flatMap(job -> job.text("metadata", "annotations", ATTEMPT))
+        .flatMap(JsonParser::parse)
+        .map(JsonValue::asMap)
+        .orElse(JsonObject.EMPTY);
+  }
+
+  /** Starts a Job, or waits until the former one is gone. */
+  JobProgress start(
+      JobTask task, BackupDestination destination, BackupJobSettings settings, JsonObject notes) {
+    Optional<String> remaining =
+        Stream.concat(
+                observed.job().pods().stream().filter(pod -> !hasEnded(pod)).map(pod -> "pod " + nameOf(pod)),
+                observed.job().job().map(_ -> "Job " + name).stream())
+            .findFirst();
+    if (remaining.isPresent()) {
+      return waiting(
+          BackupReason.WAITING_FOR_JOB,
+          "Waiting until " + remaining.get() + " of the former attempt is deleted");
+    }
+    int number = stored.count() + 1;
+    JsonObject attempt =
+        notes.overlaidBy(
+            JsonObject.build().put("number", number).put("generation", owner.generation()).build());
+    JsonObject manifest =
+        JobManifest.of(
+                new BackupJob(
+                    owner.key().namespace(),
+                    name,
+                    new BackupJob.Owner(owner.key().kind().kind(), owner.name(), owner.uid()),
+                    destination,
+                    settings,
+                    observed.cluster().filter(one -> one.kubernetes().openShift()).isPresent(),
+                    task))
+            .overlaidBy(
+                JsonObject.of(
+                    "metadata",
+                    JsonObject.of("annotations", JsonObject.of(ATTEMPT, JsonPrinter.print(attempt)))));
+    String message = "Started Job " + name + " to " + purpose(task, destination);
+    return new JobProgress(
+        JobProgress.State.RUNNING,
+        BackupReason.JOB_RUNNING.text(),
+        message,
+        attempts(number, Optional.of(name), permit.breaker()),
+        List.of(
+            new BackupWrite.CreateJob(manifest),
+            event(ClusterEvent.Severity.NORMAL, "JobStarted", message, number)),
+        Requeue.at(observed.now().plus(MIN_POLL)));
+  }
+
+  private static String purpose(JobTask task, BackupDestination destination) {
+    return switch (task) {
+      case JobTask.Backup backup -> "back up " + backup.clusterName() + " to " + destination.url();
+      case JobTask.Find _ -> "look for the backup in " + destination.url();
+      case JobTask.Restore restore -> "restore " + destination.url(restore.backup());
+      case JobTask.ListBackups _ -> "list the backups in " + destination.url();
+      case JobTask.Delete delete -> "delete " + delete.backups() + " from " + destination.url();
+    };
+  }
+
+  /** Keeps the active Job. */
+  JobProgress running(BackupReason reason, String message) {
+    return new JobProgress(
+        JobProgress.State.RUNNING,
+        reason.text(),
+        message,
+        attempts(stored.count(), stored.activeJob(), permit.breaker()),
+        List.of(),
+        poll());
+  }
+
+  /** Waits without a Job. A wait is not a failure. */
+  JobProgress waiting(BackupReason reason, String message) {
+    return new JobProgress(
+        JobProgress.State.WAITING, reason.text(), message, idle(permit.breaker()), delete(), poll());
+  }
+
+  JobProgress waitingForCluster(String why) {
+    return waiting(BackupReason.WAITING_FOR_CLUSTER, "Waiting for AerospikeCluster " + observed.resource().clusterName() + ": " + why);
+  }
+
+  /** Waits if another backup of the cluster is running. */
+  Optional<JobProgress> waitingForRunningBackup() {
+    return observed
+        .othersOfCluster(BackupResource.Backup.class)
+        .filter(other -> other.status().phase() == BackupPhase.RUNNING)
+        .map(other -> waiting(BackupReason.WAITING_FOR_BACKUP, "Waiting for AerospikeBackup " + other.metadata().name() + " to end"))
+        .findFirst();
+  }
+
+  /** Records the success of the active Job, and deletes it. */
+  JobProgress succeeded(BackupReason reason, String message) {
+    List<BackupWrite> writes = new ArrayList<>();
+    writes.add(event(ClusterEvent.Severity.NORMAL, reason.text(), message, stored.count()));
+    writes.addAll(delete());
+    return new JobProgress(
+        JobProgress.State.SUCCEEDED,
+        reason.text(),
+        message,
+        idle(permit.breaker().succeeded().next()),
+        writes,
+        Requeue.at(observed.now()));
+  }
+
+  /** Does nothing, except to delete a Job that is left. */
+  JobProgress done() {
+    return new JobProgress(
+        JobProgress.State.SUCCEEDED, "", "", idle(permit.breaker()), delete(), Requeue.ON_CHANGE);
+  }
+
+  /** Counts a failure. The Job is kept until the next attempt for its log, if it has ended. */
+  JobProgress failed(Failure failure) {
+    CircuitBreakerTransition transition = permit.breaker().failed(failure, observed.now(), config);
+    JobProgress progress = backOff(transition.next());
+    List<BackupWrite> writes = new ArrayList<>();
+    if (!transition.events().isEmpty()) {
+      boolean open = progress.state() == JobProgress.State.FAILED;
+      writes.add(
+          event(
+              ClusterEvent.Severity.WARNING,
+              open ? failure.reason().text() : "AttemptFailed",
+              progress.message(),
+              stored.count()));
+    }
+    writes.addAll(progress.writes());
+    return new JobProgress(
+        progress.state(),
+        progress.reason(),
+        progress.message(),
+        progress.attempts(),
+        writes,
+        progress.requeue());
+  }
+
+  /** Counts a result that is not the success of the Job's task. */
+  JobProgress failed(JobResult result) {
+    return failed(result instanceof JobResult.Failed(Failure failure) ? failure : new Failure.Unexpected("Job " + name + " has reported " + result));
+  }
+
+  private JobProgress backOff(CircuitBreaker breaker) {
+    List<BackupWrite> writes = cleanUp();
+    return switch (breaker.state()) {
+      case BreakerClosedState closed -> {
+        Instant next = closed.nextAttempt().orElse(observed.now());
+        yield new JobProgress(
+            JobProgress.State.WAITING,
+            BackupReason.RETRY_PENDING.text(),
+            "%s. Failure %d of at most %d; the next attempt is at %s"
+                .formatted(
+                    closed.message(),
+                    closed.failures(),
+                    config.threshold(),
+                    next.truncatedTo(ChronoUnit.SECONDS)),
+            idle(breaker),
+            writes,
+            Requeue.at(next));
+      }
+      case BreakerOpenState open -> stalled(breaker, open, writes);
+      case BreakerHalfOpenState(var open) -> stalled(breaker, open, writes);
+    };
+  }
+
+  private JobProgress stalled(
+      CircuitBreaker breaker, BreakerOpenState open, List<BackupWrite> writes) {
+    boolean hasTrials = hasTrials(observed.resource(), open);
+    String message =
+        "%s. %s %s, run: kubectl annotate %s %s -n %s %s=true"
+            .formatted(
+                open.message(),
+                RemediationHints.forReason(open.reason()),
+                hasTrials
+                    ? "To retry before " + open.nextTrial().truncatedTo(ChronoUnit.SECONDS)
+                    : "To retry",
+                owner.key().kind().kind().toLowerCase(Locale.ROOT),
+                owner.name(),
+                owner.key().namespace(),
+                ForceRetryAnnotation.ANNOTATION);
+    return new JobProgress(
+        JobProgress.State.FAILED,
+        open.reason().text(),
+        message,
+        idle(breaker),
+        writes,
+        hasTrials ? Requeue.at(open.nextTrial()) : Requeue.ON_CHANGE);
+  }
+
+  /** Deletes a Job that could still read or write, although its attempt has failed. */
+  private List<BackupWrite> cleanUp() {
+    List<JsonObject> pods = observed.job().pods();
+    return !pods.isEmpty() && pods.stream().allMatch(JobAttemptPolicy::hasEnded) ? List.of() : delete();
+  }
+
+  private List<BackupWrite> delete() {
+    return observed.job().job().filter(job -> job.text("metadata", "deletionTimestamp").isEmpty()).stream()
+        .<BackupWrite>map(job -> new BackupWrite.DeleteJob(name, new Uid(uidOf(job))))
+        .toList();
+  }
+
+  /**
+   * A Job that the status has not counted means that the status is stale or was lost. Counting it
+   * forces a status write, which fails in the first case, before the Job is deleted.
+   */
+  private JobAttempts idle(CircuitBreaker breaker) {
+    return attempts(Math.max(stored.count(), number()), Optional.empty(), breaker);
+  }
+
+  private static JobAttempts attempts(int count, Optional<String> job, CircuitBreaker breaker) {
+    return new JobAttempts(count, job, breaker.isClean() ? breaker.succeeded().next() : breaker);
+  }
+
+  private int number() {
+    return notes().integer("number").orElse(0);
+  }
+
+  private Requeue poll() {
+    Instant since =
+        observed
+            .job()
+            .job()
+            .flatMap(job -> job.text("metadata", "creationTimestamp"))
+            .map(Instant::parse)
+            .orElse(owner.created());
+    long millis = Duration.between(since, observed.now()).toMillis() / POLLS_PER_AGE;
+    return Requeue.at(
+        observed.now().plusMillis(Math.clamp(millis, MIN_POLL.toMillis(), MAX_POLL.toMillis())));
+  }
+
+  private BackupWrite event(
+      ClusterEvent.Severity severity, String reason, String message, int number) {
+    String dedupKey = reason + "/" + owner.generation() + "/" + number;
+    return new BackupWrite.RecordEvent(new ClusterEvent(severity, reason, message, dedupKey));
+  }
+
+  private static boolean hasEnded(JsonObject pod) {
+    return pod.text("status", "phase").filter(Set.of("Succeeded", "Failed")::contains).isPresent();
+  }
+
+  private static boolean isOwnedBy(JsonObject pod, JsonObject job) {
+    return pod.map("metadata").list("ownerReferences").maps().stream()
+        .anyMatch(owner -> owner.text("uid").equals(Optional.of(uidOf(job))));
+  }
+
+  private static String uidOf(JsonObject object) {
+    return object.text("metadata", "uid").orElse("");
+  }
+
+  private static String nameOf(JsonObject object) {
+    return object.text("metadata", "name").orElse("");
+  }
+}

@@ -1,0 +1,298 @@
+package io.acko.domain.backup;
+
+import io.acko.domain.spec.BackupDestination;
+import io.acko.domain.spec.BackupId;
+import io.acko.domain.spec.BackupJobSettings;
+import io.acko.domain.status.BackupPhase;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.status.BackupStatus;
+import io.acko.domain.status.BackupSummary;
+import io.acko.domain.disruption.CapacityChecks;
+import java.util.stream.Collectors;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import java.util.function.Function;
+import java.time.Instant;
+import io.acko.domain.backup.job.JobResult;
+import io.acko.domain.backup.job.JobTask;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObservedCluster;
+import java.util.Optional;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.spec.RestoreSpec;
+import java.util.Set;
+import io.acko.domain.backup.job.StoredBackup;
+
+/**
+ * Reconciles an AerospikeRestore. One Job reads the manifest. The operator then checks that the
+ * namespaces exist, are empty and have room. A second Job verifies the files and writes the records,
+ * which the operator counts at the end.
+ */
+record RestorePolicy(
+    BackupResource.Restore restore, BackupObservation observed, JobAttemptPolicy job) {
+
+  private static final String CLUSTER_KEY = "clusterKey";
+
+  /** Whether an earlier attempt may have written to the same cluster. */
+  private static final String REPEATED = "repeated";
+
+  /** The Job reports these before it writes a record. */
+  private static final Set<FailureReason> BEFORE_WRITING =
+      Set.of(FailureReason.BACKUP_DAMAGED, FailureReason.BACKUP_NOT_FOUND);
+
+  /** Where the backup is, and the settings with which a Job can read it. */
+  private record Source(BackupDestination destination, Optional<BackupId> id, BackupJobSettings settings) {}
+
+  /** Returns whether a restore runs or will run. One that still lacks its backup does not count. */
+  static boolean isInProgress(BackupResource.Restore restore, BackupObservation observed) {
+    return switch (restore.status().phase()) {
+      case RUNNING -> true;
+      case PENDING -> source(restore, observed).isPresent();
+      case COMPLETED, FAILED -> false;
+    };
+  }
+
+  /** Returns whether a restore has written to a cluster, and neither it nor a later one ended. */
+  static boolean hasLeftPartialData(
+      BackupResource.Restore restore, ObservedCluster cluster, BackupObservation observed) {
+    Instant started = restore.status().startTime().orElse(Instant.MIN);
+    return restore.status().phase() != BackupPhase.COMPLETED
+        && hasWrittenTo(restore, cluster)
+        && observed
+            .othersOfCluster(BackupResource.Restore.class)
+            .filter(other -> hasWrittenTo(other, cluster))
+            .flatMap(other -> other.status().completionTime().stream())
+            .noneMatch(started::isBefore);
+  }
+
+  /** Returns the backup that a restore reads or will read, unless that is "the newest". */
+  static Optional<BackupId> backupId(BackupResource.Restore restore, BackupObservation observed) {
+    return restore.status().backup().map(BackupSummary::id).or(() -> source(restore, observed).flatMap(Source::id));
+  }
+
+  BackupPlan plan() {
+    return restore.status().phase() == BackupPhase.COMPLETED
+        ? job.done().plan(restore, observed)
+        : job.advance(this::next, this::ended, this::report);
+  }
+
+  private BackupPlan next(ObservedCluster cluster) {
+    Optional<Source> source = source(restore, observed);
+    if (source.isEmpty()) {
+      return report(waitingForSource());
+    }
+    Optional<BackupSummary> backup = restore.status().backup();
+    if (backup.isEmpty()) {
+      return report(start(new JobTask.Find(source.get().id()), source.get(), JsonObject.EMPTY));
+    }
+    return otherTransfer()
+        .map(this::report)
+        .orElseGet(() -> whenStable(cluster, job::waitingForCluster, stable -> write(backup.get(), source.get(), stable)));
+  }
+
+  private JobProgress waitingForSource() {
+    String name = restore.spec().backupName().orElse("");
+    return job.waiting(
+        BackupReason.WAITING_FOR_BACKUP,
+        observed
+            .backupNamed(name)
+            .map(backup -> "AerospikeBackup %s is %s. Only a completed backup can be restored".formatted(name, backup.status().phase().text()))
+            .orElse(
+                "AerospikeBackup %s does not exist. If it was deleted, create a restore with spec.source instead"
+                    .formatted(name)));
+  }
+
+  /** Restores take turns in the order of their creation, so that two cannot start together. */
+  private Optional<JobProgress> otherTransfer() {
+    return observed
+        .othersOfCluster(BackupResource.Restore.class)
+        .filter(other -> isInProgress(other, observed))
+        .filter(
+            other ->
+                other.status().phase() == BackupPhase.RUNNING
+                    || BackupResource.OLDEST_FIRST.compare(other, restore) < 0)
+        .map(
+            other ->
+                job.waiting(
+                    BackupReason.WAITING_FOR_RESTORE,
+                    "Waiting for AerospikeRestore " + other.metadata().name() + " to end"))
+        .findFirst()
+        .or(job::waitingForRunningBackup);
+  }
+
+  private BackupPlan write(BackupSummary backup, Source source, StableCluster cluster) {
+    if (cluster.observed().resource().status().operatorState().disruption().current().isPresent()) {
+      return report(job.waitingForCluster("a pod is being restarted or removed"));
+    }
+    boolean repeated = hasWrittenTo(restore, cluster.observed());
+    for (BackupSummary.Namespace namespace : backup.namespaces()) {
+      Optional<JobProgress> objection = check(namespace, cluster, repeated);
+      if (objection.isPresent()) {
+        return report(objection.get());
+      }
+    }
+    JobProgress started =
+        start(
+            new JobTask.Restore(backup.id(), cluster.nodes(), restore.spec().overwrite()),
+            source,
+            JsonObject.build().put(CLUSTER_KEY, cluster.key()).put(REPEATED, repeated).build());
+    return started.createsJob()
+        ? report(started, restore.status().withAttempt(cluster.observed().resource().uid(), observed.statusTime()))
+        : report(started);
+  }
+
+  /** A repeated attempt finds its own records. It keeps them, and any that clients have written. */
+  private Optional<JobProgress> check(
+      BackupSummary.Namespace namespace, StableCluster cluster, boolean repeated) {
+    String name = namespace.name();
+    if (!cluster.namespaces().contains(name)) {
+      return failure(
+          FailureReason.NAMESPACE_NOT_FOUND,
+          "The backup contains namespace %s, but the cluster has only %s"
+              .formatted(name, String.join(", ", cluster.namespaces())));
+    }
+    Optional<Long> records = cluster.records(name).known();
+    Optional<Boolean> room =
+        CapacityChecks.hasRoomFor(cluster.onNodes(name).toList(), namespace.dataBytes());
+    if (records.isEmpty() || room.isEmpty()) {
+      return Optional.of(job.waitingForCluster("the usage of namespace " + name + " is unknown"));
+    }
+    if (records.get() > 0 && namespace.records() > 0 && !repeated && !restore.spec().overwrite()) {
+      return failure(
+          FailureReason.NAMESPACE_NOT_EMPTY, "Namespace %s already has %d records".formatted(name, records.get()));
+    }
+    return room.get()
+        ? Optional.empty()
+        : failure(
+            FailureReason.NAMESPACE_TOO_SMALL,
+            "Namespace %s would reach stop-writes with the backup's %d MiB per replica"
+                .formatted(name, Math.ceilDiv(namespace.dataBytes(), 1 << 20)));
+  }
+
+  private BackupPlan ended(JobResult result) {
+    return switch (result) {
+      case JobResult.Found(StoredBackup stored) -> found(stored);
+      case JobResult.NoBackup _ -> report(noBackup());
+      case JobResult.Restored restored ->
+          observed
+              .cluster()
+              .filter(cluster -> hasWrittenTo(restore, cluster))
+              .map(cluster -> whenStable(cluster, this::waitingToCount, stable -> report(count(restored, stable))))
+              .orElseGet(() -> report(failed(FailureReason.CLUSTER_CHANGED, "The cluster was deleted during the restore")));
+      case JobResult.Failed(Failure failure) ->
+          report(
+              job.failed(failure),
+              BEFORE_WRITING.contains(failure.reason()) && !job.notes().isTrue(REPEATED)
+                  ? restore.status().withoutAttempt()
+                  : restore.status());
+      case JobResult.BackedUp _, JobResult.Listed _, JobResult.Deleted _ -> report(job.failed(result));
+    };
+  }
+
+  /** The status keeps the id, so that every attempt restores the same backup. */
+  private BackupPlan found(StoredBackup stored) {
+    return source(restore, observed)
+        .map(source -> stored.summary(source.destination()))
+        .map(
+            summary ->
+                report(
+                    job.succeeded(BackupReason.BACKUP_FOUND, "Found %d records in %s".formatted(summary.records(), summary.location()))
+                        .withState(JobProgress.State.WAITING),
+                    restore.status().withBackup(summary)))
+        .orElseGet(() -> report(waitingForSource()));
+  }
+
+  private JobProgress noBackup() {
+    String message =
+        "There is no complete backup in " + restore.spec().source().map(BackupDestination::url).orElse("the store");
+    return restore.spec().allowNoBackup()
+        ? job.succeeded(BackupReason.NO_BACKUP_FOUND, message)
+        : failed(FailureReason.BACKUP_NOT_FOUND, message);
+  }
+
+  private JobProgress waitingToCount(String why) {
+    return job.running(BackupReason.WAITING_FOR_CLUSTER, "Waiting to count the restored records: " + why);
+  }
+
+  /**
+   * The Job has counted acknowledged writes, which a node failure can lose. Missing records are
+   * accepted only if no node has left and the nodes report deletes or expirations.
+   */
+  private JobProgress count(JobResult.Restored restored, StableCluster cluster) {
+    boolean sameNodes = job.notes().text(CLUSTER_KEY).equals(Optional.of(cluster.key()));
+    for (JobResult.RestoredNamespace namespace : restored.namespaces()) {
+      long expected = namespace.written() + namespace.existed();
+      Optional<Long> records = cluster.records(namespace.name()).known();
+      if (records.isEmpty()) {
+        return waitingToCount("a node does not report them");
+      }
+      boolean explained =
+          sameNodes && cluster.onNodes(namespace.name()).anyMatch(one -> one.hasDeletes() || one.hasExpirations());
+      if (records.get() < expected && !explained) {
+        return failed(
+            FailureReason.CLUSTER_CHANGED,
+            "Namespace %s has only %d of the %d restored records".formatted(namespace.name(), records.get(), expected));
+      }
+    }
+    return job.succeeded(
+        BackupReason.RESTORED,
+        restored.namespaces().stream()
+            .map(one -> "%s: %d records written, %d already existed, %d expired".formatted(one.name(), one.written(), one.existed(), one.expired()))
+            .collect(Collectors.joining("; ", "Restored namespace ", "")));
+  }
+
+  private BackupPlan whenStable(
+      ObservedCluster cluster, Function<String, JobProgress> wait, Function<StableCluster, BackupPlan> then) {
+    return switch (StableCluster.of(cluster, observed.now())) {
+      case Reading.Known<StableCluster>(var stable) -> then.apply(stable);
+      case Reading.Unknown<StableCluster>(String why) -> report(wait.apply(why));
+    };
+  }
+
+  private static Optional<Source> source(BackupResource.Restore restore, BackupObservation observed) {
+    RestoreSpec spec = restore.spec();
+    return spec.source()
+        .map(source -> new Source(source, spec.backupId(), spec.job()))
+        .or(() -> spec.backupName().flatMap(observed::backupNamed).flatMap(backup -> source(spec, backup)));
+  }
+
+  private static Optional<Source> source(RestoreSpec spec, BackupResource.Backup backup) {
+    Optional<BackupId> id = backup.status().backup().map(BackupSummary::id);
+    return backup
+        .spec()
+        .destination()
+        .filter(_ -> id.isPresent())
+        .map(destination -> new Source(destination, id, spec.jobFor(backup.spec())));
+  }
+
+  private static boolean hasWrittenTo(BackupResource.Restore restore, ObservedCluster cluster) {
+    return restore.status().clusterUid().equals(Optional.of(cluster.resource().uid()));
+  }
+
+  private JobProgress start(JobTask task, Source source, JsonObject notes) {
+    return job.start(task, source.destination(), source.settings(), notes);
+  }
+
+  private Optional<JobProgress> failure(FailureReason reason, String message) {
+    return Optional.of(failed(reason, message));
+  }
+
+  private JobProgress failed(FailureReason reason, String message) {
+    return job.failed(new Failure.Rejected(reason, message));
+  }
+
+  private BackupPlan report(JobProgress progress) {
+    return report(progress, restore.status());
+  }
+
+  /** The Job that reads the manifest does not touch the cluster, so the phase stays Pending. */
+  private BackupPlan report(JobProgress progress, BackupStatus status) {
+    JobProgress shown =
+        progress.state() == JobProgress.State.RUNNING && status.backup().isEmpty()
+            ? progress.withState(JobProgress.State.WAITING)
+            : progress;
+    return shown.plan(
+        new BackupResource.Restore(restore.metadata(), restore.spec(), shown.status(status, observed)),
+        observed);
+  }
+}

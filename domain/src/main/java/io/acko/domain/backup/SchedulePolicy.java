@@ -1,0 +1,242 @@
+package io.acko.domain.backup;
+
+import java.util.ArrayList;
+import io.acko.domain.spec.BackupId;
+import io.acko.domain.spec.BackupKey;
+import io.acko.domain.spec.BackupKind;
+import io.acko.domain.status.BackupPhase;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.spec.BackupScheduleSpec;
+import io.acko.domain.status.BackupScheduleStatus;
+import io.acko.domain.spec.BackupSpec;
+import java.util.Collections;
+import java.util.Comparator;
+import java.time.Duration;
+import java.time.format.DateTimeFormatter;
+import io.acko.domain.failure.Failure;
+import java.time.Instant;
+import io.acko.domain.backup.job.JobResult;
+import io.acko.domain.backup.job.JobTask;
+import io.acko.domain.json.JsonObject;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import io.acko.domain.observation.ObservedCluster;
+import java.util.Optional;
+import io.acko.domain.plan.Requeue;
+import java.util.stream.Stream;
+import java.time.ZoneOffset;
+
+/**
+ * Reconciles an AerospikeBackupSchedule: creates its backups and applies its retention. The circuit
+ * breaker covers only the retention, so a failure to delete never stops the backups.
+ */
+record SchedulePolicy(
+    BackupResource.Schedule schedule, BackupObservation observed, JobAttemptPolicy job) {
+
+  /** The number of failed AerospikeBackups that are kept for diagnosis. */
+  private static final int FAILED_KEPT = 3;
+
+  private static final String TRIGGER = "trigger";
+  private static final DateTimeFormatter SUFFIX =
+      DateTimeFormatter.ofPattern("uuuuMMddHHmm", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  /** Returns the AerospikeBackups of a schedule, oldest first. */
+  static Stream<BackupResource.Backup> backups(BackupResource.Schedule schedule, BackupObservation observed) {
+    return observed
+        .othersOfCluster(BackupResource.Backup.class)
+        .filter(backup -> !backup.metadata().deleting())
+        .filter(backup -> backup.scheduleName().equals(Optional.of(schedule.metadata().name())));
+  }
+
+  BackupPlan plan() {
+    return job.advance(this::retain, this::ended, this::report);
+  }
+
+  private BackupPlan retain(ObservedCluster cluster) {
+    // After a data loss, the older backups may be the only ones that have every record.
+    boolean dataLoss = cluster.resource().status().operatorState().possibleDataLoss().isPresent();
+    if (schedule.spec().suspend() || dataLoss || observed.rejection().isPresent()) {
+      return report(job.done());
+    }
+    String name = schedule.metadata().name();
+    Optional<String> applied = schedule.status().retentionAppliedFor();
+    List<BackupId> pending = RetentionPolicy.withoutRestored(pending(), observed);
+    if (!pending.isEmpty()) {
+      return report(start(new JobTask.Delete(name, pending), JsonObject.EMPTY), applied, pending);
+    }
+    JobProgress progress =
+        RetentionPolicy.trigger(schedule, observed)
+            .filter(trigger -> !applied.equals(Optional.of(trigger)))
+            .map(trigger -> start(new JobTask.ListBackups(name), JsonObject.of(TRIGGER, trigger)))
+            .orElseGet(job::done);
+    return report(progress, applied, pending);
+  }
+
+  private JobProgress start(JobTask task, JsonObject notes) {
+    BackupSpec backup = schedule.spec().backup();
+    return job.start(task, backup.destination().orElseThrow(), backup.job(), notes);
+  }
+
+  private BackupPlan ended(JobResult result) {
+    return switch (result) {
+      case JobResult.Listed listed -> listed(listed);
+      case JobResult.Deleted _ ->
+          report(
+              job.succeeded(BackupReason.RETENTION_APPLIED, "Deleted " + pending()),
+              schedule.status().retentionAppliedFor(),
+              List.of());
+      case JobResult.Failed _, JobResult.BackedUp _, JobResult.Found _, JobResult.NoBackup _, JobResult.Restored _ ->
+          report(job.failed(result));
+    };
+  }
+
+  private BackupPlan listed(JobResult.Listed listed) {
+    List<BackupId> selected =
+        RetentionPolicy.newest(schedule, observed)
+            .map(newest -> RetentionPolicy.select(schedule.spec().retention(), listed, newest, observed.now()))
+            .map(all -> RetentionPolicy.withoutRestored(all, observed))
+            .orElse(List.of());
+    boolean listAgain = !selected.isEmpty() && listed.complete().size() < listed.completeCount();
+    return report(
+        job.succeeded(
+            BackupReason.RETENTION_APPLIED,
+            "The store has %d complete backups; %d directories will be deleted".formatted(listed.completeCount(), selected.size())),
+        job.notes().text(TRIGGER).filter(_ -> !listAgain),
+        selected);
+  }
+
+  /** A selection is void after a spec change, which may have extended the retention. */
+  private List<BackupId> pending() {
+    return schedule.status().observedGeneration() == schedule.metadata().generation()
+        ? schedule.status().pendingDeletions()
+        : List.of();
+  }
+
+  private BackupPlan report(JobProgress retention) {
+    return report(retention, schedule.status().retentionAppliedFor(), pending());
+  }
+
+  /** Adds the backups to create and delete to what was decided about the retention. */
+  private BackupPlan report(JobProgress retention, Optional<String> applied, List<BackupId> pending) {
+    boolean active = !schedule.spec().suspend() && BackupPlanner.validate(observed).isEmpty();
+    Optional<Instant> due = active ? due() : Optional.empty();
+    Optional<Instant> next = observed.cron().apply(observed.now()).known().filter(_ -> active);
+    boolean exists = due.flatMap(time -> observed.backupNamed(backupName(time))).isPresent();
+    Optional<Instant> created =
+        due.filter(_ -> !exists && unfinished().isEmpty() && observed.cluster().isPresent() && observed.rejection().isEmpty());
+    boolean served = exists || created.isPresent();
+
+    JobProgress shown = health(retention, due.isPresent() && !served, next);
+    BackupScheduleStatus before = schedule.status();
+    BackupScheduleStatus status =
+        new BackupScheduleStatus(
+            schedule.metadata().generation(),
+            shown.conditions(before.conditions(), observed),
+            retention.attempts(),
+            served ? due : lastScheduleTime(),
+            next,
+            Stream.concat(before.lastSuccessfulTime().stream(), inPhase(BackupPhase.COMPLETED).flatMap(backup -> backup.status().startTime().stream()))
+                .max(Comparator.naturalOrder()),
+            applied,
+            pending);
+    List<BackupWrite> writes = new ArrayList<>();
+    created.map(this::creation).ifPresent(writes::add);
+    if (observed.rejection().isEmpty()) {
+      obsolete(retention.createsJob() ? pending : List.of())
+          .forEach(backup -> writes.add(new BackupWrite.DeleteBackup(backup.metadata())));
+    }
+    writes.addAll(shown.plan(new BackupResource.Schedule(schedule.metadata(), schedule.spec(), status), observed).writes());
+    return new BackupPlan(writes, retention.requeue().or(new Requeue(next)));
+  }
+
+  /** Returns the latest scheduled time that has no backup yet. Earlier missed times are skipped. */
+  private Optional<Instant> due() {
+    Instant last = lastScheduleTime().orElse(schedule.metadata().created());
+    // A growing window keeps the search short after a long suspension.
+    for (Duration window = Duration.ofMinutes(1); ; window = window.multipliedBy(2)) {
+      Instant from = Collections.max(List.of(last, observed.now().minus(window)));
+      Optional<Instant> latest =
+          Stream.iterate(pastTimeAfter(from), Optional::isPresent, time -> time.flatMap(this::pastTimeAfter))
+              .flatMap(Optional::stream)
+              .max(Comparator.naturalOrder());
+      if (latest.isPresent() || from.equals(last)) {
+        return latest;
+      }
+    }
+  }
+
+  private Optional<Instant> pastTimeAfter(Instant time) {
+    return observed.cron().apply(time).known().filter(next -> !next.isAfter(observed.now()));
+  }
+
+  /** A time in the future comes from a wrong clock, and would stop the backups until then. */
+  private Optional<Instant> lastScheduleTime() {
+    return schedule.status().lastScheduleTime().map(time -> time.isAfter(observed.now()) ? observed.statusTime() : time);
+  }
+
+  /** The name follows from the scheduled time, so a repeated creation is a conflict. */
+  private String backupName(Instant scheduled) {
+    return schedule.metadata().name() + "-" + SUFFIX.format(scheduled);
+  }
+
+  private BackupWrite creation(Instant scheduled) {
+    return new BackupWrite.CreateBackup(
+        new BackupKey(BackupKind.BACKUP, schedule.metadata().key().namespace(), backupName(scheduled)),
+        Map.of(BackupScheduleSpec.LABEL, schedule.metadata().name()),
+        schedule.spec().backup());
+  }
+
+  /** An AerospikeBackup is deleted before its files, so that a completed one always has them. */
+  private Stream<BackupResource.Backup> obsolete(List<BackupId> deleted) {
+    return Stream.concat(
+        inPhase(BackupPhase.COMPLETED).filter(backup -> backup.status().backup().filter(one -> deleted.contains(one.id())).isPresent()),
+        inPhase(BackupPhase.FAILED).toList().reversed().stream().skip(FAILED_KEPT));
+  }
+
+  /** Returns the most serious problem, for the conditions. */
+  private JobProgress health(JobProgress retention, boolean overdue, Optional<Instant> next) {
+    if (BackupPlanner.validate(observed).isPresent() || retention.reason().equals(BackupReason.CLUSTER_NOT_FOUND.text())) {
+      return retention;
+    }
+    Optional<Failure> rejected =
+        observed.rejectionOf(BackupWrite.CreateBackup.class).or(() -> observed.rejectionOf(BackupWrite.DeleteBackup.class));
+    if (rejected.isPresent()) {
+      return retention.shownAs(JobProgress.State.WAITING, rejected.get().reason().text(), rejected.get().message());
+    }
+    Optional<BackupResource.Backup> late = unfinished().filter(_ -> overdue);
+    if (late.isPresent()) {
+      return retention.shownAs(JobProgress.State.WAITING, BackupReason.BACKUP_OVERDUE.text(), "The next backup is due, but " + describe(late.get()));
+    }
+    Optional<BackupResource.Backup> failed =
+        inPhase(BackupPhase.COMPLETED, BackupPhase.FAILED).reduce((_, newer) -> newer).filter(backup -> backup.status().phase() == BackupPhase.FAILED);
+    if (failed.isPresent()) {
+      return retention.shownAs(JobProgress.State.FAILED, BackupReason.BACKUP_FAILED.text(), describe(failed.get()));
+    }
+    if (retention.state() == JobProgress.State.FAILED) {
+      return retention.shownAs(JobProgress.State.FAILED, BackupReason.RETENTION_FAILED.text(), "Backups continue, but none is deleted: " + retention.message());
+    }
+    String message =
+        next.map(time -> "The next backup is at " + time).orElse("spec.suspend is true, so no backup is created or deleted");
+    return retention.shownAs(
+        JobProgress.State.SUCCEEDED,
+        (next.isPresent() ? BackupReason.SCHEDULED : BackupReason.SUSPENDED).text(),
+        retention.state() == JobProgress.State.SUCCEEDED ? message : message + ". Retention: " + retention.message());
+  }
+
+  private static String describe(BackupResource.Backup backup) {
+    return "AerospikeBackup %s is %s%s"
+        .formatted(
+            backup.metadata().name(),
+            backup.status().phase().text(),
+            backup.status().ready().map(ready -> ": " + ready.message()).orElse(""));
+  }
+
+  private Optional<BackupResource.Backup> unfinished() {
+    return inPhase(BackupPhase.PENDING, BackupPhase.RUNNING).findFirst();
+  }
+
+  private Stream<BackupResource.Backup> inPhase(BackupPhase... phases) {
+    return backups(schedule, observed).filter(backup -> List.of(phases).contains(backup.status().phase()));
+  }
+}

@@ -1,0 +1,96 @@
+package io.acko.domain.backup;
+
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.disruption.DisruptionGuard;
+import java.time.Instant;
+import io.acko.domain.backup.job.JobTask;
+import java.util.List;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.disruption.SafetyResult;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/**
+ * A cluster that is stable and has every partition, so that it can be backed up or restored.
+ *
+ * @param key the cluster key that all nodes report
+ * @param pods the pods of its members
+ */
+record StableCluster(ObservedCluster observed, String key, List<String> pods) {
+
+  /** Returns the stable cluster, or why it is not known to be stable. */
+  static Reading<StableCluster> of(ObservedCluster observed, Instant now) {
+    if (observed.resource().isHibernatedOrResuming()) {
+      return new Reading.Unknown<>("it is hibernated or resuming");
+    }
+    PersistedOperatorState state = observed.resource().status().operatorState();
+    return switch (DisruptionGuard.checkStable(observed, state, now)) {
+      case SafetyResult.Unsafe(var blockers) -> new Reading.Unknown<>(blockers.getFirst().message());
+      case SafetyResult.Safe(String key) ->
+          withAllPartitions(observed, key, DisruptionGuard.ignoredPods(observed, state, now));
+    };
+  }
+
+  /** A partition whose replicas are all on ignored pods would be scanned as empty. */
+  private static Reading<StableCluster> withAllPartitions(
+      ObservedCluster observed, String key, Set<String> ignored) {
+    List<String> pods =
+        observed.pods().stream().map(ObservedPod::name).filter(pod -> !ignored.contains(pod)).toList();
+    StableCluster cluster = new StableCluster(observed, key, pods);
+    if (cluster.namespaces().isEmpty()) {
+      return new Reading.Unknown<>("no Aerospike node reports a namespace");
+    }
+    return cluster.namespaces().stream()
+        .filter(
+            name ->
+                cluster
+                    .onNodes(name)
+                    .anyMatch(one -> one.replicationFactor().known().orElse(1) <= ignored.size()))
+        .<Reading<StableCluster>>map(
+            name ->
+                new Reading.Unknown<>(
+                    "some records of namespace %s may exist only on %s"
+                        .formatted(name, String.join(", ", ignored))))
+        .findFirst()
+        .orElse(new Reading.Known<>(cluster));
+  }
+
+  /** Returns an image that a member runs. That of the spec may not exist. */
+  String image() {
+    return observed.pod(pods.getFirst()).orElseThrow().revision().image();
+  }
+
+  List<JobTask.Node> nodes() {
+    return observed.startedServers().stream()
+        .filter(server -> pods.contains(server.pod()))
+        .map(server -> new JobTask.Node(observed.resource().names().podAddress(server.pod()), server.port()))
+        .toList();
+  }
+
+  /** Returns the namespaces that the nodes have, which during a change are not those of the spec. */
+  List<String> namespaces() {
+    return namespacesOfNodes().flatMap(all -> all.keySet().stream()).distinct().sorted().toList();
+  }
+
+  /** Returns the state of a namespace on each node that has it. */
+  Stream<ObservedNamespace> onNodes(String namespace) {
+    return namespacesOfNodes().flatMap(all -> Stream.ofNullable(all.get(namespace)));
+  }
+
+  /** Returns the number of records in a namespace. */
+  Reading<Long> records(String namespace) {
+    return pods.stream()
+        .map(pod -> observed.node(pod).flatMap(node -> node.masterObjects(namespace)))
+        .reduce(new Reading.Known<>(0L), (sum, count) -> sum.flatMap(a -> count.map(b -> a + b)));
+  }
+
+  private Stream<SortedMap<String, ObservedNamespace>> namespacesOfNodes() {
+    return pods.stream()
+        .flatMap(pod -> observed.node(pod).flatMap(AerospikeNodeInfo::namespaces).known().stream());
+  }
+}
