@@ -1,0 +1,86 @@
+package io.acko.adapters.simulation.backup;
+
+import io.acko.adapters.crd.cron.UnixCronCalendar;
+import io.acko.application.port.runtime.AerospikeInfoReader;
+import io.acko.application.queue.BackupLoop;
+import io.acko.domain.backup.BackupPlanner;
+import io.acko.application.port.kubernetes.BackupRepository;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.spec.ClusterKey;
+import java.util.function.Consumer;
+import java.time.Duration;
+import java.time.Instant;
+import io.acko.application.port.kubernetes.JobRepository;
+import io.acko.adapters.simulation.operator.OperatorProcess;
+import io.acko.application.usecase.ReconcileBackup;
+import io.acko.application.port.runtime.ReconcileExecutor;
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.operator.StoreBackupRepository;
+import io.acko.adapters.simulation.operator.StoreJobRepository;
+
+/** The backup loop of one operator process, on simulated adapters. */
+public final class BackupProcess implements ReconcileExecutor {
+
+  /** Longer than the spacing of reconciles, so that some of them see a stale status. */
+  private static final Duration CACHE_LAG = Duration.ofMillis(1500);
+
+  private final SimulationEngine world;
+  private final OperatorProcess clusters;
+  private final BackupLoop loop;
+  private boolean alive = true;
+  private long timers;
+
+  /**
+   * Starts the process.
+   *
+   * @param bug replaces a port, to verify that a bug is detected
+   * @param problems receives what the process would log
+   */
+  public BackupProcess(
+      SimulationEngine world, SimulatedKubernetes kubernetes, SimulatedAerospike aerospike, UnaryOperator<JobRepository> bug, Consumer<String> problems) {
+    this.world = world;
+    clusters = new OperatorProcess(world, kubernetes, aerospike, () -> alive, _ -> {});
+    ReconcileBackup reconcile =
+        new ReconcileBackup(
+            new BackupPlanner(CircuitBreakerConfig.DEFAULT),
+            new StoreBackupRepository(world, kubernetes.api(), CACHE_LAG, this::changed),
+            bug.apply(new StoreJobRepository(kubernetes.api())),
+            clusters.observer(),
+            clusters.infoReader(),
+            new UnixCronCalendar(),
+            clusters.leadership(),
+            clusters.time());
+    loop = new BackupLoop(reconcile, this, clusters.time(), (key, problem) -> problems.accept(key + ": " + problem));
+  }
+
+  private void changed(BackupResource resource) {
+    loop.changed(resource);
+  }
+
+  /** Ends the process, also between two writes of a reconcile. */
+  public void kill() {
+    alive = false;
+    loop.stop();
+    clusters.close();
+  }
+
+  @Override
+  public void start(ClusterKey key, Runnable reconcile) {
+    world.after(Duration.ofMillis(1), reconcile);
+  }
+
+  @Override
+  public void wakeAt(Instant at, Runnable wake) {
+    long mine = ++timers;
+    world.at(
+        at.plusMillis(1),
+        () -> {
+          if (mine == timers) {
+            wake.run();
+          }
+        });
+  }
+}

@@ -1,0 +1,183 @@
+package io.acko.adapters.simulation.backup;
+
+import java.util.concurrent.atomic.AtomicInteger;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.acko.domain.spec.BackupKind;
+import org.junit.jupiter.params.provider.EnumSource;
+import io.acko.domain.json.JsonObject;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Injects a fault at every write of a backup, a restore and a retention. */
+class BackupFaultsTest {
+
+  private static final Set<String> KINDS =
+      Set.of(Kinds.JOB, Kinds.JOB_POD, BackupKind.BACKUP.kind(), BackupKind.RESTORE.kind(), BackupKind.SCHEDULE.kind());
+
+  private static final UnaryOperator<JobRepository> NO_BUG = UnaryOperator.identity();
+
+  enum Fault {
+    KILL_SERVER,
+    DELETE_JOB,
+    DELETE_POD,
+    KILL_OPERATOR,
+    LOSE_RESPONSE
+  }
+
+  enum Workload {
+    BACKUP,
+    RESTORE,
+    RETENTION
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void backupSurvivesAFaultAtEveryWrite(Fault fault) {
+    assertThat(violations(Workload.BACKUP, fault, NO_BUG)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void restoreSurvivesAFaultAtEveryWrite(Fault fault) {
+    assertThat(violations(Workload.RESTORE, fault, NO_BUG)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DELETE_JOB", "KILL_OPERATOR", "LOSE_RESPONSE"})
+  void scheduleSurvivesAFaultAtEveryWrite(Fault fault) {
+    assertThat(violations(Workload.RETENTION, fault, NO_BUG)).isEmpty();
+  }
+
+  @Test
+  void detectsAJobThatSkipsTheClusterCheck() {
+    UnaryOperator<JobRepository> bug = new JobBug(BackupFaultsTest::withoutClusterCheck, UnaryOperator.identity());
+
+    assertThat(violations(Workload.BACKUP, Fault.KILL_SERVER, bug)).anyMatch(one -> one.contains("lacks records"));
+  }
+
+  @Test
+  void detectsAnOperatorThatOverlooksThePodOfADeletedJob() {
+    UnaryOperator<JobRepository> bug = new JobBug(UnaryOperator.identity(), seen -> seen.job().isEmpty() ? ObservedJob.NONE : seen);
+
+    assertThat(violations(Workload.BACKUP, Fault.DELETE_JOB, bug)).anyMatch(one -> one.contains("two Jobs"));
+  }
+
+  @Test
+  void detectsARestoreThatBelievesTheJobsCount() {
+    UnaryOperator<JobRepository> bug = new JobBug(UnaryOperator.identity(), BackupFaultsTest::withoutCounts);
+
+    assertThat(violations(Workload.RESTORE, Fault.KILL_SERVER, bug)).anyMatch(one -> one.contains("restore lacks records"));
+  }
+
+  /** Runs the workload once for each write, until the first run that violates an invariant. */
+  private static List<String> violations(Workload workload, Fault fault, UnaryOperator<JobRepository> bug) {
+    for (int write = 1; ; write++) {
+      BackupFixture fixture = workload == Workload.RESTORE ? BackupFixture.withBackup(bug) : BackupFixture.withRecords(bug);
+      AtomicInteger remaining = inject(fixture, fault, write);
+      switch (workload) {
+        case BACKUP -> fixture.await(fixture.backup("one"), BackupPhase.COMPLETED);
+        case RESTORE -> restore(fixture);
+        case RETENTION -> applyRetention(fixture);
+      }
+      boolean faultFree = remaining.getAndSet(-1) > 0;
+      fixture.engine.run(Duration.ofMinutes(1));
+      fixture.checkStore();
+      fixture.require(fixture.objects.list(Kinds.JOB_POD).isEmpty(), "a Job is left");
+      if (faultFree || !fixture.violations.isEmpty()) {
+        String where = "write " + write + ": ";
+        assertThat(faultFree && write < 8).as("too few writes were counted").isFalse();
+        return fixture.violations.stream().map(where::concat).toList();
+      }
+    }
+  }
+
+  /** Returns the number of writes that remain until the fault. */
+  private static AtomicInteger inject(BackupFixture fixture, Fault fault, int write) {
+    AtomicInteger remaining = new AtomicInteger(write);
+    if (fault == Fault.LOSE_RESPONSE) {
+      fixture.env.kubernetes().api().add(
+          (_, key) -> KINDS.contains(key.kind()) && remaining.decrementAndGet() == 0 ? Optional.of(ApiFault.timeout().butApplied()) : Optional.empty());
+      return remaining;
+    }
+    fixture.objects.listen(
+        change -> {
+          if (KINDS.contains(change.key().kind()) && remaining.decrementAndGet() == 0) {
+            switch (fault) {
+              case KILL_SERVER -> killServer(fixture);
+              case DELETE_JOB -> fixture.deleteAll(Kinds.JOB);
+              case DELETE_POD -> fixture.deleteAll(Kinds.JOB_POD);
+              case KILL_OPERATOR, LOSE_RESPONSE -> fixture.killOperator();
+            }
+          }
+        });
+    return remaining;
+  }
+
+  /** The last write of a restore is too late: the kill would only lose restored records. */
+  private static void killServer(BackupFixture fixture) {
+    if (fixture.objects.list(BackupKind.RESTORE.kind()).stream().noneMatch(one -> fixture.status(one.key(), "phase").equals("Completed"))) {
+      fixture.env.kubernetes().crash(fixture.env.user().pods().getLast().key());
+    }
+  }
+
+  private static void restore(BackupFixture fixture) {
+    fixture.await(fixture.restoreNewest("one"), BackupPhase.COMPLETED);
+    fixture.require(BackupFixture.KEYS.stream().allMatch(key -> fixture.read(key).isPresent()), "a completed restore lacks records");
+  }
+
+  private static void applyRetention(BackupFixture fixture) {
+    List<String> old = List.of("20200101T000000Z-hourly-1", "20200102T000000Z-hourly-2");
+    old.forEach(id -> fixture.addBackup(id, "owner.default.hourly"));
+    fixture.schedule();
+    fixture.await(() -> !fixture.store.complete().contains(old.getFirst()));
+    fixture.require(!fixture.store.complete().getLast().equals(old.getLast()), "a backup was deleted before a newer one");
+    fixture.await(() -> !fixture.store.directories().containsKey(old.getFirst()));
+    fixture.engine.run(Duration.ofMinutes(1));
+    fixture.require(fixture.store.complete().size() == 2, "the store does not have two backups");
+    fixture.require(fixture.objects.list(BackupKind.BACKUP.kind()).size() == 1, "the schedule has not created exactly one backup");
+  }
+
+  private static JsonObject withoutClusterCheck(JsonObject job) {
+    List<JsonObject> containers =
+        job.map("spec").map("template").map("spec").list("initContainers").maps().stream()
+            .filter(container -> !container.text("name").equals(Optional.of("check-cluster")))
+            .toList();
+    JsonObject pod = JsonObject.of("spec", JsonObject.of("initContainers", JsonArray.of(containers)));
+    return job.overlaidBy(JsonObject.of("spec", JsonObject.of("template", pod)));
+  }
+
+  private static ObservedJob withoutCounts(ObservedJob seen) {
+    return new ObservedJob(
+        seen.job(),
+        seen.pods().stream()
+            .map(pod -> JsonPrinter.print(pod).replaceAll("(written|existed)(\\W+)\\d+", "$1$20"))
+            .map(text -> JsonParser.parse(text).orElseThrow().asMap())
+            .toList());
+  }
+
+  /** Changes the Jobs that the operator creates, or what it reads of them. */
+  private record JobBug(UnaryOperator<JsonObject> onCreate, UnaryOperator<ObservedJob> onRead) implements UnaryOperator<JobRepository> {
+
+    @Override
+    public JobRepository apply(JobRepository real) {
+      return new JobRepository() {
+        @Override
+        public Reading<ObservedJob> read(String namespace, String name, Uid owner) {
+          return real.read(namespace, name, owner).map(onRead);
+        }
+
+        @Override
+        public StepOutcome create(JsonObject job) {
+          return real.create(onCreate.apply(job));
+        }
+
+        @Override
+        public StepOutcome delete(String namespace, String name, Uid job) {
+          return real.delete(namespace, name, job);
+        }
+      };
+    }
+  }
+}

@@ -1,0 +1,235 @@
+package io.acko.adapters.simulation.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.acko.domain.backup.job.BackupJob;
+import io.acko.domain.spec.BackupKind;
+import io.acko.domain.status.BackupPhase;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.adapters.simulation.aerospike.data.DataPath;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonParser;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import java.util.List;
+import java.util.Map;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import java.util.Optional;
+import io.acko.application.port.runtime.ReconcileListener;
+import io.acko.adapters.simulation.engine.Seed;
+import java.util.Set;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import java.util.SortedMap;
+import io.acko.adapters.simulation.operator.StoreBackupRepository;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+
+/**
+ * A cluster with records, both loops of the operator and a backup store. It checks the invariants
+ * of backups at every change. With one replica, a scan misses records while a server is down.
+ */
+final class BackupFixture {
+
+  static final List<String> KEYS = IntStream.range(0, 40).mapToObj(i -> "key-" + i).toList();
+  static final String DESTINATION = "{\"s3\":{\"bucket\":\"backups\",\"prefix\":\"demo\"}}";
+
+  private static final String NAMESPACE = "test";
+  private static final Duration TIMEOUT = Duration.ofHours(1);
+
+  final SimulationEnvironment env = new SimulationEnvironment(new Seed(1), 100);
+  final SimulationEngine engine = env.engine();
+  final ObjectStore objects = env.kubernetes().store();
+  final SimulatedBackupStore store = new SimulatedBackupStore();
+  final Set<String> violations = new TreeSet<>();
+
+  private final UnaryOperator<JobRepository> bug;
+  private BackupProcess process;
+
+  BackupFixture(UnaryOperator<JobRepository> bug, boolean persistent) {
+    this.bug = bug;
+    var _ = new SimulatedJobs(engine, objects, env.aerospike(), store, KEYS);
+    objects.listen(this::check);
+    process = startProcess();
+    env.user().spec().size(2).replicationFactor(1).pvcs(persistent);
+    env.operator().start();
+    createCluster();
+  }
+
+  /** Returns a cluster whose records survive a restart. */
+  static BackupFixture withRecords(UnaryOperator<JobRepository> bug) {
+    BackupFixture fixture = new BackupFixture(bug, true);
+    KEYS.forEach(key -> fixture.write(key, key));
+    fixture.engine.run(Duration.ofSeconds(10));
+    return fixture;
+  }
+
+  /** Returns an empty cluster that loses records in a restart, and a store with a backup. */
+  static BackupFixture withBackup(UnaryOperator<JobRepository> bug) {
+    BackupFixture fixture = new BackupFixture(bug, false);
+    fixture.addBackup("20200101T000000Z-old-1", "owner.none");
+    return fixture;
+  }
+
+  void addBackup(String id, String owner) {
+    SortedMap<String, String> records = new TreeMap<>();
+    KEYS.forEach(key -> records.put(key, key));
+    store.directories().put(id, new SimulatedBackupStore.Directory(owner, new TreeMap<>(Map.of(NAMESPACE, records)), true));
+  }
+
+  void createCluster() {
+    env.user().applySpec();
+    awaitCluster();
+  }
+
+  void awaitCluster() {
+    await(() -> env.user().cluster().flatMap(one -> one.clusterStatus().phase()).equals(Optional.of(ClusterPhase.COMPLETED)));
+  }
+
+  private BackupProcess startProcess() {
+    return new BackupProcess(
+        engine,
+        env.kubernetes(),
+        env.aerospike(),
+        bug,
+        problem -> require(!problem.contains(ReconcileListener.ReconcileReport.INTERNAL_ERROR), problem));
+  }
+
+  void killOperator() {
+    process.kill();
+    engine.after(Duration.ofSeconds(3), () -> process = startProcess());
+  }
+
+  void write(String key, String value) {
+    assertThat(connection().write(key, value, engine.clock().elapsedMillis())).isInstanceOf(DataPath.Write.Acked.class);
+  }
+
+  Optional<String> read(String key) {
+    return connection().read(key) instanceof DataPath.Read.Found found ? Optional.of(found.value()) : Optional.empty();
+  }
+
+  private DataPath connection() {
+    return env.aerospike().through(env.user().pods().getFirst().key(), NAMESPACE).orElseThrow();
+  }
+
+  ObjectKey backup(String name) {
+    return create(BackupKind.BACKUP, name, "\"destination\":" + DESTINATION);
+  }
+
+  ObjectKey restoreNewest(String name) {
+    return create(BackupKind.RESTORE, name, "\"source\":" + DESTINATION);
+  }
+
+  /** Creates an hourly schedule that keeps two backups. */
+  ObjectKey schedule() {
+    return create(
+        BackupKind.SCHEDULE, "hourly", "\"schedule\":\"0 * * * *\",\"retention\":{\"maxCount\":2},\"destination\":" + DESTINATION);
+  }
+
+  ObjectKey create(BackupKind kind, String name, String fields) {
+    ObjectKey key = new ObjectKey(kind.kind(), SimulationEnvironment.CLUSTER.namespace(), name);
+    objects.create(StoreWriter.USER, key, key.with(json("{\"clusterName\":\"demo\"," + fields + "}")));
+    return key;
+  }
+
+  void patch(ObjectKey key, String patch) {
+    objects.edit(StoreWriter.USER, key, WriteCondition.ANY, object -> object.overlaidBy(json(patch)));
+  }
+
+  void force(ObjectKey key) {
+    patch(key, "{\"metadata\":{\"annotations\":{\"acko.io/force-reconcile\":\"true\"}}}");
+  }
+
+  void delete(ObjectKey key) {
+    objects.delete(StoreWriter.USER, key, WriteCondition.ANY);
+  }
+
+  void deleteAll(String kind) {
+    objects.list(kind).stream().map(StoredObject::key).toList().forEach(this::delete);
+  }
+
+  String status(ObjectKey key, String... path) {
+    return objects.get(key).flatMap(object -> object.body().map("status").text(path)).orElse("");
+  }
+
+  /** Returns the reason and the message of the Ready condition. */
+  String ready(ObjectKey key) {
+    return objects.get(key).stream()
+        .flatMap(object -> object.body().map("status").list("conditions").maps().stream())
+        .filter(condition -> condition.text("type").equals(Optional.of("Ready")))
+        .map(condition -> condition.text("reason").orElse("") + ": " + condition.text("message").orElse(""))
+        .findAny()
+        .orElse("");
+  }
+
+  List<String> warnings(ObjectKey key) {
+    Optional<String> uid = objects.get(key).map(object -> object.uid().text());
+    return objects.list(Kinds.EVENT).stream()
+        .map(StoredObject::written)
+        .filter(event -> event.text("regarding").equals(uid) && event.text("type").equals(Optional.of("Warning")))
+        .flatMap(event -> event.text("reason").stream())
+        .toList();
+  }
+
+  void await(ObjectKey key, BackupPhase phase) {
+    engine.runUntil(() -> status(key, "phase").equals(phase.text()), TIMEOUT);
+    assertThat(status(key, "phase")).as(ready(key)).isEqualTo(phase.text());
+  }
+
+  void awaitReason(ObjectKey key, String reason) {
+    engine.runUntil(() -> ready(key).startsWith(reason), TIMEOUT.multipliedBy(3));
+    assertThat(ready(key)).startsWith(reason);
+  }
+
+  void await(SimulationEngine.Condition condition) {
+    assertThat(engine.runUntil(condition, TIMEOUT.multipliedBy(2))).isTrue();
+  }
+
+  /** Lets time pass, and returns the number of changes to any object. */
+  long changesWithin(Duration time) {
+    long before = objects.version();
+    engine.run(time);
+    return objects.version() - before;
+  }
+
+  private void check(StoreChange change) {
+    if (change.isOf(Kinds.JOB_POD) && change.kind() == StoreChange.Kind.ADDED) {
+      Optional<String> owner = change.after().label(BackupJob.OWNER_UID_LABEL);
+      long running =
+          objects.list(Kinds.JOB_POD).stream()
+              .filter(pod -> pod.label(BackupJob.OWNER_UID_LABEL).equals(owner) && !pod.key().equals(change.key()))
+              .filter(pod -> pod.body().text("status", "phase").equals(Optional.of("Running")))
+              .count();
+      require(running == 0, "two Jobs run for one resource");
+    }
+    if (change.before().body().text("status", "phase").equals(Optional.of("Completed")) && StoreBackupRepository.resource(change.after()).isPresent()) {
+      require(change.after().status().equals(change.before().status()), "a completed status has changed");
+    }
+    for (StoredObject backup : objects.list(BackupKind.BACKUP.kind())) {
+      backup.body().text("status", "backup", "id").ifPresent(id -> require(store.complete().contains(id), "a completed backup has no manifest"));
+    }
+  }
+
+  /** Checks that every backup with a manifest has every record. */
+  void checkStore() {
+    for (SimulatedBackupStore.Directory directory : store.directories().values()) {
+      int records = directory.records().values().stream().mapToInt(Map::size).sum();
+      require(!directory.complete() || records == KEYS.size(), "a backup with a manifest lacks records");
+    }
+  }
+
+  void require(boolean holds, String violation) {
+    if (!holds) {
+      violations.add(violation);
+    }
+  }
+
+  private static JsonObject json(String text) {
+    return JsonParser.parse(text).orElseThrow().asMap();
+  }
+}
