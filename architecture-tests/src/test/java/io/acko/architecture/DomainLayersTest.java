@@ -29,7 +29,8 @@ class DomainLayersTest {
           "admission",
           "manifest",
           "policy",
-          "reconcile");
+          "reconcile",
+          "backup");
 
   static ArchRule packagesUseOnlyLowerLayers(Layout layout) {
     return classes()

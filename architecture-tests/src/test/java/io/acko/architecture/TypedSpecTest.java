@@ -22,6 +22,9 @@ class TypedSpecTest {
           Map.entry(
               "AdmissionRequest", "passes the spec to validation, which reports malformed values"),
           Map.entry("ValidatedSpec", "passes the spec to validation"),
+          Map.entry("BackupPlanner", "passes the spec to validation"),
+          Map.entry("BackupPolicy", "records the cluster's spec in the backup's manifest"),
+          Map.entry("RestoreSpec", "merges spec.job with that of the backup"),
           Map.entry("PodSpecHash", "hashes the fields as they are written"),
           Map.entry("StatusCalculator", "stores the spec as status.appliedSpec"),
           Map.entry("RestartHistory", "names the fields that differ from status.appliedSpec"),

@@ -71,28 +71,18 @@ public final class BackupPlanner {
     BackupKey key = observed.resource().metadata().key();
     JsonObject metadata =
         JsonObject.ofTexts(Map.of("name", key.name(), "namespace", key.namespace()));
-    AdmissionRequest request =
+    JsonObject spec =
         switch (observed.resource()) {
-          case BackupResource.Backup backup ->
-              creation(ValidatedResourceKind.BACKUP, metadata, backup.spec().document());
-          case BackupResource.Restore restore ->
-              creation(ValidatedResourceKind.RESTORE, metadata, restore.spec().document());
-          case BackupResource.Schedule schedule ->
-              creation(ValidatedResourceKind.BACKUP_SCHEDULE, metadata, schedule.spec().document())
-                  .withCronError(observed.cron().apply(observed.now()).unknownReason());
+          case BackupResource.Backup backup -> backup.spec().document();
+          case BackupResource.Restore restore -> restore.spec().document();
+          case BackupResource.Schedule schedule -> schedule.spec().document();
         };
+    AdmissionRequest request =
+        AdmissionRequest.of(AdmissionOperation.CREATE, ValidatedResourceKind.of(key.kind()), Optional.empty(), JsonObject.of("metadata", metadata).with("spec", spec))
+            .withCronError(observed.cron().apply(observed.now()).unknownReason());
     return SpecValidator.validate(request) instanceof AdmissionResult.Denied denied
         ? Optional.of(new Failure.InvalidSpec(denied.findings()))
         : Optional.empty();
-  }
-
-  private static AdmissionRequest creation(
-      ValidatedResourceKind kind, JsonObject metadata, JsonObject spec) {
-    return AdmissionRequest.of(
-        AdmissionOperation.CREATE,
-        kind,
-        Optional.empty(),
-        JsonObject.of("metadata", metadata).with("spec", spec));
   }
 
   private static Optional<BackupStatus> transferStatus(BackupResource resource) {

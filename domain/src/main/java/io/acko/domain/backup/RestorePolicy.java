@@ -1,5 +1,7 @@
 package io.acko.domain.backup;
 
+import io.acko.domain.disruption.BackupChecks;
+
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupJobSettings;
@@ -81,9 +83,11 @@ record RestorePolicy(
     if (source.isEmpty()) {
       return report(waitingForSource());
     }
-    Optional<BackupSummary> backup = restore.status().backup();
+    // The user may name another backup after a failure. It is checked like the first.
+    Optional<BackupId> named = source.get().id();
+    Optional<BackupSummary> backup = restore.status().backup().filter(found -> named.map(found.id()::equals).orElse(true));
     if (backup.isEmpty()) {
-      return report(start(new JobTask.Find(source.get().id()), source.get(), JsonObject.EMPTY));
+      return report(start(new JobTask.Find(named), source.get(), JsonObject.EMPTY), restore.status().withoutBackup());
     }
     return otherTransfer()
         .map(this::report)
@@ -121,8 +125,9 @@ record RestorePolicy(
   }
 
   private BackupPlan write(BackupSummary backup, Source source, StableCluster cluster) {
-    if (cluster.observed().resource().status().operatorState().disruption().current().isPresent()) {
-      return report(job.waitingForCluster("a pod is being restarted or removed"));
+    Optional<String> disruption = BackupChecks.reasonToDelayJob(cluster.observed().resource());
+    if (disruption.isPresent()) {
+      return report(job.waitingForCluster(disruption.get()));
     }
     boolean repeated = hasWrittenTo(restore, cluster.observed());
     for (BackupSummary.Namespace namespace : backup.namespaces()) {

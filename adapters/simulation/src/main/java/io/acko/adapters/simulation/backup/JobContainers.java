@@ -29,7 +29,7 @@ import java.util.TreeMap;
  */
 final class JobContainers {
 
-  private static final int RECORD_BYTES = 100;
+  
 
   /** A scan or a restore takes this many actions, so that a fault can hit in the middle. */
   private static final int PARTS = 2;
@@ -183,7 +183,7 @@ final class JobContainers {
         .forEach(
             (name, records) ->
                 namespaces.add(
-                    JsonObject.build().put("name", name).put("records", records.size()).put("dataBytes", (long) records.size() * RECORD_BYTES).put("indexes", 0).build()));
+                    JsonObject.build().put("name", name).put("records", records.size()).put("dataBytes", records.size() * store.recordBytes()).put("indexes", 0).build()));
     return JsonObject.build().put("id", id()).put("serverVersion", "simulated").put("sizeBytes", 0).put("namespaces", JsonArray.of(namespaces)).build();
   }
 

@@ -12,6 +12,7 @@ public final class SimulatedBackupStore {
 
   private final SortedMap<String, Directory> directories = new TreeMap<>();
   private Optional<FailureReason> outage = Optional.empty();
+  private long recordBytes = 100;
 
   /**
    * The files of one attempt.
@@ -35,6 +36,15 @@ public final class SimulatedBackupStore {
   /** Makes every access fail with a reason, or none. */
   public void setOutage(Optional<FailureReason> reason) {
     outage = reason;
+  }
+
+  /** Sets the storage that a manifest reports for each record. */
+  public void setRecordBytes(long bytes) {
+    recordBytes = bytes;
+  }
+
+  long recordBytes() {
+    return recordBytes;
   }
 
   Optional<FailureReason> outage() {

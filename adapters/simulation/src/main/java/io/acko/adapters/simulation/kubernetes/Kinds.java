@@ -1,5 +1,7 @@
 package io.acko.adapters.simulation.kubernetes;
 
+import io.acko.domain.spec.BackupKind;
+
 import io.acko.domain.spec.ObjectKind;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +16,11 @@ public final class Kinds {
   public static final String PVC = ObjectKind.PERSISTENT_VOLUME_CLAIM.kind();
   public static final String EVENT = "Event";
   public static final String SECRET = "Secret";
+
+  public static final String JOB = "Job";
+
+  /** The pod of a Job. It has a kind of its own, because it runs no Aerospike server. */
+  public static final String JOB_POD = "JobPod";
 
   /** The kinds that belong to a cluster, excluding pods. */
   public static final List<ObjectKind> OWNED =
@@ -31,6 +38,9 @@ public final class Kinds {
       Set.of(
           CLUSTER,
           TEMPLATE,
+          BackupKind.BACKUP.kind(),
+          BackupKind.RESTORE.kind(),
+          BackupKind.SCHEDULE.kind(),
           STATEFUL_SET,
           POD,
           ObjectKind.POD_DISRUPTION_BUDGET.kind(),
@@ -38,6 +48,10 @@ public final class Kinds {
           ObjectKind.CILIUM_NETWORK_POLICY.kind(),
           ObjectKind.SERVICE_MONITOR.kind(),
           ObjectKind.PROMETHEUS_RULE.kind());
+
+  /** The kinds whose {@code metadata.creationTimestamp} the operator reads from the body. */
+  static final Set<String> WITH_CREATION_TIME =
+      Set.of(PVC, JOB, BackupKind.BACKUP.kind(), BackupKind.RESTORE.kind(), BackupKind.SCHEDULE.kind());
 
   private Kinds() {}
 }

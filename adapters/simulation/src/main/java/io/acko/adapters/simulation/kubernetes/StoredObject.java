@@ -204,8 +204,7 @@ public final class StoredObject {
     if (deletedAt.isPresent()) {
       metadata = metadata.with("deletionTimestamp", JsonValue.of(deletedAt.get().toString()));
     }
-    if (key.kind().equals(Kinds.PVC)) {
-      // The operator reads it from no other body.
+    if (Kinds.WITH_CREATION_TIME.contains(key.kind())) {
       metadata = metadata.with("creationTimestamp", JsonValue.of(createdAt.toString()));
     }
     JsonObject whole =

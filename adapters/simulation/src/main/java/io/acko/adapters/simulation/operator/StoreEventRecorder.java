@@ -1,5 +1,7 @@
 package io.acko.adapters.simulation.operator;
 
+import io.acko.domain.spec.Uid;
+
 import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -20,9 +22,12 @@ final class StoreEventRecorder implements EventRecorder {
 
   @Override
   public void record(ClusterResource about, ClusterEvent clusterEvent) {
-    String name =
-        about.key().name() + '.' + JsonDigest.of(about.uid().text() + clusterEvent.dedupKey());
-    ObjectKey key = new ObjectKey(Kinds.EVENT, about.key().namespace(), name);
+    record(ObjectKey.of(about.key()), about.uid(), clusterEvent);
+  }
+
+  void record(ObjectKey about, Uid uid, ClusterEvent clusterEvent) {
+    String name = about.name() + '.' + JsonDigest.of(uid.text() + clusterEvent.dedupKey());
+    ObjectKey key = about.sibling(Kinds.EVENT, name);
     JsonObject event =
         JsonObject.build()
             .put(
@@ -30,7 +35,7 @@ final class StoreEventRecorder implements EventRecorder {
                 clusterEvent.severity() == ClusterEvent.Severity.WARNING ? "Warning" : "Normal")
             .put("reason", clusterEvent.reason())
             .put("message", clusterEvent.message())
-            .put("regarding", about.uid().text())
+            .put("regarding", uid.text())
             .build();
     var _ =
         api.write(

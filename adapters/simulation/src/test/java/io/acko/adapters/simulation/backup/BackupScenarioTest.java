@@ -1,0 +1,333 @@
+package io.acko.adapters.simulation.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.acko.adapters.simulation.kubernetes.ApiFault;
+import io.acko.domain.spec.BackupKind;
+import io.acko.domain.status.BackupPhase;
+import java.time.Duration;
+import io.acko.domain.failure.FailureReason;
+import java.time.Instant;
+import java.util.stream.IntStream;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/** Backups, restores and schedules against the simulated cluster, one behaviour at a time. */
+class BackupScenarioTest {
+
+  private static final Duration HOURS = Duration.ofHours(5);
+  private static final String OLD = "20200101T000000Z-old-1";
+
+  private static BackupFixture withRecords() {
+    return BackupFixture.withRecords(UnaryOperator.identity());
+  }
+
+  private static BackupFixture withBackup() {
+    return BackupFixture.withBackup(UnaryOperator.identity());
+  }
+
+  @Test
+  void restoresABackupByNameIntoARecreatedCluster() {
+    BackupFixture world = withRecords();
+    ObjectKey backup = world.backup("one");
+    ObjectKey restore = world.create(BackupKind.RESTORE, "back", "\"backupName\":\"one\"");
+    world.await(backup, BackupPhase.COMPLETED);
+    world.await(restore, BackupPhase.FAILED);
+    assertThat(world.status(backup, "backup", "records")).isEqualTo("40");
+
+    world.env.user().deleteCluster();
+    world.await(world.env.user()::isGone);
+    world.deleteAll(Kinds.PVC);
+    world.force(restore);
+    world.awaitReason(restore, "ClusterNotFound");
+    world.createCluster();
+    world.await(restore, BackupPhase.COMPLETED);
+
+    assertThat(world.ready(restore)).contains("40 records written");
+    assertThat(world.read("key-7")).contains("key-7");
+    assertThat(world.violations).isEmpty();
+  }
+
+  @Test
+  void wrongCredentialsAreReportedOnceAndRetriedOnlyByForce() {
+    BackupFixture world = withRecords();
+    world.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
+    ObjectKey backup = world.backup("one");
+    world.await(backup, BackupPhase.FAILED);
+    world.engine.run(Duration.ofMinutes(1));
+    world.killOperator();
+
+    assertThat(world.changesWithin(HOURS)).isZero();
+    assertThat(world.warnings(backup)).containsExactly("StoreAccessDenied");
+    assertThat(world.ready(backup)).contains("kubectl annotate aerospikebackup one -n default");
+    assertThat(world.objects.list(Kinds.JOB_POD)).as("kept for its log").hasSize(1);
+
+    world.store.setOutage(Optional.empty());
+    world.force(backup);
+    world.await(backup, BackupPhase.COMPLETED);
+    assertThat(world.status(backup, "attempts")).isEqualTo("2");
+    assertThat(world.objects.get(backup).orElseThrow().annotation("acko.io/force-reconcile")).isEmpty();
+    world.engine.run(Duration.ofMinutes(1));
+    assertThat(world.changesWithin(HOURS)).isZero();
+  }
+
+  @Test
+  void unreachableStoreFailsABackupAfterTenAttempts() {
+    BackupFixture world = withRecords();
+    world.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
+    ObjectKey backup = world.backup("one");
+    Instant start = world.engine.now();
+    world.await(backup, BackupPhase.FAILED);
+
+    assertThat(world.status(backup, "attempts")).isEqualTo("10");
+    assertThat(Duration.between(start, world.engine.now())).isGreaterThan(Duration.ofMinutes(8));
+    assertThat(world.warnings(backup)).containsExactlyInAnyOrder("AttemptFailed", "StoreUnavailable");
+  }
+
+  @Test
+  void invalidSpecFailsWithoutAJob() {
+    BackupFixture world = withBackup();
+    ObjectKey backup = world.create(BackupKind.BACKUP, "one", "\"destination\":{}");
+    world.await(backup, BackupPhase.FAILED);
+
+    assertThat(world.ready(backup)).startsWith("InvalidSpec: spec.destination");
+    assertThat(world.objects.list(Kinds.JOB)).isEmpty();
+  }
+
+  @Test
+  void rejectedJobIsExplainedInTheStatus() {
+    BackupFixture world = withRecords();
+    world.env.kubernetes().api().add((_, key) -> Optional.of(ApiFault.forbidden()).filter(_ -> key.kind().equals(Kinds.JOB) ));
+
+    world.awaitReason(world.backup("one"), "Forbidden");
+  }
+
+  @Test
+  void specChangeRestartsTheAttemptWithoutAFailure() {
+    BackupFixture world = withRecords();
+    ObjectKey backup = world.backup("one");
+    world.await(backup, BackupPhase.RUNNING);
+    world.patch(backup, "{\"spec\":{\"job\":{\"parallel\":4}}}");
+    world.await(backup, BackupPhase.COMPLETED);
+
+    assertThat(world.status(backup, "attempts")).isEqualTo("2");
+    assertThat(world.warnings(backup)).isEmpty();
+    assertThat(world.violations).isEmpty();
+  }
+
+  @Test
+  void backupWaitsWhileAServerIsDown() {
+    BackupFixture world = withRecords();
+    world.env.kubernetes().failNodeOf(world.env.user().pods().getLast().key(), Duration.ofMinutes(4));
+    world.engine.run(Duration.ofSeconds(10));
+    ObjectKey backup = world.backup("one");
+    world.awaitReason(backup, "WaitingForCluster");
+    world.await(backup, BackupPhase.COMPLETED);
+    world.checkStore();
+
+    assertThat(world.status(backup, "attempts")).isEqualTo("1");
+    assertThat(world.violations).isEmpty();
+  }
+
+  @Test
+  void restoreNeedsOverwriteForANamespaceWithRecords() {
+    BackupFixture world = withBackup();
+    world.write("key-1", "newer");
+    ObjectKey restore = world.restoreNewest("one");
+    world.await(restore, BackupPhase.FAILED);
+    assertThat(world.ready(restore)).startsWith("NamespaceNotEmpty: Namespace test already has 1 records");
+    assertThat(world.read("key-2")).isEmpty();
+
+    world.patch(restore, "{\"spec\":{\"overwrite\":true}}");
+    world.await(restore, BackupPhase.COMPLETED);
+    assertThat(world.read("key-1")).contains("key-1");
+  }
+
+  @Test
+  void restoreFailsIfTheClusterLacksANamespace() {
+    BackupFixture world = withBackup();
+    world.store.directories().get(OLD).records().put("other", new TreeMap<>());
+
+    world.awaitReason(world.restoreNewest("one"), "NamespaceNotFound");
+    assertThat(world.read("key-2")).isEmpty();
+  }
+
+  @Test
+  void restoreFailsIfTheBackupDoesNotFit() {
+    BackupFixture world = withBackup();
+    world.store.setRecordBytes(1L << 30);
+
+    world.awaitReason(world.restoreNewest("one"), "NamespaceTooSmall");
+    assertThat(world.read("key-2")).isEmpty();
+  }
+
+  @Test
+  void emptyStoreIsAnErrorUnlessTheSpecAllowsIt() {
+    BackupFixture world = withRecords();
+    ObjectKey restore = world.restoreNewest("one");
+    world.awaitReason(restore, "BackupNotFound");
+
+    world.patch(restore, "{\"spec\":{\"allowNoBackup\":true}}");
+    world.await(restore, BackupPhase.COMPLETED);
+    assertThat(world.ready(restore)).startsWith("NoBackupFound");
+  }
+
+  @Test
+  void bootstrapRestoreOutlastsALongOutageOfTheStore() {
+    BackupFixture world = withBackup();
+    world.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
+    ObjectKey restore = world.create(BackupKind.RESTORE, "one", "\"allowNoBackup\":true,\"source\":" + BackupFixture.DESTINATION);
+    world.await(restore, BackupPhase.FAILED);
+    world.store.setOutage(Optional.empty());
+
+    world.awaitReason(restore, "Restored");
+  }
+
+  @Test
+  void backupThatVanishedBeforeTheFirstWriteLeavesNoPartialRestore() {
+    BackupFixture world = withBackup();
+    world.addBackup("20200102T000000Z-old-2", "owner.none");
+    ObjectKey restore = world.restoreNewest("one");
+    world.await(restore, BackupPhase.RUNNING);
+    world.store.directories().pollLastEntry();
+    world.await(restore, BackupPhase.FAILED);
+    assertThat(world.status(restore, "clusterUID")).isEmpty();
+
+    world.patch(restore, "{\"spec\":{\"backupId\":\"" + OLD + "\"}}");
+    world.await(restore, BackupPhase.COMPLETED);
+    assertThat(world.status(restore, "backup", "id")).isEqualTo(OLD);
+  }
+
+  @Test
+  void partlyRestoredClusterIsNotBackedUp() {
+    BackupFixture world = withBackup();
+    ObjectKey restore = world.restoreNewest("one");
+    world.await(() -> world.read(BackupFixture.KEYS.getFirst()).isPresent());
+    world.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
+    world.await(restore, BackupPhase.FAILED);
+    world.store.setOutage(Optional.empty());
+    ObjectKey backup = world.backup("one");
+    world.engine.run(Duration.ofMinutes(10));
+    assertThat(world.ready(backup)).startsWith("WaitingForRestore");
+
+    world.force(restore);
+    world.await(backup, BackupPhase.COMPLETED);
+    assertThat(world.ready(restore)).contains("20 records written, 20 already existed");
+    assertThat(world.status(backup, "backup", "records")).isEqualTo("40");
+  }
+
+  @Test
+  void secondOfTwoRestoresFindsTheNamespaceFilled() {
+    BackupFixture world = withBackup();
+    ObjectKey first = world.restoreNewest("a");
+    ObjectKey second = world.restoreNewest("b");
+
+    world.awaitReason(second, "NamespaceNotEmpty");
+    world.awaitReason(first, "Restored");
+  }
+
+  @Test
+  void scheduleKeepsItsNewestBackupsAndNoOthers() {
+    BackupFixture world = withRecords();
+    world.addBackup(OLD, "owner.default.another");
+    ObjectKey schedule = world.schedule();
+    world.engine.run(Duration.ofMinutes(4 * 60 + 30));
+
+    assertThat(world.objects.list(BackupKind.BACKUP.kind()))
+        .extracting(one -> one.key().name())
+        .containsExactly("hourly-202601010300", "hourly-202601010400");
+    assertThat(world.store.complete()).hasSize(3).startsWith(OLD);
+    assertThat(world.ready(schedule)).isEqualTo("Scheduled: The next backup is at 2026-01-01T05:00:00Z");
+    assertThat(world.changesWithin(Duration.ofMinutes(20))).isZero();
+
+    world.delete(schedule);
+    world.env.user().deleteCluster();
+    world.engine.run(HOURS);
+    assertThat(world.store.complete()).hasSize(3);
+    assertThat(world.objects.list(BackupKind.BACKUP.kind())).hasSize(2);
+    assertThat(world.violations).isEmpty();
+  }
+
+  @Test
+  void resumedScheduleMakesUpOnlyForTheLastMissedBackup() {
+    BackupFixture world = withRecords();
+    ObjectKey schedule = world.schedule();
+    world.patch(schedule, "{\"spec\":{\"suspend\":true}}");
+    world.engine.run(HOURS);
+    assertThat(world.ready(schedule)).startsWith("Suspended");
+
+    world.patch(schedule, "{\"spec\":{\"suspend\":false}}");
+    world.engine.run(Duration.ofMinutes(10));
+    assertThat(world.objects.list(BackupKind.BACKUP.kind())).extracting(one -> one.key().name()).containsExactly("hourly-202601010500");
+  }
+
+  @Test
+  void failingScheduleKeepsThreeFailuresAndEveryBackup() {
+    BackupFixture world = withRecords();
+    IntStream.rangeClosed(1, 3).forEach(day -> world.addBackup("2020010" + day + "T000000Z-hourly-1", "owner.default.hourly"));
+    world.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
+    ObjectKey schedule = world.schedule();
+    world.engine.run(HOURS.plusMinutes(10));
+
+    assertThat(world.ready(schedule)).startsWith("BackupFailed: AerospikeBackup hourly-202601010500 is Failed");
+    assertThat(world.objects.list(BackupKind.BACKUP.kind())).hasSize(3);
+    assertThat(world.store.complete()).hasSize(3);
+  }
+
+  @Test
+  void backupsOfAnEmptyClusterDeleteNothing() {
+    BackupFixture world = withBackup();
+    world.addBackup(OLD, "owner.default.hourly");
+    world.schedule();
+    world.engine.run(HOURS.plusMinutes(10));
+
+    assertThat(world.store.complete()).hasSize(6).startsWith(OLD);
+  }
+
+  @Test
+  void retentionKeepsABackupThatARestoreStillNeeds() {
+    BackupFixture world = withRecords();
+    world.addBackup(OLD, "owner.default.hourly");
+    world.awaitReason(world.restoreNewest("one"), "NamespaceNotEmpty");
+    world.schedule();
+    world.engine.run(HOURS.plusMinutes(10));
+
+    assertThat(world.store.complete()).hasSize(3).startsWith(OLD);
+  }
+
+  @Test
+  void failedRetentionDoesNotStopTheBackups() {
+    BackupFixture world = withRecords();
+    ObjectKey schedule = world.schedule();
+    world.await(() -> !world.status(schedule, "activeJob").isEmpty());
+    world.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
+    world.awaitReason(schedule, "RetentionFailed");
+    world.store.setOutage(Optional.empty());
+
+    world.awaitReason(schedule, "Scheduled");
+    assertThat(world.store.complete()).hasSize(2);
+  }
+
+  @Test
+  void scheduleIsOverdueWhileItsBackupWaits() {
+    BackupFixture world = withRecords();
+    world.env.user().spec().hibernated(true);
+    world.env.user().applySpec();
+    ObjectKey schedule = world.schedule();
+    world.engine.run(HOURS);
+
+    assertThat(world.ready(schedule)).startsWith("BackupOverdue").contains("hibernated");
+    assertThat(world.objects.list(BackupKind.BACKUP.kind())).hasSize(1);
+  }
+
+  @Test
+  void rejectedBackupIsExplainedInTheScheduleStatus() {
+    BackupFixture world = withRecords();
+    world.env.kubernetes().api().add((_, key) -> Optional.of(ApiFault.forbidden()).filter(_ -> key.kind().equals(BackupKind.BACKUP.kind())));
+
+    world.awaitReason(world.schedule(), "Forbidden");
+  }
+}
