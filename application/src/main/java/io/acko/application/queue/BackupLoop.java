@@ -71,7 +71,12 @@ public final class BackupLoop {
       return;
     }
     Instant now = time.now();
-    while (!executor.isSaturated() && queue.take(now).orElse(null) instanceof BackupKey key) {
+    while (!executor.isSaturated()) {
+      Optional<BackupKey> due = queue.take(now);
+      if (due.isEmpty()) {
+        break;
+      }
+      BackupKey key = due.get();
       executor.start(new ClusterKey(key.namespace(), key.name()), () -> ended(key, run(key)));
     }
     ReconcileLoop.wakeUp(queue, Requeue.ON_CHANGE, now).ifPresent(at -> executor.wakeAt(at, this::dispatch));

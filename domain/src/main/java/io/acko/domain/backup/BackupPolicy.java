@@ -1,5 +1,7 @@
 package io.acko.domain.backup;
 
+import io.acko.domain.disruption.BackupChecks;
+
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.observation.BackupResource;

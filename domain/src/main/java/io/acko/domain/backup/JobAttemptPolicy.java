@@ -127,12 +127,12 @@ final class JobAttemptPolicy {
     if (permit instanceof CircuitBreakerDecision.Deny) {
       return report.apply(backOff(permit.breaker()));
     }
-    String missing = "AerospikeCluster %s does not exist in this namespace, or is being deleted";
+    String missing = "AerospikeCluster " + observed.resource().clusterName() + " does not exist in this namespace, or is being deleted";
     return BackupPlanner.validate(observed)
         .map(this::failed)
         .map(report)
         .or(() -> observed.cluster().filter(one -> !one.resource().deleting()).map(next))
-        .orElseGet(() -> report.apply(waiting(BackupReason.CLUSTER_NOT_FOUND, missing.formatted(observed.resource().clusterName()))));
+        .orElseGet(() -> report.apply(waiting(BackupReason.CLUSTER_NOT_FOUND, missing)));
   }
 
   private BackupPlan follow(Function<JobResult, BackupPlan> ended, Function<JobProgress, BackupPlan> report) {

@@ -1,5 +1,7 @@
 package io.acko.adapters.simulation.backup;
 
+import java.util.function.UnaryOperator;
+
 import io.acko.adapters.crd.cron.UnixCronCalendar;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.queue.BackupLoop;

@@ -147,7 +147,7 @@ final class JobContainers {
           continue;
         }
         String value = records.getOrDefault(key, "");
-        if (path.filter(one -> one.write(key, value, world.clock().elapsedMillis()) instanceof DataPath.Write.Acked).isEmpty()) {
+        if (path.filter(one -> one.write(key, value, world.clock().elapsed().toMillis()) instanceof DataPath.Write.Acked).isEmpty()) {
           return Optional.of("JobFailed A write has failed");
         }
         written.merge(name, 1, Integer::sum);

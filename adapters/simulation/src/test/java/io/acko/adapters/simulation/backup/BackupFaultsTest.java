@@ -1,5 +1,20 @@
 package io.acko.adapters.simulation.backup;
 
+import io.acko.adapters.simulation.kubernetes.ApiFault;
+import io.acko.domain.status.BackupPhase;
+import java.time.Duration;
+import io.acko.application.port.kubernetes.JobRepository;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonParser;
+import io.acko.domain.json.JsonPrinter;
+import java.util.List;
+import io.acko.domain.observation.ObservedJob;
+import java.util.Optional;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.Uid;
+import java.util.function.UnaryOperator;
+
 import java.util.concurrent.atomic.AtomicInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.spec.BackupKind;

@@ -1,5 +1,8 @@
 package io.acko.adapters.simulation.backup;
 
+import io.acko.application.port.kubernetes.JobRepository;
+import java.util.function.UnaryOperator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.backup.job.BackupJob;
 import io.acko.domain.spec.BackupKind;
@@ -106,7 +109,7 @@ final class BackupFixture {
   }
 
   void write(String key, String value) {
-    assertThat(connection().write(key, value, engine.clock().elapsedMillis())).isInstanceOf(DataPath.Write.Acked.class);
+    assertThat(connection().write(key, value, engine.clock().elapsed().toMillis())).isInstanceOf(DataPath.Write.Acked.class);
   }
 
   Optional<String> read(String key) {
