@@ -1,22 +1,22 @@
 package io.acko.application.queue;
 
+import io.acko.application.port.runtime.ReconcileExecutor;
+import io.acko.application.port.runtime.ReconcileListener;
+import io.acko.application.port.runtime.TimeSource;
+import io.acko.application.usecase.ReconcileBackup;
 import io.acko.domain.breaker.Backoff;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.plan.Requeue;
+import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.BackupKey;
 import io.acko.domain.spec.BackupKind;
-import io.acko.domain.observation.BackupResource;
-import java.util.function.BiConsumer;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import io.acko.application.usecase.ReconcileBackup;
-import io.acko.application.port.runtime.ReconcileExecutor;
-import io.acko.application.port.runtime.ReconcileListener;
-import io.acko.domain.plan.Requeue;
-import io.acko.domain.plan.StepOutcome;
-import io.acko.application.port.runtime.TimeSource;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
  * Starts the reconciles of backups, restores and schedules when they are due. It is separate from
@@ -44,7 +44,10 @@ public final class BackupLoop {
    * @param problems receives the failed API requests and unexpected exceptions, for the log
    */
   public BackupLoop(
-      ReconcileBackup reconcile, ReconcileExecutor executor, TimeSource time, BiConsumer<BackupKey, String> problems) {
+      ReconcileBackup reconcile,
+      ReconcileExecutor executor,
+      TimeSource time,
+      BiConsumer<BackupKey, String> problems) {
     this.reconcile = reconcile;
     this.executor = executor;
     this.time = time;
@@ -56,7 +59,12 @@ public final class BackupLoop {
     BackupKey key = resource.metadata().key();
     queue.changed(key, time.now());
     if (resource instanceof BackupResource.Backup backup) {
-      backup.scheduleName().ifPresent(name -> queue.changed(new BackupKey(BackupKind.SCHEDULE, key.namespace(), name), time.now()));
+      backup
+          .scheduleName()
+          .ifPresent(
+              name ->
+                  queue.changed(
+                      new BackupKey(BackupKind.SCHEDULE, key.namespace(), name), time.now()));
     }
     dispatch();
   }
@@ -79,7 +87,8 @@ public final class BackupLoop {
       BackupKey key = due.get();
       executor.start(new ClusterKey(key.namespace(), key.name()), () -> ended(key, run(key)));
     }
-    ReconcileLoop.wakeUp(queue, Requeue.ON_CHANGE, now).ifPresent(at -> executor.wakeAt(at, this::dispatch));
+    ReconcileLoop.wakeUp(queue, Requeue.ON_CHANGE, now)
+        .ifPresent(at -> executor.wakeAt(at, this::dispatch));
   }
 
   /** An unexpected exception must not stop the reconciliation of a resource permanently. */
@@ -94,7 +103,9 @@ public final class BackupLoop {
 
   private synchronized void ended(BackupKey key, Optional<ReconcileBackup.Result> result) {
     Requeue requeue =
-        result.map(one -> requeue(key, one)).orElseGet(() -> Requeue.at(time.now().plus(RETRY.cap())));
+        result
+            .map(one -> requeue(key, one))
+            .orElseGet(() -> Requeue.at(time.now().plus(RETRY.cap())));
     queue.finished(key, requeue, time.now());
     queue.forget(key);
     dispatch();
@@ -108,7 +119,8 @@ public final class BackupLoop {
       }
       case ReconcileBackup.Interrupted(StepOutcome outcome) -> {
         outcome.countedFailure().ifPresent(failure -> problems.accept(key, failure.message()));
-        Duration backoff = RETRY.jittered(interruptions.merge(key, 1, Integer::sum), key.toString());
+        Duration backoff =
+            RETRY.jittered(interruptions.merge(key, 1, Integer::sum), key.toString());
         yield Requeue.at(time.now().plus(outcome.retryAfter().orElse(backoff)));
       }
     };

@@ -134,7 +134,8 @@ public final class ReconcileLoop {
       executor.start(key, () -> ended(key, reconcile.run(key, memory)));
     }
     startPolls(now);
-    Requeue nextPoll = polls.isEmpty() ? Requeue.ON_CHANGE : Requeue.at(lastPoll.plus(NodePoll.INTERVAL));
+    Requeue nextPoll =
+        polls.isEmpty() ? Requeue.ON_CHANGE : Requeue.at(lastPoll.plus(NodePoll.INTERVAL));
     wakeUp(queue, nextPoll, now).ifPresent(at -> executor.wakeAt(at, this::dispatch));
   }
 

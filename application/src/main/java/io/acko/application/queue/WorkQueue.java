@@ -83,8 +83,7 @@ public final class WorkQueue<K extends Comparable<K>> {
   /** Returns the most overdue resource and marks it as running until {@link #finished}. */
   public Optional<K> take(Instant now) {
     adjustForClock(now);
-    Optional<K> next =
-        first().filter(dueTime -> !dueTime.at().isAfter(now)).map(DueTime::key);
+    Optional<K> next = first().filter(dueTime -> !dueTime.at().isAfter(now)).map(DueTime::key);
     next.ifPresent(
         key -> {
           boolean triggered = entries.getOrDefault(key, Entry.NEW).dirty();

@@ -1,31 +1,31 @@
 package io.acko.application.usecase;
 
-import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.application.port.kubernetes.BackupRepository;
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.JobRepository;
 import io.acko.application.port.runtime.AerospikeInfoReader;
-import io.acko.domain.spec.BackupKey;
-import io.acko.domain.observation.BackupMetadata;
+import io.acko.application.port.runtime.CronCalendar;
+import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.port.runtime.TimeSource;
+import io.acko.application.reconcile.ReconcileTimeouts;
 import io.acko.domain.backup.BackupObservation;
 import io.acko.domain.backup.BackupPlan;
 import io.acko.domain.backup.BackupPlanner;
-import io.acko.application.port.kubernetes.BackupRepository;
-import io.acko.domain.observation.BackupResource;
 import io.acko.domain.backup.BackupWrite;
-import io.acko.application.port.kubernetes.ClusterObserver;
-import io.acko.application.port.runtime.CronCalendar;
 import io.acko.domain.failure.Failure;
-import java.time.Instant;
-import io.acko.application.port.kubernetes.JobRepository;
-import io.acko.application.port.runtime.LeaderStatus;
-import java.util.List;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedJob;
-import java.util.Optional;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
-import io.acko.application.reconcile.ReconcileTimeouts;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.BackupMetadata;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedJob;
 import io.acko.domain.plan.Requeue;
 import io.acko.domain.plan.StepOutcome;
-import io.acko.application.port.runtime.TimeSource;
+import io.acko.domain.spec.BackupKey;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
 /** Use case: reconciles one backup, restore or schedule. */
 public final class ReconcileBackup {
@@ -83,7 +83,9 @@ public final class ReconcileBackup {
       case ReadResult.NotFound<BackupResource> _ -> new Finished(Requeue.ON_CHANGE);
       case ReadResult.Unknown<BackupResource>(String why) -> notSynced(why);
       case ReadResult.Found<BackupResource>(var resource) ->
-          BackupPlanner.isSettled(resource, time.now()) ? new Finished(Requeue.ON_CHANGE) : observe(resource);
+          BackupPlanner.isSettled(resource, time.now())
+              ? new Finished(Requeue.ON_CHANGE)
+              : observe(resource);
     };
   }
 
@@ -91,9 +93,11 @@ public final class ReconcileBackup {
   private Result observe(BackupResource resource) {
     BackupMetadata metadata = resource.metadata();
     String namespace = metadata.key().namespace();
-    Reading<ObservedJob> job = jobs.read(namespace, BackupPlanner.jobName(metadata), metadata.uid());
+    Reading<ObservedJob> job =
+        jobs.read(namespace, BackupPlanner.jobName(metadata), metadata.uid());
     if (job instanceof Reading.Unknown<ObservedJob>(String why)) {
-      return new Interrupted(new StepOutcome.Failed(new Failure.Unexpected("cannot read the Job: " + why)));
+      return new Interrupted(
+          new StepOutcome.Failed(new Failure.Unexpected("cannot read the Job: " + why)));
     }
     ReadResult<ObservedCluster> cluster = clusters.observe(resource.cluster());
     if (cluster instanceof ReadResult.Unknown<ObservedCluster>(String why)) {
@@ -118,7 +122,9 @@ public final class ReconcileBackup {
 
   private ObservedCluster withNodes(ObservedCluster cluster) {
     List<AerospikeEndpoint> nodes = cluster.startedServers();
-    return nodes.isEmpty() ? cluster : cluster.withNodes(infoReader.read(nodes, ReconcileTimeouts.NODE_REQUEST));
+    return nodes.isEmpty()
+        ? cluster
+        : cluster.withNodes(infoReader.read(nodes, ReconcileTimeouts.NODE_REQUEST));
   }
 
   private Reading<Instant> nextTime(BackupResource resource, Instant after) {
@@ -134,12 +140,15 @@ public final class ReconcileBackup {
     for (BackupWrite write : plan.writes()) {
       StepOutcome outcome = leader.isLeader() ? perform(write, written.metadata()) : NOT_LEADER;
       if (!outcome.succeeded()) {
-        if (write.isFailureReported() && observed.rejection().isEmpty() && outcome instanceof StepOutcome.Failed(Failure failure)) {
+        if (write.isFailureReported()
+            && observed.rejection().isEmpty()
+            && outcome instanceof StepOutcome.Failed(Failure failure)) {
           var _ = execute(observed.after(written, new BackupObservation.Rejection(write, failure)));
         }
         return new Interrupted(outcome);
       }
-      if (write instanceof BackupWrite.UpdateStatus(var updated) && outcome instanceof StepOutcome.Done(var version)) {
+      if (write instanceof BackupWrite.UpdateStatus(var updated)
+          && outcome instanceof StepOutcome.Done(var version)) {
         written = updated.withVersion(version);
       }
     }
@@ -150,8 +159,10 @@ public final class ReconcileBackup {
     return switch (write) {
       case BackupWrite.UpdateStatus(var resource) -> resources.updateStatus(resource);
       case BackupWrite.CreateJob(var manifest) -> jobs.create(manifest);
-      case BackupWrite.DeleteJob(String name, var uid) -> jobs.delete(about.key().namespace(), name, uid);
-      case BackupWrite.CreateBackup(var key, var labels, var spec) -> resources.createBackup(key, labels, spec);
+      case BackupWrite.DeleteJob(String name, var uid) ->
+          jobs.delete(about.key().namespace(), name, uid);
+      case BackupWrite.CreateBackup(var key, var labels, var spec) ->
+          resources.createBackup(key, labels, spec);
       case BackupWrite.DeleteBackup(var backup) -> resources.deleteBackup(backup);
       case BackupWrite.RemoveRetryTokens _ -> resources.removeRetryTokens(about);
       case BackupWrite.RecordEvent(var event) -> {

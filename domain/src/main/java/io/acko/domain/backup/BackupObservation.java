@@ -1,15 +1,15 @@
 package io.acko.domain.backup;
 
-import io.acko.domain.observation.BackupResource;
-import java.time.temporal.ChronoUnit;
 import io.acko.domain.failure.Failure;
-import java.util.function.Function;
-import java.time.Instant;
-import java.util.List;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedJob;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
-import io.acko.domain.failure.Reading;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -61,7 +61,9 @@ public record BackupObservation(
   }
 
   Optional<BackupResource.Backup> backupNamed(String name) {
-    return neighbors.stream().filter(BackupResource.Backup.class::isInstance).map(BackupResource.Backup.class::cast)
+    return neighbors.stream()
+        .filter(BackupResource.Backup.class::isInstance)
+        .map(BackupResource.Backup.class::cast)
         .filter(backup -> backup.metadata().name().equals(name))
         .findAny();
   }

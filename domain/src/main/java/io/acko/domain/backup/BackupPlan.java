@@ -1,7 +1,7 @@
 package io.acko.domain.backup;
 
-import java.util.List;
 import io.acko.domain.plan.Requeue;
+import java.util.List;
 
 /**
  * The result of planning one reconcile of a backup, restore or schedule.

@@ -3,21 +3,21 @@ package io.acko.domain.backup;
 import io.acko.domain.admission.AdmissionOperation;
 import io.acko.domain.admission.AdmissionRequest;
 import io.acko.domain.admission.AdmissionResult;
-import io.acko.domain.spec.BackupKey;
-import io.acko.domain.observation.BackupMetadata;
-import io.acko.domain.status.BackupPhase;
-import io.acko.domain.observation.BackupResource;
-import io.acko.domain.status.BackupStatus;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import java.time.Duration;
-import io.acko.domain.failure.Failure;
-import java.time.Instant;
-import io.acko.domain.json.JsonDigest;
-import io.acko.domain.json.JsonObject;
-import java.util.Map;
-import java.util.Optional;
 import io.acko.domain.admission.SpecValidator;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.json.JsonDigest;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.BackupMetadata;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.spec.BackupKey;
+import io.acko.domain.status.BackupPhase;
+import io.acko.domain.status.BackupStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
 
 /** Plans the reconcile of a backup, restore or schedule. It is a pure function. */
 public final class BackupPlanner {
@@ -78,7 +78,11 @@ public final class BackupPlanner {
           case BackupResource.Schedule schedule -> schedule.spec().document();
         };
     AdmissionRequest request =
-        AdmissionRequest.of(AdmissionOperation.CREATE, ValidatedResourceKind.of(key.kind()), Optional.empty(), JsonObject.of("metadata", metadata).with("spec", spec))
+        AdmissionRequest.of(
+                AdmissionOperation.CREATE,
+                ValidatedResourceKind.of(key.kind()),
+                Optional.empty(),
+                JsonObject.of("metadata", metadata).with("spec", spec))
             .withCronError(observed.cron().apply(observed.now()).unknownReason());
     return SpecValidator.validate(request) instanceof AdmissionResult.Denied denied
         ? Optional.of(new Failure.InvalidSpec(denied.findings()))

@@ -1,26 +1,26 @@
 package io.acko.domain.backup;
 
-import io.acko.domain.disruption.BackupChecks;
-
-import io.acko.domain.spec.BackupDestination;
-import io.acko.domain.status.BackupPhase;
-import io.acko.domain.observation.BackupResource;
-import io.acko.domain.status.BackupStatus;
-import io.acko.domain.status.BackupSummary;
-import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobTask;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.observation.ObservedCluster;
-import java.util.Optional;
-import io.acko.domain.failure.Reading;
 import io.acko.domain.backup.job.StoredBackup;
+import io.acko.domain.disruption.BackupChecks;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.BackupDestination;
+import io.acko.domain.status.BackupPhase;
+import io.acko.domain.status.BackupStatus;
+import io.acko.domain.status.BackupSummary;
+import java.util.Optional;
 
 /**
  * Reconciles an AerospikeBackup. An attempt starts on a stable cluster, and its Job writes the
  * manifest only if the cluster key has not changed since.
  */
-record BackupPolicy(BackupResource.Backup backup, BackupObservation observed, JobAttemptPolicy job) {
+record BackupPolicy(
+    BackupResource.Backup backup, BackupObservation observed, JobAttemptPolicy job) {
 
   BackupPlan plan() {
     return backup.status().phase() == BackupPhase.COMPLETED
@@ -35,7 +35,8 @@ record BackupPolicy(BackupResource.Backup backup, BackupObservation observed, Jo
             () ->
                 switch (stable(cluster)) {
                   case Reading.Known<StableCluster>(var stable) -> start(stable);
-                  case Reading.Unknown<StableCluster>(String why) -> report(job.waitingForCluster(why));
+                  case Reading.Unknown<StableCluster>(String why) ->
+                      report(job.waitingForCluster(why));
                 });
   }
 
@@ -88,7 +89,8 @@ record BackupPolicy(BackupResource.Backup backup, BackupObservation observed, Jo
     }
     BackupSummary summary = stored.summary(destination());
     String message = "Backed up " + summary.records() + " records to " + summary.location();
-    return report(job.succeeded(BackupReason.BACKED_UP, message), backup.status().withBackup(summary));
+    return report(
+        job.succeeded(BackupReason.BACKED_UP, message), backup.status().withBackup(summary));
   }
 
   /** It is present, because the spec was valid when the attempt started. */
@@ -102,7 +104,8 @@ record BackupPolicy(BackupResource.Backup backup, BackupObservation observed, Jo
 
   private BackupPlan report(JobProgress progress, BackupStatus status) {
     return progress.plan(
-        new BackupResource.Backup(backup.metadata(), backup.spec(), progress.status(status, observed)),
+        new BackupResource.Backup(
+            backup.metadata(), backup.spec(), progress.status(status, observed)),
         observed);
   }
 }

@@ -1,22 +1,23 @@
 package io.acko.domain.backup;
 
-import io.acko.domain.spec.BackupKey;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.BackupMetadata;
 import io.acko.domain.observation.BackupResource;
-import io.acko.domain.spec.BackupSpec;
 import io.acko.domain.plan.ClusterEvent;
-import io.acko.domain.json.JsonObject;
-import java.util.Map;
+import io.acko.domain.spec.BackupKey;
+import io.acko.domain.spec.BackupSpec;
 import io.acko.domain.spec.Uid;
+import java.util.Map;
 
 /** A write that the reconcile of a backup, restore or schedule makes. */
 public sealed interface BackupWrite {
 
   /** Returns whether the status has to explain a failure of this write. Others are only retried. */
   default boolean isFailureReported() {
-    return this instanceof CreateJob || this instanceof CreateBackup || this instanceof DeleteBackup;
+    return this instanceof CreateJob
+        || this instanceof CreateBackup
+        || this instanceof DeleteBackup;
   }
-
 
   /** Stores the status of the resource. It fails if the resource was read from a stale cache. */
   record UpdateStatus(BackupResource resource) implements BackupWrite {}

@@ -1,48 +1,47 @@
 package io.acko.domain.backup;
 
-import io.acko.domain.status.BackupPhase;
-
-import java.util.ArrayList;
-import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.backup.job.BackupJob;
-import io.acko.domain.spec.BackupJobSettings;
-import io.acko.domain.observation.BackupMetadata;
-import io.acko.domain.observation.BackupResource;
-import io.acko.domain.breaker.BreakerClosedState;
-import io.acko.domain.breaker.BreakerHalfOpenState;
-import io.acko.domain.breaker.BreakerOpenCause;
-import io.acko.domain.breaker.BreakerOpenState;
-import java.time.temporal.ChronoUnit;
-import io.acko.domain.breaker.CircuitBreaker;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.breaker.CircuitBreakerDecision;
-import io.acko.domain.breaker.CircuitBreakerTransition;
-import io.acko.domain.plan.ClusterEvent;
-import java.time.Duration;
-import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.FailureReason;
-import io.acko.domain.breaker.ForceRetryAnnotation;
-import java.util.function.Function;
-import java.time.Instant;
-import io.acko.domain.status.JobAttempts;
 import io.acko.domain.backup.job.JobManifest;
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobResults;
 import io.acko.domain.backup.job.JobTask;
+import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.BreakerHalfOpenState;
+import io.acko.domain.breaker.BreakerOpenCause;
+import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.breaker.CircuitBreakerDecision;
+import io.acko.domain.breaker.CircuitBreakerTransition;
+import io.acko.domain.breaker.ForceRetryAnnotation;
+import io.acko.domain.breaker.ReconcileInputHash;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.BackupMetadata;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.Requeue;
+import io.acko.domain.reconcile.report.RemediationHints;
+import io.acko.domain.spec.BackupDestination;
+import io.acko.domain.spec.BackupJobSettings;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.BackupPhase;
+import io.acko.domain.status.JobAttempts;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import io.acko.domain.observation.ObservedCluster;
 import java.util.Optional;
-import io.acko.domain.breaker.ReconcileInputHash;
-import io.acko.domain.reconcile.report.RemediationHints;
-import io.acko.domain.plan.Requeue;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import io.acko.domain.spec.Uid;
 
 /**
  * Starts, follows and retries the Jobs of one backup, restore or schedule.
@@ -80,8 +79,9 @@ final class JobAttemptPolicy {
 
   /**
    * An open breaker has no timed trials, because nobody expects a failed backup or restore to run
-   * hours later. The exception is a bootstrap, for which a whole cluster waits. The operator version
-   * is not an input for the same reason. Each new backup gives a schedule's retention another try.
+   * hours later. The exception is a bootstrap, for which a whole cluster waits. The operator
+   * version is not an input for the same reason. Each new backup gives a schedule's retention
+   * another try.
    */
   private static CircuitBreakerDecision permit(
       BackupObservation observed, CircuitBreaker breaker, CircuitBreakerConfig config) {
@@ -127,7 +127,10 @@ final class JobAttemptPolicy {
     if (permit instanceof CircuitBreakerDecision.Deny) {
       return report.apply(backOff(permit.breaker()));
     }
-    String missing = "AerospikeCluster " + observed.resource().clusterName() + " does not exist in this namespace, or is being deleted";
+    String missing =
+        "AerospikeCluster "
+            + observed.resource().clusterName()
+            + " does not exist in this namespace, or is being deleted";
     return BackupPlanner.validate(observed)
         .map(this::failed)
         .map(report)
@@ -135,21 +138,26 @@ final class JobAttemptPolicy {
         .orElseGet(() -> report.apply(waiting(BackupReason.CLUSTER_NOT_FOUND, missing)));
   }
 
-  private BackupPlan follow(Function<JobResult, BackupPlan> ended, Function<JobProgress, BackupPlan> report) {
+  private BackupPlan follow(
+      Function<JobResult, BackupPlan> ended, Function<JobProgress, BackupPlan> report) {
     Optional<JsonObject> job = observed.job().job().filter(_ -> number() == stored.count());
     if (job.isEmpty()) {
       Failure lost =
-          new Failure.Rejected(FailureReason.JOB_FAILED, "Job " + name + " was deleted, or the operator stopped before creating it");
+          new Failure.Rejected(
+              FailureReason.JOB_FAILED,
+              "Job " + name + " was deleted, or the operator stopped before creating it");
       return report.apply(failed(observed.rejectionOf(BackupWrite.CreateJob.class).orElse(lost)));
     }
     if (!notes().text("generation").equals(Optional.of(String.valueOf(owner.generation())))) {
-      return report.apply(waiting(BackupReason.WAITING_FOR_JOB, "Stopping the Job, because the spec has changed"));
+      return report.apply(
+          waiting(BackupReason.WAITING_FOR_JOB, "Stopping the Job, because the spec has changed"));
     }
     List<JsonObject> pods =
         observed.job().pods().stream().filter(pod -> isOwnedBy(pod, job.get())).toList();
     return JobResults.of(job.get(), pods, observed.now())
         .map(ended)
-        .orElseGet(() -> report.apply(running(BackupReason.JOB_RUNNING, "Job " + name + activity(pods))));
+        .orElseGet(
+            () -> report.apply(running(BackupReason.JOB_RUNNING, "Job " + name + activity(pods))));
   }
 
   private static String activity(List<JsonObject> pods) {
@@ -179,7 +187,9 @@ final class JobAttemptPolicy {
       JobTask task, BackupDestination destination, BackupJobSettings settings, JsonObject notes) {
     Optional<String> remaining =
         Stream.concat(
-                observed.job().pods().stream().filter(pod -> !hasEnded(pod)).map(pod -> "pod " + nameOf(pod)),
+                observed.job().pods().stream()
+                    .filter(pod -> !hasEnded(pod))
+                    .map(pod -> "pod " + nameOf(pod)),
                 observed.job().job().map(_ -> "Job " + name).stream())
             .findFirst();
     if (remaining.isPresent()) {
@@ -204,7 +214,8 @@ final class JobAttemptPolicy {
             .overlaidBy(
                 JsonObject.of(
                     "metadata",
-                    JsonObject.of("annotations", JsonObject.of(ATTEMPT, JsonPrinter.print(attempt)))));
+                    JsonObject.of(
+                        "annotations", JsonObject.of(ATTEMPT, JsonPrinter.print(attempt)))));
     String message = "Started Job " + name + " to " + purpose(task, destination);
     return new JobProgress(
         JobProgress.State.RUNNING,
@@ -241,11 +252,18 @@ final class JobAttemptPolicy {
   /** Waits without a Job. A wait is not a failure. */
   JobProgress waiting(BackupReason reason, String message) {
     return new JobProgress(
-        JobProgress.State.WAITING, reason.text(), message, idle(permit.breaker()), delete(), poll());
+        JobProgress.State.WAITING,
+        reason.text(),
+        message,
+        idle(permit.breaker()),
+        delete(),
+        poll());
   }
 
   JobProgress waitingForCluster(String why) {
-    return waiting(BackupReason.WAITING_FOR_CLUSTER, "Waiting for AerospikeCluster " + observed.resource().clusterName() + ": " + why);
+    return waiting(
+        BackupReason.WAITING_FOR_CLUSTER,
+        "Waiting for AerospikeCluster " + observed.resource().clusterName() + ": " + why);
   }
 
   /** Waits if another backup of the cluster is running. */
@@ -253,7 +271,11 @@ final class JobAttemptPolicy {
     return observed
         .othersOfCluster(BackupResource.Backup.class)
         .filter(other -> other.status().phase() == BackupPhase.RUNNING)
-        .map(other -> waiting(BackupReason.WAITING_FOR_BACKUP, "Waiting for AerospikeBackup " + other.metadata().name() + " to end"))
+        .map(
+            other ->
+                waiting(
+                    BackupReason.WAITING_FOR_BACKUP,
+                    "Waiting for AerospikeBackup " + other.metadata().name() + " to end"))
         .findFirst();
   }
 
@@ -303,7 +325,10 @@ final class JobAttemptPolicy {
 
   /** Counts a result that is not the success of the Job's task. */
   JobProgress failed(JobResult result) {
-    return failed(result instanceof JobResult.Failed(Failure failure) ? failure : new Failure.Unexpected("Job " + name + " has reported " + result));
+    return failed(
+        result instanceof JobResult.Failed(Failure failure)
+            ? failure
+            : new Failure.Unexpected("Job " + name + " has reported " + result));
   }
 
   private JobProgress backOff(CircuitBreaker breaker) {
@@ -356,11 +381,17 @@ final class JobAttemptPolicy {
   /** Deletes a Job that could still read or write, although its attempt has failed. */
   private List<BackupWrite> cleanUp() {
     List<JsonObject> pods = observed.job().pods();
-    return !pods.isEmpty() && pods.stream().allMatch(JobAttemptPolicy::hasEnded) ? List.of() : delete();
+    return !pods.isEmpty() && pods.stream().allMatch(JobAttemptPolicy::hasEnded)
+        ? List.of()
+        : delete();
   }
 
   private List<BackupWrite> delete() {
-    return observed.job().job().filter(job -> job.text("metadata", "deletionTimestamp").isEmpty()).stream()
+    return observed
+        .job()
+        .job()
+        .filter(job -> job.text("metadata", "deletionTimestamp").isEmpty())
+        .stream()
         .<BackupWrite>map(job -> new BackupWrite.DeleteJob(name, new Uid(uidOf(job))))
         .toList();
   }

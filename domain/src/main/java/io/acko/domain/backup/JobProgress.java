@@ -1,18 +1,17 @@
 package io.acko.domain.backup;
 
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.plan.Requeue;
+import io.acko.domain.reconcile.report.TextTruncation;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupStatus;
-import java.util.Optional;
-
-import java.util.ArrayList;
-import io.acko.domain.observation.BackupResource;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.JobAttempts;
+import java.util.ArrayList;
 import java.util.List;
-import io.acko.domain.plan.Requeue;
+import java.util.Optional;
 import java.util.stream.Stream;
-import io.acko.domain.reconcile.report.TextTruncation;
 
 /**
  * What one reconcile has decided about the Jobs of a resource.

@@ -1,34 +1,33 @@
 package io.acko.domain.backup;
 
+import io.acko.domain.backup.job.JobResult;
+import io.acko.domain.backup.job.JobTask;
+import io.acko.domain.backup.job.StoredBackup;
 import io.acko.domain.disruption.BackupChecks;
-
+import io.acko.domain.disruption.CapacityChecks;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupJobSettings;
+import io.acko.domain.spec.RestoreSpec;
 import io.acko.domain.status.BackupPhase;
-import io.acko.domain.observation.BackupResource;
 import io.acko.domain.status.BackupStatus;
 import io.acko.domain.status.BackupSummary;
-import io.acko.domain.disruption.CapacityChecks;
-import java.util.stream.Collectors;
-import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.FailureReason;
-import java.util.function.Function;
 import java.time.Instant;
-import io.acko.domain.backup.job.JobResult;
-import io.acko.domain.backup.job.JobTask;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.observation.ObservedCluster;
 import java.util.Optional;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.spec.RestoreSpec;
 import java.util.Set;
-import io.acko.domain.backup.job.StoredBackup;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Reconciles an AerospikeRestore. One Job reads the manifest. The operator then checks that the
- * namespaces exist, are empty and have room. A second Job verifies the files and writes the records,
- * which the operator counts at the end.
+ * namespaces exist, are empty and have room. A second Job verifies the files and writes the
+ * records, which the operator counts at the end.
  */
 record RestorePolicy(
     BackupResource.Restore restore, BackupObservation observed, JobAttemptPolicy job) {
@@ -43,7 +42,8 @@ record RestorePolicy(
       Set.of(FailureReason.BACKUP_DAMAGED, FailureReason.BACKUP_NOT_FOUND);
 
   /** Where the backup is, and the settings with which a Job can read it. */
-  private record Source(BackupDestination destination, Optional<BackupId> id, BackupJobSettings settings) {}
+  private record Source(
+      BackupDestination destination, Optional<BackupId> id, BackupJobSettings settings) {}
 
   /** Returns whether a restore runs or will run. One that still lacks its backup does not count. */
   static boolean isInProgress(BackupResource.Restore restore, BackupObservation observed) {
@@ -69,7 +69,11 @@ record RestorePolicy(
 
   /** Returns the backup that a restore reads or will read, unless that is "the newest". */
   static Optional<BackupId> backupId(BackupResource.Restore restore, BackupObservation observed) {
-    return restore.status().backup().map(BackupSummary::id).or(() -> source(restore, observed).flatMap(Source::id));
+    return restore
+        .status()
+        .backup()
+        .map(BackupSummary::id)
+        .or(() -> source(restore, observed).flatMap(Source::id));
   }
 
   BackupPlan plan() {
@@ -85,13 +89,21 @@ record RestorePolicy(
     }
     // The user may name another backup after a failure. It is checked like the first.
     Optional<BackupId> named = source.get().id();
-    Optional<BackupSummary> backup = restore.status().backup().filter(found -> named.map(found.id()::equals).orElse(true));
+    Optional<BackupSummary> backup =
+        restore.status().backup().filter(found -> named.map(found.id()::equals).orElse(true));
     if (backup.isEmpty()) {
-      return report(start(new JobTask.Find(named), source.get(), JsonObject.EMPTY), restore.status().withoutBackup());
+      return report(
+          start(new JobTask.Find(named), source.get(), JsonObject.EMPTY),
+          restore.status().withoutBackup());
     }
     return otherTransfer()
         .map(this::report)
-        .orElseGet(() -> whenStable(cluster, job::waitingForCluster, stable -> write(backup.get(), source.get(), stable)));
+        .orElseGet(
+            () ->
+                whenStable(
+                    cluster,
+                    job::waitingForCluster,
+                    stable -> write(backup.get(), source.get(), stable)));
   }
 
   private JobProgress waitingForSource() {
@@ -100,7 +112,10 @@ record RestorePolicy(
         BackupReason.WAITING_FOR_BACKUP,
         observed
             .backupNamed(name)
-            .map(backup -> "AerospikeBackup %s is %s. Only a completed backup can be restored".formatted(name, backup.status().phase().text()))
+            .map(
+                backup ->
+                    "AerospikeBackup %s is %s. Only a completed backup can be restored"
+                        .formatted(name, backup.status().phase().text()))
             .orElse(
                 "AerospikeBackup %s does not exist. If it was deleted, create a restore with spec.source instead"
                     .formatted(name)));
@@ -142,7 +157,11 @@ record RestorePolicy(
             source,
             JsonObject.build().put(CLUSTER_KEY, cluster.key()).put(REPEATED, repeated).build());
     return started.createsJob()
-        ? report(started, restore.status().withAttempt(cluster.observed().resource().uid(), observed.statusTime()))
+        ? report(
+            started,
+            restore
+                .status()
+                .withAttempt(cluster.observed().resource().uid(), observed.statusTime()))
         : report(started);
   }
 
@@ -164,7 +183,8 @@ record RestorePolicy(
     }
     if (records.get() > 0 && namespace.records() > 0 && !repeated && !restore.spec().overwrite()) {
       return failure(
-          FailureReason.NAMESPACE_NOT_EMPTY, "Namespace %s already has %d records".formatted(name, records.get()));
+          FailureReason.NAMESPACE_NOT_EMPTY,
+          "Namespace %s already has %d records".formatted(name, records.get()));
     }
     return room.get()
         ? Optional.empty()
@@ -182,15 +202,24 @@ record RestorePolicy(
           observed
               .cluster()
               .filter(cluster -> hasWrittenTo(restore, cluster))
-              .map(cluster -> whenStable(cluster, this::waitingToCount, stable -> report(count(restored, stable))))
-              .orElseGet(() -> report(failed(FailureReason.CLUSTER_CHANGED, "The cluster was deleted during the restore")));
+              .map(
+                  cluster ->
+                      whenStable(
+                          cluster, this::waitingToCount, stable -> report(count(restored, stable))))
+              .orElseGet(
+                  () ->
+                      report(
+                          failed(
+                              FailureReason.CLUSTER_CHANGED,
+                              "The cluster was deleted during the restore")));
       case JobResult.Failed(Failure failure) ->
           report(
               job.failed(failure),
               BEFORE_WRITING.contains(failure.reason()) && !job.notes().isTrue(REPEATED)
                   ? restore.status().withoutAttempt()
                   : restore.status());
-      case JobResult.BackedUp _, JobResult.Listed _, JobResult.Deleted _ -> report(job.failed(result));
+      case JobResult.BackedUp _, JobResult.Listed _, JobResult.Deleted _ ->
+          report(job.failed(result));
     };
   }
 
@@ -201,7 +230,10 @@ record RestorePolicy(
         .map(
             summary ->
                 report(
-                    job.succeeded(BackupReason.BACKUP_FOUND, "Found %d records in %s".formatted(summary.records(), summary.location()))
+                    job.succeeded(
+                            BackupReason.BACKUP_FOUND,
+                            "Found %d records in %s"
+                                .formatted(summary.records(), summary.location()))
                         .withState(JobProgress.State.WAITING),
                     restore.status().withBackup(summary)))
         .orElseGet(() -> report(waitingForSource()));
@@ -209,14 +241,16 @@ record RestorePolicy(
 
   private JobProgress noBackup() {
     String message =
-        "There is no complete backup in " + restore.spec().source().map(BackupDestination::url).orElse("the store");
+        "There is no complete backup in "
+            + restore.spec().source().map(BackupDestination::url).orElse("the store");
     return restore.spec().allowNoBackup()
         ? job.succeeded(BackupReason.NO_BACKUP_FOUND, message)
         : failed(FailureReason.BACKUP_NOT_FOUND, message);
   }
 
   private JobProgress waitingToCount(String why) {
-    return job.running(BackupReason.WAITING_FOR_CLUSTER, "Waiting to count the restored records: " + why);
+    return job.running(
+        BackupReason.WAITING_FOR_CLUSTER, "Waiting to count the restored records: " + why);
   }
 
   /**
@@ -232,33 +266,47 @@ record RestorePolicy(
         return waitingToCount("a node does not report them");
       }
       boolean explained =
-          sameNodes && cluster.onNodes(namespace.name()).anyMatch(one -> one.hasDeletes() || one.hasExpirations());
+          sameNodes
+              && cluster
+                  .onNodes(namespace.name())
+                  .anyMatch(one -> one.hasDeletes() || one.hasExpirations());
       if (records.get() < expected && !explained) {
         return failed(
             FailureReason.CLUSTER_CHANGED,
-            "Namespace %s has only %d of the %d restored records".formatted(namespace.name(), records.get(), expected));
+            "Namespace %s has only %d of the %d restored records"
+                .formatted(namespace.name(), records.get(), expected));
       }
     }
     return job.succeeded(
         BackupReason.RESTORED,
         restored.namespaces().stream()
-            .map(one -> "%s: %d records written, %d already existed, %d expired".formatted(one.name(), one.written(), one.existed(), one.expired()))
+            .map(
+                one ->
+                    "%s: %d records written, %d already existed, %d expired"
+                        .formatted(one.name(), one.written(), one.existed(), one.expired()))
             .collect(Collectors.joining("; ", "Restored namespace ", "")));
   }
 
   private BackupPlan whenStable(
-      ObservedCluster cluster, Function<String, JobProgress> wait, Function<StableCluster, BackupPlan> then) {
+      ObservedCluster cluster,
+      Function<String, JobProgress> wait,
+      Function<StableCluster, BackupPlan> then) {
     return switch (StableCluster.of(cluster, observed.now())) {
       case Reading.Known<StableCluster>(var stable) -> then.apply(stable);
       case Reading.Unknown<StableCluster>(String why) -> report(wait.apply(why));
     };
   }
 
-  private static Optional<Source> source(BackupResource.Restore restore, BackupObservation observed) {
+  private static Optional<Source> source(
+      BackupResource.Restore restore, BackupObservation observed) {
     RestoreSpec spec = restore.spec();
     return spec.source()
         .map(source -> new Source(source, spec.backupId(), spec.job()))
-        .or(() -> spec.backupName().flatMap(observed::backupNamed).flatMap(backup -> source(spec, backup)));
+        .or(
+            () ->
+                spec.backupName()
+                    .flatMap(observed::backupNamed)
+                    .flatMap(backup -> source(spec, backup)));
   }
 
   private static Optional<Source> source(RestoreSpec spec, BackupResource.Backup backup) {
@@ -297,7 +345,8 @@ record RestorePolicy(
             ? progress.withState(JobProgress.State.WAITING)
             : progress;
     return shown.plan(
-        new BackupResource.Restore(restore.metadata(), restore.spec(), shown.status(status, observed)),
+        new BackupResource.Restore(
+            restore.metadata(), restore.spec(), shown.status(status, observed)),
         observed);
   }
 }

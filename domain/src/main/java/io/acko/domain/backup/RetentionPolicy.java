@@ -1,16 +1,16 @@
 package io.acko.domain.backup;
 
-import io.acko.domain.spec.BackupId;
-import io.acko.domain.status.BackupPhase;
-import io.acko.domain.observation.BackupResource;
-import io.acko.domain.spec.BackupScheduleSpec;
-import io.acko.domain.status.BackupSummary;
-import java.util.Comparator;
-import java.time.Instant;
-import java.util.stream.IntStream;
 import io.acko.domain.backup.job.JobResult;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.spec.BackupId;
+import io.acko.domain.spec.BackupScheduleSpec;
+import io.acko.domain.status.BackupPhase;
+import io.acko.domain.status.BackupSummary;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +27,8 @@ final class RetentionPolicy {
    */
   static Optional<BackupId> newest(BackupResource.Schedule schedule, BackupObservation observed) {
     return SchedulePolicy.backups(schedule, observed)
-        .filter(backup -> backup.spec().destination().equals(schedule.spec().backup().destination()))
+        .filter(
+            backup -> backup.spec().destination().equals(schedule.spec().backup().destination()))
         .flatMap(backup -> backup.status().backup().stream())
         .filter(summary -> summary.records() > 0)
         .map(BackupSummary::id)
@@ -41,15 +42,21 @@ final class RetentionPolicy {
         .map(id -> id + "/" + schedule.metadata().generation());
   }
 
-  /** Returns the expired backups and the remains of failed attempts, but never the newest backup. */
+  /**
+   * Returns the expired backups and the remains of failed attempts, but never the newest backup.
+   */
   static List<BackupId> select(
-      BackupScheduleSpec.Retention retention, JobResult.Listed listed, BackupId newest, Instant now) {
+      BackupScheduleSpec.Retention retention,
+      JobResult.Listed listed,
+      BackupId newest,
+      Instant now) {
     int surplus = retention.maxCount().map(kept -> listed.completeCount() - kept).orElse(0);
     Instant oldestKept = retention.maxAge().map(now::minus).orElse(Instant.MIN);
     List<BackupId> complete = listed.complete();
     Stream<BackupId> expired =
         IntStream.range(0, Math.min(complete.size(), listed.completeCount() - 1))
-            .filter(index -> index < surplus || complete.get(index).startedAt().isBefore(oldestKept))
+            .filter(
+                index -> index < surplus || complete.get(index).startedAt().isBefore(oldestKept))
             .mapToObj(complete::get);
     return Stream.concat(expired, listed.incomplete().stream())
         .filter(id -> id.compareTo(newest) < 0)

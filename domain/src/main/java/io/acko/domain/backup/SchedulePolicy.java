@@ -1,31 +1,31 @@
 package io.acko.domain.backup;
 
-import java.util.ArrayList;
+import io.acko.domain.backup.job.JobResult;
+import io.acko.domain.backup.job.JobTask;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.plan.Requeue;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupKey;
 import io.acko.domain.spec.BackupKind;
-import io.acko.domain.status.BackupPhase;
-import io.acko.domain.observation.BackupResource;
 import io.acko.domain.spec.BackupScheduleSpec;
-import io.acko.domain.status.BackupScheduleStatus;
 import io.acko.domain.spec.BackupSpec;
+import io.acko.domain.status.BackupPhase;
+import io.acko.domain.status.BackupScheduleStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.time.Duration;
-import java.time.format.DateTimeFormatter;
-import io.acko.domain.failure.Failure;
-import java.time.Instant;
-import io.acko.domain.backup.job.JobResult;
-import io.acko.domain.backup.job.JobTask;
-import io.acko.domain.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import io.acko.domain.observation.ObservedCluster;
 import java.util.Optional;
-import io.acko.domain.plan.Requeue;
 import java.util.stream.Stream;
-import java.time.ZoneOffset;
 
 /**
  * Reconciles an AerospikeBackupSchedule: creates its backups and applies its retention. The circuit
@@ -42,7 +42,8 @@ record SchedulePolicy(
       DateTimeFormatter.ofPattern("uuuuMMddHHmm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   /** Returns the AerospikeBackups of a schedule, oldest first. */
-  static Stream<BackupResource.Backup> backups(BackupResource.Schedule schedule, BackupObservation observed) {
+  static Stream<BackupResource.Backup> backups(
+      BackupResource.Schedule schedule, BackupObservation observed) {
     return observed
         .othersOfCluster(BackupResource.Backup.class)
         .filter(backup -> !backup.metadata().deleting())
@@ -86,7 +87,11 @@ record SchedulePolicy(
               job.succeeded(BackupReason.RETENTION_APPLIED, "Deleted " + pending()),
               schedule.status().retentionAppliedFor(),
               List.of());
-      case JobResult.Failed _, JobResult.BackedUp _, JobResult.Found _, JobResult.NoBackup _, JobResult.Restored _ ->
+      case JobResult.Failed _,
+          JobResult.BackedUp _,
+          JobResult.Found _,
+          JobResult.NoBackup _,
+          JobResult.Restored _ ->
           report(job.failed(result));
     };
   }
@@ -94,14 +99,18 @@ record SchedulePolicy(
   private BackupPlan listed(JobResult.Listed listed) {
     List<BackupId> selected =
         RetentionPolicy.newest(schedule, observed)
-            .map(newest -> RetentionPolicy.select(schedule.spec().retention(), listed, newest, observed.now()))
+            .map(
+                newest ->
+                    RetentionPolicy.select(
+                        schedule.spec().retention(), listed, newest, observed.now()))
             .map(all -> RetentionPolicy.withoutRestored(all, observed))
             .orElse(List.of());
     boolean listAgain = !selected.isEmpty() && listed.complete().size() < listed.completeCount();
     return report(
         job.succeeded(
             BackupReason.RETENTION_APPLIED,
-            "The store has %d complete backups; %d directories will be deleted".formatted(listed.completeCount(), selected.size())),
+            "The store has %d complete backups; %d directories will be deleted"
+                .formatted(listed.completeCount(), selected.size())),
         job.notes().text(TRIGGER).filter(_ -> !listAgain),
         selected);
   }
@@ -118,13 +127,19 @@ record SchedulePolicy(
   }
 
   /** Adds the backups to create and delete to what was decided about the retention. */
-  private BackupPlan report(JobProgress retention, Optional<String> applied, List<BackupId> pending) {
+  private BackupPlan report(
+      JobProgress retention, Optional<String> applied, List<BackupId> pending) {
     boolean active = !schedule.spec().suspend() && BackupPlanner.validate(observed).isEmpty();
     Optional<Instant> due = active ? due() : Optional.empty();
     Optional<Instant> next = observed.cron().apply(observed.now()).known().filter(_ -> active);
     boolean exists = due.flatMap(time -> observed.backupNamed(backupName(time))).isPresent();
     Optional<Instant> created =
-        due.filter(_ -> !exists && unfinished().isEmpty() && observed.cluster().isPresent() && observed.rejection().isEmpty());
+        due.filter(
+            _ ->
+                !exists
+                    && unfinished().isEmpty()
+                    && observed.cluster().isPresent()
+                    && observed.rejection().isEmpty());
     boolean served = exists || created.isPresent();
 
     JobProgress shown = health(retention, due.isPresent() && !served, next);
@@ -136,7 +151,10 @@ record SchedulePolicy(
             retention.attempts(),
             served ? due : lastScheduleTime(),
             next,
-            Stream.concat(before.lastSuccessfulTime().stream(), inPhase(BackupPhase.COMPLETED).flatMap(backup -> backup.status().startTime().stream()))
+            Stream.concat(
+                    before.lastSuccessfulTime().stream(),
+                    inPhase(BackupPhase.COMPLETED)
+                        .flatMap(backup -> backup.status().startTime().stream()))
                 .max(Comparator.naturalOrder()),
             applied,
             pending);
@@ -146,7 +164,11 @@ record SchedulePolicy(
       obsolete(retention.createsJob() ? pending : List.of())
           .forEach(backup -> writes.add(new BackupWrite.DeleteBackup(backup.metadata())));
     }
-    writes.addAll(shown.plan(new BackupResource.Schedule(schedule.metadata(), schedule.spec(), status), observed).writes());
+    writes.addAll(
+        shown
+            .plan(
+                new BackupResource.Schedule(schedule.metadata(), schedule.spec(), status), observed)
+            .writes());
     return new BackupPlan(writes, retention.requeue().or(new Requeue(next)));
   }
 
@@ -157,7 +179,10 @@ record SchedulePolicy(
     for (Duration window = Duration.ofMinutes(1); ; window = window.multipliedBy(2)) {
       Instant from = Collections.max(List.of(last, observed.now().minus(window)));
       Optional<Instant> latest =
-          Stream.iterate(pastTimeAfter(from), Optional::isPresent, time -> time.flatMap(this::pastTimeAfter))
+          Stream.iterate(
+                  pastTimeAfter(from),
+                  Optional::isPresent,
+                  time -> time.flatMap(this::pastTimeAfter))
               .flatMap(Optional::stream)
               .max(Comparator.naturalOrder());
       if (latest.isPresent() || from.equals(last)) {
@@ -172,7 +197,10 @@ record SchedulePolicy(
 
   /** A time in the future comes from a wrong clock, and would stop the backups until then. */
   private Optional<Instant> lastScheduleTime() {
-    return schedule.status().lastScheduleTime().map(time -> time.isAfter(observed.now()) ? observed.statusTime() : time);
+    return schedule
+        .status()
+        .lastScheduleTime()
+        .map(time -> time.isAfter(observed.now()) ? observed.statusTime() : time);
   }
 
   /** The name follows from the scheduled time, so a repeated creation is a conflict. */
@@ -182,7 +210,8 @@ record SchedulePolicy(
 
   private BackupWrite creation(Instant scheduled) {
     return new BackupWrite.CreateBackup(
-        new BackupKey(BackupKind.BACKUP, schedule.metadata().key().namespace(), backupName(scheduled)),
+        new BackupKey(
+            BackupKind.BACKUP, schedule.metadata().key().namespace(), backupName(scheduled)),
         Map.of(BackupScheduleSpec.LABEL, schedule.metadata().name()),
         schedule.spec().backup());
   }
@@ -190,38 +219,57 @@ record SchedulePolicy(
   /** An AerospikeBackup is deleted before its files, so that a completed one always has them. */
   private Stream<BackupResource.Backup> obsolete(List<BackupId> deleted) {
     return Stream.concat(
-        inPhase(BackupPhase.COMPLETED).filter(backup -> backup.status().backup().filter(one -> deleted.contains(one.id())).isPresent()),
+        inPhase(BackupPhase.COMPLETED)
+            .filter(
+                backup ->
+                    backup.status().backup().filter(one -> deleted.contains(one.id())).isPresent()),
         inPhase(BackupPhase.FAILED).toList().reversed().stream().skip(FAILED_KEPT));
   }
 
   /** Returns the most serious problem, for the conditions. */
   private JobProgress health(JobProgress retention, boolean overdue, Optional<Instant> next) {
-    if (BackupPlanner.validate(observed).isPresent() || retention.reason().equals(BackupReason.CLUSTER_NOT_FOUND.text())) {
+    if (BackupPlanner.validate(observed).isPresent()
+        || retention.reason().equals(BackupReason.CLUSTER_NOT_FOUND.text())) {
       return retention;
     }
     Optional<Failure> rejected =
-        observed.rejectionOf(BackupWrite.CreateBackup.class).or(() -> observed.rejectionOf(BackupWrite.DeleteBackup.class));
+        observed
+            .rejectionOf(BackupWrite.CreateBackup.class)
+            .or(() -> observed.rejectionOf(BackupWrite.DeleteBackup.class));
     if (rejected.isPresent()) {
-      return retention.shownAs(JobProgress.State.WAITING, rejected.get().reason().text(), rejected.get().message());
+      return retention.shownAs(
+          JobProgress.State.WAITING, rejected.get().reason().text(), rejected.get().message());
     }
     Optional<BackupResource.Backup> late = unfinished().filter(_ -> overdue);
     if (late.isPresent()) {
-      return retention.shownAs(JobProgress.State.WAITING, BackupReason.BACKUP_OVERDUE.text(), "The next backup is due, but " + describe(late.get()));
+      return retention.shownAs(
+          JobProgress.State.WAITING,
+          BackupReason.BACKUP_OVERDUE.text(),
+          "The next backup is due, but " + describe(late.get()));
     }
     Optional<BackupResource.Backup> failed =
-        inPhase(BackupPhase.COMPLETED, BackupPhase.FAILED).reduce((_, newer) -> newer).filter(backup -> backup.status().phase() == BackupPhase.FAILED);
+        inPhase(BackupPhase.COMPLETED, BackupPhase.FAILED)
+            .reduce((_, newer) -> newer)
+            .filter(backup -> backup.status().phase() == BackupPhase.FAILED);
     if (failed.isPresent()) {
-      return retention.shownAs(JobProgress.State.FAILED, BackupReason.BACKUP_FAILED.text(), describe(failed.get()));
+      return retention.shownAs(
+          JobProgress.State.FAILED, BackupReason.BACKUP_FAILED.text(), describe(failed.get()));
     }
     if (retention.state() == JobProgress.State.FAILED) {
-      return retention.shownAs(JobProgress.State.FAILED, BackupReason.RETENTION_FAILED.text(), "Backups continue, but none is deleted: " + retention.message());
+      return retention.shownAs(
+          JobProgress.State.FAILED,
+          BackupReason.RETENTION_FAILED.text(),
+          "Backups continue, but none is deleted: " + retention.message());
     }
     String message =
-        next.map(time -> "The next backup is at " + time).orElse("spec.suspend is true, so no backup is created or deleted");
+        next.map(time -> "The next backup is at " + time)
+            .orElse("spec.suspend is true, so no backup is created or deleted");
     return retention.shownAs(
         JobProgress.State.SUCCEEDED,
         (next.isPresent() ? BackupReason.SCHEDULED : BackupReason.SUSPENDED).text(),
-        retention.state() == JobProgress.State.SUCCEEDED ? message : message + ". Retention: " + retention.message());
+        retention.state() == JobProgress.State.SUCCEEDED
+            ? message
+            : message + ". Retention: " + retention.message());
   }
 
   private static String describe(BackupResource.Backup backup) {
@@ -237,6 +285,7 @@ record SchedulePolicy(
   }
 
   private Stream<BackupResource.Backup> inPhase(BackupPhase... phases) {
-    return backups(schedule, observed).filter(backup -> List.of(phases).contains(backup.status().phase()));
+    return backups(schedule, observed)
+        .filter(backup -> List.of(phases).contains(backup.status().phase()));
   }
 }

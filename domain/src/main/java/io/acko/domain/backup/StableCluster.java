@@ -1,16 +1,16 @@
 package io.acko.domain.backup;
 
-import io.acko.domain.observation.AerospikeNodeInfo;
-import io.acko.domain.disruption.DisruptionGuard;
-import java.time.Instant;
 import io.acko.domain.backup.job.JobTask;
-import java.util.List;
+import io.acko.domain.disruption.DisruptionGuard;
+import io.acko.domain.disruption.SafetyResult;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.status.PersistedOperatorState;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.disruption.SafetyResult;
+import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
@@ -30,7 +30,8 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
     }
     PersistedOperatorState state = observed.resource().status().operatorState();
     return switch (DisruptionGuard.checkStable(observed, state, now)) {
-      case SafetyResult.Unsafe(var blockers) -> new Reading.Unknown<>(blockers.getFirst().message());
+      case SafetyResult.Unsafe(var blockers) ->
+          new Reading.Unknown<>(blockers.getFirst().message());
       case SafetyResult.Safe(String key) ->
           withAllPartitions(observed, key, DisruptionGuard.ignoredPods(observed, state, now));
     };
@@ -40,7 +41,10 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
   private static Reading<StableCluster> withAllPartitions(
       ObservedCluster observed, String key, Set<String> ignored) {
     List<String> pods =
-        observed.pods().stream().map(ObservedPod::name).filter(pod -> !ignored.contains(pod)).toList();
+        observed.pods().stream()
+            .map(ObservedPod::name)
+            .filter(pod -> !ignored.contains(pod))
+            .toList();
     StableCluster cluster = new StableCluster(observed, key, pods);
     if (cluster.namespaces().isEmpty()) {
       return new Reading.Unknown<>("no Aerospike node reports a namespace");
@@ -68,11 +72,16 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
   List<JobTask.Node> nodes() {
     return observed.startedServers().stream()
         .filter(server -> pods.contains(server.pod()))
-        .map(server -> new JobTask.Node(observed.resource().names().podAddress(server.pod()), server.port()))
+        .map(
+            server ->
+                new JobTask.Node(
+                    observed.resource().names().podAddress(server.pod()), server.port()))
         .toList();
   }
 
-  /** Returns the namespaces that the nodes have, which during a change are not those of the spec. */
+  /**
+   * Returns the namespaces that the nodes have, which during a change are not those of the spec.
+   */
   List<String> namespaces() {
     return namespacesOfNodes().flatMap(all -> all.keySet().stream()).distinct().sorted().toList();
   }

@@ -94,19 +94,31 @@ public final class CapacityChecks {
   }
 
   /**
-   * Returns whether a namespace can hold the records of a backup; empty if a node did not report its
-   * storage. Existing records are assumed to be replaced.
+   * Returns whether a namespace can hold the records of a backup; empty if a node did not report
+   * its storage. Existing records are assumed to be replaced.
    *
    * @param nodes the namespace on each node
    * @param bytes the size of one replica of the records
    */
   public static Optional<Boolean> hasRoomFor(List<ObservedNamespace> nodes, long bytes) {
-    if (nodes.stream().anyMatch(node -> node.storage().totalBytes().flatMap(_ -> node.replicationFactor()).known().isEmpty())) {
+    if (nodes.stream()
+        .anyMatch(
+            node ->
+                node.storage()
+                    .totalBytes()
+                    .flatMap(_ -> node.replicationFactor())
+                    .known()
+                    .isEmpty())) {
       return Optional.empty();
     }
     return Optional.of(
         nodes.stream()
-            .allMatch(node -> hasRoom(Optional.of(node.storage()), node.replicationFactor().known().map(factor -> bytes * factor), nodes.size())));
+            .allMatch(
+                node ->
+                    hasRoom(
+                        Optional.of(node.storage()),
+                        node.replicationFactor().known().map(factor -> bytes * factor),
+                        nodes.size())));
   }
 
   /** Returns the bytes used on all nodes together; empty if any node did not report them. */

@@ -1,15 +1,15 @@
 package io.acko.domain.observation;
 
-import io.acko.domain.spec.BackupKey;
-import io.acko.domain.spec.BackupKind;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.json.ImmutableSortedMap;
-import java.time.Instant;
 import io.acko.domain.json.JsonObject;
-import java.util.List;
+import io.acko.domain.spec.BackupKey;
+import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ResourceVersion;
-import java.util.SortedMap;
 import io.acko.domain.spec.Uid;
+import java.time.Instant;
+import java.util.List;
+import java.util.SortedMap;
 
 /** The metadata of a backup, restore or schedule. */
 public record BackupMetadata(

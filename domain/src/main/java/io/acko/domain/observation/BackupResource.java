@@ -1,23 +1,24 @@
 package io.acko.domain.observation;
 
-import java.util.Comparator;
-import io.acko.domain.status.JobAttempts;
-import io.acko.domain.spec.ResourceVersion;
-
 import io.acko.domain.spec.BackupScheduleSpec;
-import io.acko.domain.status.BackupScheduleStatus;
 import io.acko.domain.spec.BackupSpec;
-import io.acko.domain.status.BackupStatus;
 import io.acko.domain.spec.ClusterKey;
-import java.util.Optional;
+import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.RestoreSpec;
+import io.acko.domain.status.BackupScheduleStatus;
+import io.acko.domain.status.BackupStatus;
+import io.acko.domain.status.JobAttempts;
+import java.util.Comparator;
+import java.util.Optional;
 
 /** A backup, restore or schedule, as last read from the API server. */
 public sealed interface BackupResource {
 
   /** Orders by creation time, then by name. */
   Comparator<BackupResource> OLDEST_FIRST =
-      Comparator.comparing(BackupResource::metadata, Comparator.comparing(BackupMetadata::created).thenComparing(BackupMetadata::key));
+      Comparator.comparing(
+          BackupResource::metadata,
+          Comparator.comparing(BackupMetadata::created).thenComparing(BackupMetadata::key));
 
   BackupMetadata metadata();
 

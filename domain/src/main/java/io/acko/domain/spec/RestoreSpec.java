@@ -43,7 +43,12 @@ public record RestoreSpec(
    */
   public BackupJobSettings jobFor(BackupSpec backup) {
     return BackupJobSettings.read(
-        backup.document().map("job").without("recordsPerSecond").without("bandwidthMiBPerSecond").without("activeDeadlineSeconds")
+        backup
+            .document()
+            .map("job")
+            .without("recordsPerSecond")
+            .without("bandwidthMiBPerSecond")
+            .without("activeDeadlineSeconds")
             .overlaidBy(document.map("job")));
   }
 }

@@ -1,9 +1,9 @@
 package io.acko.domain.status;
 
+import io.acko.domain.spec.Uid;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import io.acko.domain.spec.Uid;
 
 /**
  * The status of an AerospikeBackup or an AerospikeRestore.
@@ -67,7 +67,9 @@ public record BackupStatus(
     return with(clusterUid, startTime, Optional.of(summary));
   }
 
-  private BackupStatus with(Optional<Uid> cluster, Optional<Instant> start, Optional<BackupSummary> summary) {
-    return new BackupStatus(phase, observedGeneration, conditions, attempts, cluster, start, completionTime, summary);
+  private BackupStatus with(
+      Optional<Uid> cluster, Optional<Instant> start, Optional<BackupSummary> summary) {
+    return new BackupStatus(
+        phase, observedGeneration, conditions, attempts, cluster, start, completionTime, summary);
   }
 }

@@ -1,14 +1,15 @@
 package io.acko.domain.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.acko.domain.spec.BackupId;
-import io.acko.domain.spec.BackupScheduleSpec;
-import java.time.Instant;
-import java.util.stream.IntStream;
+
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
+import io.acko.domain.spec.BackupId;
+import io.acko.domain.spec.BackupScheduleSpec;
+import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RetentionPolicyTest {
@@ -16,12 +17,15 @@ class RetentionPolicyTest {
   private static final Instant NOW = Instant.parse("2026-01-10T12:00:00Z");
 
   private static List<BackupId> days(int... days) {
-    return IntStream.of(days).mapToObj(day -> new BackupId("2026010" + day + "T000000Z-nightly-x")).toList();
+    return IntStream.of(days)
+        .mapToObj(day -> new BackupId("2026010" + day + "T000000Z-nightly-x"))
+        .toList();
   }
 
   private static List<BackupId> select(String retention, JobResult.Listed listed, int newest) {
     JsonObject spec = JsonObject.of("retention", JsonParser.parse(retention).orElseThrow());
-    return RetentionPolicy.select(BackupScheduleSpec.read(spec).retention(), listed, days(newest).getFirst(), NOW);
+    return RetentionPolicy.select(
+        BackupScheduleSpec.read(spec).retention(), listed, days(newest).getFirst(), NOW);
   }
 
   private static JobResult.Listed listed(int... days) {
@@ -35,7 +39,8 @@ class RetentionPolicyTest {
 
   @Test
   void deletesWhatExceedsEitherLimit() {
-    assertThat(select("{\"maxCount\":3,\"maxAgeDays\":3}", listed(1, 7, 8, 9), 9)).isEqualTo(days(1, 7));
+    assertThat(select("{\"maxCount\":3,\"maxAgeDays\":3}", listed(1, 7, 8, 9), 9))
+        .isEqualTo(days(1, 7));
   }
 
   @Test

@@ -1,9 +1,8 @@
 package io.acko.domain.backup.job;
 
 import io.acko.domain.spec.BackupDestination;
-import io.acko.domain.status.BackupSummary;
-
 import io.acko.domain.spec.BackupId;
+import io.acko.domain.status.BackupSummary;
 import java.util.List;
 
 /**
@@ -33,7 +32,14 @@ public record StoredBackup(
 
   /** Returns the backup as a status shows it. */
   public BackupSummary summary(BackupDestination destination) {
-    return new BackupSummary(id, destination.url(id), serverVersion, records(), sizeBytes,
-        namespaces.stream().map(one -> new BackupSummary.Namespace(one.name(), one.records(), one.dataBytes())).toList());
+    return new BackupSummary(
+        id,
+        destination.url(id),
+        serverVersion,
+        records(),
+        sizeBytes,
+        namespaces.stream()
+            .map(one -> new BackupSummary.Namespace(one.name(), one.records(), one.dataBytes()))
+            .toList());
   }
 }

@@ -81,7 +81,8 @@ public final class RemediationHints {
       case BACKUP_NOT_FOUND -> "Check the location of the backup.";
       case BACKUP_DAMAGED -> "Repair the file from a copy, or restore an older backup.";
       case NAMESPACE_NOT_FOUND -> "Add the namespace to the cluster's spec.aerospikeConfig.";
-      case NAMESPACE_NOT_EMPTY -> "Restore into a new cluster, or set spec.overwrite to true to replace the records that are in the backup.";
+      case NAMESPACE_NOT_EMPTY ->
+          "Restore into a new cluster, or set spec.overwrite to true to replace the records that are in the backup.";
       case NAMESPACE_TOO_SMALL -> "Add pods or storage to the cluster.";
       case STORE_UNAVAILABLE -> "Check the endpoint, the network policies and the free space.";
       case CLUSTER_CHANGED -> "If this repeats, find out why Aerospike nodes leave the cluster.";

@@ -1,27 +1,24 @@
 package io.acko.adapters.simulation.backup;
 
-import java.util.function.UnaryOperator;
-
 import io.acko.adapters.crd.cron.UnixCronCalendar;
-import io.acko.application.port.runtime.AerospikeInfoReader;
-import io.acko.application.queue.BackupLoop;
-import io.acko.domain.backup.BackupPlanner;
-import io.acko.application.port.kubernetes.BackupRepository;
-import io.acko.domain.observation.BackupResource;
-import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.spec.ClusterKey;
-import java.util.function.Consumer;
-import java.time.Duration;
-import java.time.Instant;
-import io.acko.application.port.kubernetes.JobRepository;
-import io.acko.adapters.simulation.operator.OperatorProcess;
-import io.acko.application.usecase.ReconcileBackup;
-import io.acko.application.port.runtime.ReconcileExecutor;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
-import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
+import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.operator.StoreBackupRepository;
 import io.acko.adapters.simulation.operator.StoreJobRepository;
+import io.acko.application.port.kubernetes.JobRepository;
+import io.acko.application.port.runtime.ReconcileExecutor;
+import io.acko.application.queue.BackupLoop;
+import io.acko.application.usecase.ReconcileBackup;
+import io.acko.domain.backup.BackupPlanner;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.spec.ClusterKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** The backup loop of one operator process, on simulated adapters. */
 public final class BackupProcess implements ReconcileExecutor {
@@ -42,7 +39,11 @@ public final class BackupProcess implements ReconcileExecutor {
    * @param problems receives what the process would log
    */
   public BackupProcess(
-      SimulationEngine world, SimulatedKubernetes kubernetes, SimulatedAerospike aerospike, UnaryOperator<JobRepository> bug, Consumer<String> problems) {
+      SimulationEngine world,
+      SimulatedKubernetes kubernetes,
+      SimulatedAerospike aerospike,
+      UnaryOperator<JobRepository> bug,
+      Consumer<String> problems) {
     this.world = world;
     clusters = new OperatorProcess(world, kubernetes, aerospike, () -> alive, _ -> {});
     ReconcileBackup reconcile =
@@ -55,7 +56,12 @@ public final class BackupProcess implements ReconcileExecutor {
             new UnixCronCalendar(),
             clusters.leadership(),
             clusters.time());
-    loop = new BackupLoop(reconcile, this, clusters.time(), (key, problem) -> problems.accept(key + ": " + problem));
+    loop =
+        new BackupLoop(
+            reconcile,
+            this,
+            clusters.time(),
+            (key, problem) -> problems.accept(key + ": " + problem));
   }
 
   private void changed(BackupResource resource) {

@@ -1,35 +1,33 @@
 package io.acko.adapters.simulation.backup;
 
-import java.util.ArrayList;
-import java.util.function.Consumer;
-import java.util.function.IntFunction;
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
-import java.util.stream.IntStream;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonValue;
-import io.acko.adapters.simulation.kubernetes.Kinds;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import java.util.Optional;
-import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
-import io.acko.adapters.simulation.engine.SimulationEngine;
 import java.util.SortedMap;
-import io.acko.adapters.simulation.kubernetes.StoredObject;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Does what the scripts of one Job's pod do. Each container is a list of actions, between which time
- * passes. A container is recognized by its name, and reads the same variables as its script.
+ * Does what the scripts of one Job's pod do. Each container is a list of actions, between which
+ * time passes. A container is recognized by its name, and reads the same variables as its script.
  */
 final class JobContainers {
-
-  
 
   /** A scan or a restore takes this many actions, so that a fault can hit in the middle. */
   private static final int PARTS = 2;
@@ -46,7 +44,12 @@ final class JobContainers {
   /** A part of a script. It returns the termination message of a failure, if it fails. */
   interface Action extends Supplier<Optional<String>> {}
 
-  JobContainers(SimulationEngine world, SimulatedAerospike aerospike, SimulatedBackupStore store, List<String> keys, StoredObject pod) {
+  JobContainers(
+      SimulationEngine world,
+      SimulatedAerospike aerospike,
+      SimulatedBackupStore store,
+      List<String> keys,
+      StoredObject pod) {
     this.world = world;
     this.aerospike = aerospike;
     this.store = store;
@@ -60,7 +63,11 @@ final class JobContainers {
   }
 
   List<Action> start(JsonObject container) {
-    container.list("env").maps().forEach(one -> variables.put(one.text("name").orElseThrow(), one.text("value").orElse("")));
+    container
+        .list("env")
+        .maps()
+        .forEach(
+            one -> variables.put(one.text("name").orElseThrow(), one.text("value").orElse("")));
     String name = container.text("name").orElseThrow();
     return switch (name) {
       case "check-store" -> List.of(inStore(this::prepare));
@@ -74,7 +81,7 @@ final class JobContainers {
       case "delete-backups" ->
           List.of(
               inStore(() -> forEachOwned(id -> store.setComplete(id, false))),
-              inStore(() -> forEachOwned(store.directories()::remove)));
+              inStore(() -> forEachOwned(id -> store.directories().remove(id))));
       default -> throw new IllegalArgumentException("The simulation has no container " + name);
     };
   }
@@ -84,21 +91,30 @@ final class JobContainers {
   }
 
   private Action inStore(Action action) {
-    return () -> store.outage().map(reason -> reason.text() + " The store refuses the request").or(action);
+    return () ->
+        store.outage().map(reason -> reason.text() + " The store refuses the request").or(action);
   }
 
   private Optional<String> prepare() {
-    variables.put("BACKUP_ID", variable("ID_PREFIX") + "-" + JsonDigest.of(pod.uid().text()).substring(0, 8));
-    store.directories().put(id(), new SimulatedBackupStore.Directory(variable("OWNER_FILE"), new TreeMap<>(), false));
+    variables.put(
+        "BACKUP_ID", variable("ID_PREFIX") + "-" + JsonDigest.of(pod.uid().text()).substring(0, 8));
+    store
+        .directories()
+        .put(
+            id(),
+            new SimulatedBackupStore.Directory(variable("OWNER_FILE"), new TreeMap<>(), false));
     return Optional.empty();
   }
 
   /** Like the real scan, it takes a partition whose replicas are all gone for an empty one. */
   private Optional<String> scan(int part) {
     for (String namespace : words("NAMESPACES")) {
-      SortedMap<String, String> records = directory().records().computeIfAbsent(namespace, _ -> new TreeMap<>());
+      SortedMap<String, String> records =
+          directory().records().computeIfAbsent(namespace, _ -> new TreeMap<>());
       for (String key : part(keys, part)) {
-        switch (connect(namespace).map(path -> path.read(key)).orElse(new DataPath.Read.Unavailable("no node answers"))) {
+        switch (connect(namespace)
+            .map(path -> path.read(key))
+            .orElse(new DataPath.Read.Unavailable("no node answers"))) {
           case DataPath.Read.Found(String value, int _) -> records.put(key, value);
           case DataPath.Read.NotFound _ -> {}
           case DataPath.Read.Unavailable(String why) -> {
@@ -112,7 +128,11 @@ final class JobContainers {
 
   private Optional<String> checkCluster() {
     return nodes()
-        .filter(node -> !aerospike.info(node, "cluster-stable:").equals(Optional.of(variable("CLUSTER_KEY"))))
+        .filter(
+            node ->
+                !aerospike
+                    .info(node, "cluster-stable:")
+                    .equals(Optional.of(variable("CLUSTER_KEY"))))
         .map(node -> "ClusterChanged " + node.name() + " no longer reports the cluster key")
         .findFirst();
   }
@@ -133,7 +153,9 @@ final class JobContainers {
   }
 
   private Optional<String> requireBackup() {
-    return store.complete().contains(id()) ? Optional.empty() : Optional.of("BackupNotFound " + id() + " has no manifest");
+    return store.complete().contains(id())
+        ? Optional.empty()
+        : Optional.of("BackupNotFound " + id() + " has no manifest");
   }
 
   private Optional<String> restore(int part) {
@@ -143,17 +165,28 @@ final class JobContainers {
       SortedMap<String, String> records = namespace.getValue();
       for (String key : part(List.copyOf(records.keySet()), part)) {
         Optional<DataPath> path = connect(name);
-        if (variable("WRITE_FLAGS").contains("--unique") && path.filter(one -> one.read(key) instanceof DataPath.Read.Found).isPresent()) {
+        if (variable("WRITE_FLAGS").contains("--unique")
+            && path.filter(one -> one.read(key) instanceof DataPath.Read.Found).isPresent()) {
           continue;
         }
         String value = records.getOrDefault(key, "");
-        if (path.filter(one -> one.write(key, value, world.clock().elapsed().toMillis()) instanceof DataPath.Write.Acked).isEmpty()) {
+        if (path.filter(
+                one ->
+                    one.write(key, value, world.now().toEpochMilli())
+                        instanceof DataPath.Write.Acked)
+            .isEmpty()) {
           return Optional.of("JobFailed A write has failed");
         }
         written.merge(name, 1, Integer::sum);
       }
       int count = written.getOrDefault(name, 0);
-      counts.add(JsonObject.build().put("name", name).put("written", count).put("expired", 0).put("existed", records.size() - count).build());
+      counts.add(
+          JsonObject.build()
+              .put("name", name)
+              .put("written", count)
+              .put("expired", 0)
+              .put("existed", records.size() - count)
+              .build());
     }
     return report("Restored", JsonObject.of("namespaces", JsonArray.of(counts)));
   }
@@ -161,10 +194,19 @@ final class JobContainers {
   private Optional<String> list() {
     List<String> complete = owned().filter(store.complete()::contains).toList();
     List<String> incomplete =
-        owned().filter(id -> !complete.contains(id) && complete.stream().anyMatch(one -> id.compareTo(one) < 0)).toList();
+        owned()
+            .filter(
+                id ->
+                    !complete.contains(id)
+                        && complete.stream().anyMatch(one -> id.compareTo(one) < 0))
+            .toList();
     return report(
         "Listed",
-        JsonObject.build().put("completeCount", complete.size()).put("complete", JsonArray.ofTexts(complete)).put("incomplete", JsonArray.ofTexts(incomplete)).build());
+        JsonObject.build()
+            .put("completeCount", complete.size())
+            .put("complete", JsonArray.ofTexts(complete))
+            .put("incomplete", JsonArray.ofTexts(incomplete))
+            .build());
   }
 
   private Optional<String> forEachOwned(Consumer<String> deletion) {
@@ -173,7 +215,9 @@ final class JobContainers {
   }
 
   private Stream<String> owned() {
-    return store.directories().entrySet().stream().filter(one -> one.getValue().owner().equals(variable("OWNER_FILE"))).map(Map.Entry::getKey);
+    return store.directories().entrySet().stream()
+        .filter(one -> one.getValue().owner().equals(variable("OWNER_FILE")))
+        .map(Map.Entry::getKey);
   }
 
   private JsonObject summary() {
@@ -183,8 +227,18 @@ final class JobContainers {
         .forEach(
             (name, records) ->
                 namespaces.add(
-                    JsonObject.build().put("name", name).put("records", records.size()).put("dataBytes", records.size() * store.recordBytes()).put("indexes", 0).build()));
-    return JsonObject.build().put("id", id()).put("serverVersion", "simulated").put("sizeBytes", 0).put("namespaces", JsonArray.of(namespaces)).build();
+                    JsonObject.build()
+                        .put("name", name)
+                        .put("records", records.size())
+                        .put("dataBytes", records.size() * store.recordBytes())
+                        .put("indexes", 0)
+                        .build()));
+    return JsonObject.build()
+        .put("id", id())
+        .put("serverVersion", "simulated")
+        .put("sizeBytes", 0)
+        .put("namespaces", JsonArray.of(namespaces))
+        .build();
   }
 
   private Optional<String> report(String kind, JsonObject fields) {
@@ -198,7 +252,8 @@ final class JobContainers {
 
   /** An address starts with the name of the pod. */
   private Stream<ObjectKey> nodes() {
-    return words("NODES").stream().map(address -> pod.key().sibling(Kinds.POD, address.substring(0, address.indexOf('.'))));
+    return words("NODES").stream()
+        .map(address -> pod.key().sibling(Kinds.POD, address.substring(0, address.indexOf('.'))));
   }
 
   private static List<String> part(List<String> all, int part) {
@@ -218,6 +273,7 @@ final class JobContainers {
   }
 
   private String variable(String name) {
-    return Optional.ofNullable(variables.get(name)).orElseThrow(() -> new IllegalStateException("No variable " + name));
+    return Optional.ofNullable(variables.get(name))
+        .orElseThrow(() -> new IllegalStateException("No variable " + name));
   }
 }

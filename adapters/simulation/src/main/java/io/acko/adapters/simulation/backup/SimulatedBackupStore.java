@@ -21,7 +21,8 @@ public final class SimulatedBackupStore {
    * @param records the values by namespace and key
    * @param complete whether it has a manifest
    */
-  public record Directory(String owner, SortedMap<String, SortedMap<String, String>> records, boolean complete) {}
+  public record Directory(
+      String owner, SortedMap<String, SortedMap<String, String>> records, boolean complete) {}
 
   /** Returns the directories by backup id. The map can be changed. */
   public SortedMap<String, Directory> directories() {
@@ -30,7 +31,10 @@ public final class SimulatedBackupStore {
 
   /** Returns the ids of the complete backups, oldest first. */
   public List<String> complete() {
-    return directories.entrySet().stream().filter(one -> one.getValue().complete()).map(Map.Entry::getKey).toList();
+    return directories.entrySet().stream()
+        .filter(one -> one.getValue().complete())
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /** Makes every access fail with a reason, or none. */
@@ -52,6 +56,7 @@ public final class SimulatedBackupStore {
   }
 
   void setComplete(String id, boolean complete) {
-    directories.computeIfPresent(id, (_, files) -> new Directory(files.owner(), files.records(), complete));
+    directories.computeIfPresent(
+        id, (_, files) -> new Directory(files.owner(), files.records(), complete));
   }
 }

@@ -1,22 +1,22 @@
 package io.acko.adapters.simulation.backup;
 
-import java.time.Duration;
-import io.acko.domain.json.JsonArray;
-import io.acko.domain.json.JsonObject;
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
-import java.util.List;
-import java.util.Map;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStatus;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
-import java.util.Optional;
-import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
-import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import java.util.stream.Stream;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The Job controller and the kubelet for the Jobs of backups. A Job has one pod and no retry. */
 public final class SimulatedJobs {
@@ -36,7 +36,11 @@ public final class SimulatedJobs {
 
   /** Starts to run Jobs. A scan finds the records that have one of the given keys. */
   public SimulatedJobs(
-      SimulationEngine world, ObjectStore objects, SimulatedAerospike aerospike, SimulatedBackupStore store, List<String> keys) {
+      SimulationEngine world,
+      ObjectStore objects,
+      SimulatedAerospike aerospike,
+      SimulatedBackupStore store,
+      List<String> keys) {
     this.world = world;
     this.objects = objects;
     this.aerospike = aerospike;
@@ -49,7 +53,9 @@ public final class SimulatedJobs {
     StoredObject object = change.after();
     if (change.isOf(Kinds.JOB) && change.kind() == StoreChange.Kind.ADDED) {
       world.after(Duration.ofMillis(100), () -> live(object).ifPresent(this::createPod));
-    } else if (change.isOf(Kinds.JOB_POD) && object.terminating() && !change.before().terminating()) {
+    } else if (change.isOf(Kinds.JOB_POD)
+        && object.terminating()
+        && !change.before().terminating()) {
       world.after(TERMINATION_TIME, () -> remove(object));
     }
   }
@@ -58,10 +64,21 @@ public final class SimulatedJobs {
     ObjectKey key = job.key().sibling(Kinds.JOB_POD, job.key().name() + "-" + ++pods);
     JsonObject template = job.spec().map("template");
     JsonObject owner =
-        JsonObject.build().put("kind", Kinds.JOB).put("name", job.key().name()).put("uid", job.uid().text()).put("controller", true).build();
+        JsonObject.build()
+            .put("kind", Kinds.JOB)
+            .put("name", job.key().name())
+            .put("uid", job.uid().text())
+            .put("controller", true)
+            .build();
     JsonObject metadata =
-        template.map("metadata").with("ownerReferences", JsonArray.of(owner)).with("finalizers", JsonArray.ofTexts(List.of("kubelet")));
-    objects.create(StoreWriter.KUBELET, key, key.with(template.map("spec")).overlaidBy(JsonObject.of("metadata", metadata)));
+        template
+            .map("metadata")
+            .with("ownerReferences", JsonArray.of(owner))
+            .with("finalizers", JsonArray.ofTexts(List.of("kubelet")));
+    objects.create(
+        StoreWriter.KUBELET,
+        key,
+        key.with(template.map("spec")).overlaidBy(JsonObject.of("metadata", metadata)));
     StoredObject pod = objects.get(key).orElseThrow();
     new PodRun(pod).start(0);
   }
@@ -80,7 +97,8 @@ public final class SimulatedJobs {
   }
 
   private void setStatus(StoredObject object, JsonObject status) {
-    objects.updateStatus(StoreWriter.KUBELET, object.key(), WriteCondition.ANY, new ObjectStatus.Fields(status));
+    objects.updateStatus(
+        StoreWriter.KUBELET, object.key(), WriteCondition.ANY, new ObjectStatus.Fields(status));
   }
 
   /** Runs the containers of a pod in order, and writes its status after every action. */
@@ -92,7 +110,10 @@ public final class SimulatedJobs {
 
     PodRun(StoredObject pod) {
       this.pod = pod;
-      containers = Stream.of("initContainers", "containers").flatMap(list -> pod.spec().list(list).maps().stream()).toList();
+      containers =
+          Stream.of("initContainers", "containers")
+              .flatMap(list -> pod.spec().list(list).maps().stream())
+              .toList();
       scripts = new JobContainers(world, aerospike, store, keys, pod);
     }
 
@@ -101,7 +122,10 @@ public final class SimulatedJobs {
     }
 
     private void proceed(int container, List<JobContainers.Action> actions) {
-      report(container, "Running", JsonObject.of("running", JsonObject.of("startedAt", world.now().toString())));
+      report(
+          container,
+          "Running",
+          JsonObject.of("running", JsonObject.of("startedAt", world.now().toString())));
       world.after(ACTION_TIME, () -> live(pod).ifPresent(_ -> perform(container, actions)));
     }
 
@@ -119,12 +143,19 @@ public final class SimulatedJobs {
     }
 
     private JsonObject terminated(int exitCode, String message) {
-      return JsonObject.of("terminated", JsonObject.build().put("exitCode", exitCode).put("message", message).build());
+      return JsonObject.of(
+          "terminated",
+          JsonObject.build().put("exitCode", exitCode).put("message", message).build());
     }
 
     private void report(int container, String phase, JsonObject state) {
-      JsonObject status = JsonObject.build().put("name", containers.get(container).get("name")).put("state", state).build();
-      String list = container + 1 < containers.size() ? "initContainerStatuses" : "containerStatuses";
+      JsonObject status =
+          JsonObject.build()
+              .put("name", containers.get(container).get("name"))
+              .put("state", state)
+              .build();
+      String list =
+          container + 1 < containers.size() ? "initContainerStatuses" : "containerStatuses";
       setStatus(pod, JsonObject.of("phase", phase).with(list, JsonArray.of(status)));
     }
   }

@@ -1,7 +1,6 @@
 package io.acko.adapters.simulation.kubernetes;
 
 import io.acko.domain.spec.BackupKind;
-
 import io.acko.domain.spec.ObjectKind;
 import java.util.List;
 import java.util.Set;
@@ -51,7 +50,12 @@ public final class Kinds {
 
   /** The kinds whose {@code metadata.creationTimestamp} the operator reads from the body. */
   static final Set<String> WITH_CREATION_TIME =
-      Set.of(PVC, JOB, BackupKind.BACKUP.kind(), BackupKind.RESTORE.kind(), BackupKind.SCHEDULE.kind());
+      Set.of(
+          PVC,
+          JOB,
+          BackupKind.BACKUP.kind(),
+          BackupKind.RESTORE.kind(),
+          BackupKind.SCHEDULE.kind());
 
   private Kinds() {}
 }

@@ -1,36 +1,36 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.domain.spec.BackupKey;
-import io.acko.domain.spec.BackupKind;
-import io.acko.domain.observation.BackupMetadata;
-import io.acko.application.port.kubernetes.BackupRepository;
-import io.acko.domain.observation.BackupResource;
-import io.acko.domain.spec.BackupSpec;
-import io.acko.domain.plan.ClusterEvent;
-import java.util.function.Consumer;
-import java.time.Duration;
-import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
-import io.acko.domain.breaker.ForceRetryAnnotation;
-import io.acko.domain.json.JsonObject;
-import java.util.List;
-import java.util.Map;
-import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.kubernetes.ObjectStatus;
-import java.util.Optional;
-import io.acko.domain.failure.ReadResult;
-import io.acko.domain.failure.Reading;
 import io.acko.adapters.crd.mapping.BackupMapping;
 import io.acko.adapters.simulation.engine.SimulationEngine;
-import io.acko.domain.plan.StepOutcome;
+import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStatus;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
+import io.acko.application.port.kubernetes.BackupRepository;
+import io.acko.domain.breaker.ForceRetryAnnotation;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.BackupMetadata;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.BackupKey;
+import io.acko.domain.spec.BackupKind;
+import io.acko.domain.spec.BackupSpec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Reads backups, restores and schedules from a cache that lags behind the store. */
 public final class StoreBackupRepository implements BackupRepository {
@@ -40,7 +40,10 @@ public final class StoreBackupRepository implements BackupRepository {
 
   /** Creates a repository that reports each resource, and then each change after {@code lag}. */
   public StoreBackupRepository(
-      SimulationEngine world, FaultInjectingApi api, Duration lag, Consumer<BackupResource> onChange) {
+      SimulationEngine world,
+      FaultInjectingApi api,
+      Duration lag,
+      Consumer<BackupResource> onChange) {
     this.api = api;
     Consumer<StoreChange> watch =
         change ->
@@ -84,7 +87,9 @@ public final class StoreBackupRepository implements BackupRepository {
   @Override
   public Reading<List<BackupResource>> list(String namespace) {
     return new Reading.Known<>(
-        cache.values().stream().filter(one -> one.metadata().key().namespace().equals(namespace)).toList());
+        cache.values().stream()
+            .filter(one -> one.metadata().key().namespace().equals(namespace))
+            .toList());
   }
 
   @Override
@@ -94,14 +99,20 @@ public final class StoreBackupRepository implements BackupRepository {
     return writeExisting(
         FaultInjectingApi.Verb.STATUS,
         key,
-        () -> api.store().updateStatus(StoreWriter.OPERATOR, key, unchanged(resource.metadata()), status));
+        () ->
+            api.store()
+                .updateStatus(StoreWriter.OPERATOR, key, unchanged(resource.metadata()), status));
   }
 
   @Override
   public StepOutcome removeRetryTokens(BackupMetadata resource) {
     ObjectKey key = keyOf(resource.key());
     List<ForceRetryAnnotation> tokens = resource.retryTokens();
-    if (!api.store().get(key).flatMap(StoreBackupRepository::resource).filter(live -> live.metadata().retryTokens().containsAll(tokens)).isPresent()) {
+    if (!api.store()
+        .get(key)
+        .flatMap(StoreBackupRepository::resource)
+        .filter(live -> live.metadata().retryTokens().containsAll(tokens))
+        .isPresent()) {
       return new StepOutcome.Conflict("the annotations of " + key + " have changed");
     }
     UnaryOperator<JsonObject> removal =
@@ -113,16 +124,24 @@ public final class StoreBackupRepository implements BackupRepository {
           return object.with("metadata", object.map("metadata").with("annotations", annotations));
         };
     WriteCondition same = new WriteCondition(Optional.of(resource.uid()), Optional.empty());
-    return writeExisting(FaultInjectingApi.Verb.PATCH, key, () -> api.store().edit(StoreWriter.OPERATOR, key, same, removal));
+    return writeExisting(
+        FaultInjectingApi.Verb.PATCH,
+        key,
+        () -> api.store().edit(StoreWriter.OPERATOR, key, same, removal));
   }
 
   @Override
   public StepOutcome createBackup(BackupKey backup, Map<String, String> labels, BackupSpec spec) {
     ObjectKey key = keyOf(backup);
     JsonObject object =
-        key.with(spec.document()).overlaidBy(JsonObject.of("metadata", JsonObject.of("labels", JsonObject.ofTexts(labels))));
+        key.with(spec.document())
+            .overlaidBy(
+                JsonObject.of("metadata", JsonObject.of("labels", JsonObject.ofTexts(labels))));
     return WriteResponseMapper.of(
-        api.write(FaultInjectingApi.Verb.CREATE, key, () -> api.store().create(StoreWriter.OPERATOR, key, object)));
+        api.write(
+            FaultInjectingApi.Verb.CREATE,
+            key,
+            () -> api.store().create(StoreWriter.OPERATOR, key, object)));
   }
 
   @Override
@@ -130,7 +149,10 @@ public final class StoreBackupRepository implements BackupRepository {
     ObjectKey key = keyOf(backup.key());
     return api.store().get(key).isEmpty()
         ? new StepOutcome.Unchanged()
-        : writeExisting(FaultInjectingApi.Verb.DELETE, key, () -> api.store().delete(StoreWriter.OPERATOR, key, unchanged(backup)));
+        : writeExisting(
+            FaultInjectingApi.Verb.DELETE,
+            key,
+            () -> api.store().delete(StoreWriter.OPERATOR, key, unchanged(backup)));
   }
 
   @Override
@@ -138,7 +160,8 @@ public final class StoreBackupRepository implements BackupRepository {
     new StoreEventRecorder(api).record(keyOf(about.key()), about.uid(), event);
   }
 
-  private StepOutcome writeExisting(FaultInjectingApi.Verb verb, ObjectKey key, Supplier<WriteResponse> write) {
+  private StepOutcome writeExisting(
+      FaultInjectingApi.Verb verb, ObjectKey key, Supplier<WriteResponse> write) {
     return api.store().get(key).isEmpty()
         ? new StepOutcome.Conflict(key + " no longer exists")
         : WriteResponseMapper.of(api.write(verb, key, write));

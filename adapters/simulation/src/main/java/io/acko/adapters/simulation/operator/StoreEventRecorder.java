@@ -1,7 +1,5 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.domain.spec.Uid;
-
 import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -11,6 +9,7 @@ import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.spec.Uid;
 
 /** Stores events under names derived from their deduplication key. */
 final class StoreEventRecorder implements EventRecorder {

@@ -1,19 +1,19 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.domain.backup.job.BackupJob;
 import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
-import io.acko.application.port.kubernetes.JobRepository;
-import io.acko.domain.json.JsonObject;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.domain.observation.ObservedJob;
-import java.util.Optional;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.plan.StepOutcome;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.domain.spec.Uid;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.application.port.kubernetes.JobRepository;
+import io.acko.domain.backup.job.BackupJob;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObservedJob;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.Uid;
+import java.util.Optional;
 
 /** Reads and writes Jobs in the store. */
 public final class StoreJobRepository implements JobRepository {
@@ -33,7 +33,8 @@ public final class StoreJobRepository implements JobRepository {
         new ObservedJob(
             api.store().get(new ObjectKey(Kinds.JOB, namespace, name)).map(StoredObject::body),
             api.store().list(Kinds.JOB_POD).stream()
-                .filter(pod -> pod.label(BackupJob.OWNER_UID_LABEL).equals(Optional.of(owner.text())))
+                .filter(
+                    pod -> pod.label(BackupJob.OWNER_UID_LABEL).equals(Optional.of(owner.text())))
                 .map(StoredObject::body)
                 .toList()));
   }
@@ -41,9 +42,15 @@ public final class StoreJobRepository implements JobRepository {
   @Override
   public StepOutcome create(JsonObject job) {
     ObjectKey key =
-        new ObjectKey(Kinds.JOB, job.text("metadata", "namespace").orElseThrow(), job.text("metadata", "name").orElseThrow());
+        new ObjectKey(
+            Kinds.JOB,
+            job.text("metadata", "namespace").orElseThrow(),
+            job.text("metadata", "name").orElseThrow());
     return WriteResponseMapper.of(
-        api.write(FaultInjectingApi.Verb.CREATE, key, () -> api.store().create(StoreWriter.OPERATOR, key, job)));
+        api.write(
+            FaultInjectingApi.Verb.CREATE,
+            key,
+            () -> api.store().create(StoreWriter.OPERATOR, key, job)));
   }
 
   /** Deletes in the background, which is harder for the operator: the pods outlive the Job. */
@@ -54,6 +61,9 @@ public final class StoreJobRepository implements JobRepository {
     return api.store().get(key).isEmpty()
         ? new StepOutcome.Unchanged()
         : WriteResponseMapper.of(
-            api.write(FaultInjectingApi.Verb.DELETE, key, () -> api.store().delete(StoreWriter.OPERATOR, key, same)));
+            api.write(
+                FaultInjectingApi.Verb.DELETE,
+                key,
+                () -> api.store().delete(StoreWriter.OPERATOR, key, same)));
   }
 }

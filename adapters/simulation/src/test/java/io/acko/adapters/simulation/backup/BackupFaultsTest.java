@@ -1,35 +1,40 @@
 package io.acko.adapters.simulation.backup;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.acko.adapters.simulation.kubernetes.ApiFault;
-import io.acko.domain.status.BackupPhase;
-import java.time.Duration;
+import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.application.port.kubernetes.JobRepository;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
 import io.acko.domain.json.JsonPrinter;
-import java.util.List;
 import io.acko.domain.observation.ObservedJob;
-import java.util.Optional;
-import io.acko.domain.failure.Reading;
 import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.spec.Uid;
-import java.util.function.UnaryOperator;
-
-import java.util.concurrent.atomic.AtomicInteger;
-import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.spec.BackupKind;
-import org.junit.jupiter.params.provider.EnumSource;
-import io.acko.domain.json.JsonObject;
-import io.acko.adapters.simulation.kubernetes.Kinds;
-import org.junit.jupiter.params.ParameterizedTest;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.BackupPhase;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Injects a fault at every write of a backup, a restore and a retention. */
 class BackupFaultsTest {
 
   private static final Set<String> KINDS =
-      Set.of(Kinds.JOB, Kinds.JOB_POD, BackupKind.BACKUP.kind(), BackupKind.RESTORE.kind(), BackupKind.SCHEDULE.kind());
+      Set.of(
+          Kinds.JOB,
+          Kinds.JOB_POD,
+          BackupKind.BACKUP.kind(),
+          BackupKind.RESTORE.kind(),
+          BackupKind.SCHEDULE.kind());
 
   private static final UnaryOperator<JobRepository> NO_BUG = UnaryOperator.identity();
 
@@ -67,29 +72,40 @@ class BackupFaultsTest {
 
   @Test
   void detectsAJobThatSkipsTheClusterCheck() {
-    UnaryOperator<JobRepository> bug = new JobBug(BackupFaultsTest::withoutClusterCheck, UnaryOperator.identity());
+    UnaryOperator<JobRepository> bug =
+        new JobBug(BackupFaultsTest::withoutClusterCheck, UnaryOperator.identity());
 
-    assertThat(violations(Workload.BACKUP, Fault.KILL_SERVER, bug)).anyMatch(one -> one.contains("lacks records"));
+    assertThat(violations(Workload.BACKUP, Fault.KILL_SERVER, bug))
+        .anyMatch(one -> one.contains("lacks records"));
   }
 
   @Test
   void detectsAnOperatorThatOverlooksThePodOfADeletedJob() {
-    UnaryOperator<JobRepository> bug = new JobBug(UnaryOperator.identity(), seen -> seen.job().isEmpty() ? ObservedJob.NONE : seen);
+    UnaryOperator<JobRepository> bug =
+        new JobBug(
+            UnaryOperator.identity(), seen -> seen.job().isEmpty() ? ObservedJob.NONE : seen);
 
-    assertThat(violations(Workload.BACKUP, Fault.DELETE_JOB, bug)).anyMatch(one -> one.contains("two Jobs"));
+    assertThat(violations(Workload.BACKUP, Fault.DELETE_JOB, bug))
+        .anyMatch(one -> one.contains("two Jobs"));
   }
 
   @Test
   void detectsARestoreThatBelievesTheJobsCount() {
-    UnaryOperator<JobRepository> bug = new JobBug(UnaryOperator.identity(), BackupFaultsTest::withoutCounts);
+    UnaryOperator<JobRepository> bug =
+        new JobBug(UnaryOperator.identity(), BackupFaultsTest::withoutCounts);
 
-    assertThat(violations(Workload.RESTORE, Fault.KILL_SERVER, bug)).anyMatch(one -> one.contains("restore lacks records"));
+    assertThat(violations(Workload.RESTORE, Fault.KILL_SERVER, bug))
+        .anyMatch(one -> one.contains("restore lacks records"));
   }
 
   /** Runs the workload once for each write, until the first run that violates an invariant. */
-  private static List<String> violations(Workload workload, Fault fault, UnaryOperator<JobRepository> bug) {
+  private static List<String> violations(
+      Workload workload, Fault fault, UnaryOperator<JobRepository> bug) {
     for (int write = 1; ; write++) {
-      BackupFixture fixture = workload == Workload.RESTORE ? BackupFixture.withBackup(bug) : BackupFixture.withRecords(bug);
+      BackupFixture fixture =
+          workload == Workload.RESTORE
+              ? BackupFixture.withBackup(bug)
+              : BackupFixture.withRecords(bug);
       AtomicInteger remaining = inject(fixture, fault, write);
       switch (workload) {
         case BACKUP -> fixture.await(fixture.backup("one"), BackupPhase.COMPLETED);
@@ -112,8 +128,15 @@ class BackupFaultsTest {
   private static AtomicInteger inject(BackupFixture fixture, Fault fault, int write) {
     AtomicInteger remaining = new AtomicInteger(write);
     if (fault == Fault.LOSE_RESPONSE) {
-      fixture.env.kubernetes().api().add(
-          (_, key) -> KINDS.contains(key.kind()) && remaining.decrementAndGet() == 0 ? Optional.of(ApiFault.timeout().butApplied()) : Optional.empty());
+      fixture
+          .env
+          .kubernetes()
+          .api()
+          .add(
+              (_, key) ->
+                  KINDS.contains(key.kind()) && remaining.decrementAndGet() == 0
+                      ? Optional.of(ApiFault.timeout().butApplied())
+                      : Optional.empty());
       return remaining;
     }
     fixture.objects.listen(
@@ -132,14 +155,17 @@ class BackupFaultsTest {
 
   /** The last write of a restore is too late: the kill would only lose restored records. */
   private static void killServer(BackupFixture fixture) {
-    if (fixture.objects.list(BackupKind.RESTORE.kind()).stream().noneMatch(one -> fixture.status(one.key(), "phase").equals("Completed"))) {
+    if (fixture.objects.list(BackupKind.RESTORE.kind()).stream()
+        .noneMatch(one -> fixture.status(one.key(), "phase").equals("Completed"))) {
       fixture.env.kubernetes().crash(fixture.env.user().pods().getLast().key());
     }
   }
 
   private static void restore(BackupFixture fixture) {
     fixture.await(fixture.restoreNewest("one"), BackupPhase.COMPLETED);
-    fixture.require(BackupFixture.KEYS.stream().allMatch(key -> fixture.read(key).isPresent()), "a completed restore lacks records");
+    fixture.require(
+        BackupFixture.KEYS.stream().allMatch(key -> fixture.read(key).isPresent()),
+        "a completed restore lacks records");
   }
 
   private static void applyRetention(BackupFixture fixture) {
@@ -147,11 +173,15 @@ class BackupFaultsTest {
     old.forEach(id -> fixture.addBackup(id, "owner.default.hourly"));
     fixture.schedule();
     fixture.await(() -> !fixture.store.complete().contains(old.getFirst()));
-    fixture.require(!fixture.store.complete().getLast().equals(old.getLast()), "a backup was deleted before a newer one");
+    fixture.require(
+        !fixture.store.complete().getLast().equals(old.getLast()),
+        "a backup was deleted before a newer one");
     fixture.await(() -> !fixture.store.directories().containsKey(old.getFirst()));
     fixture.engine.run(Duration.ofMinutes(1));
     fixture.require(fixture.store.complete().size() == 2, "the store does not have two backups");
-    fixture.require(fixture.objects.list(BackupKind.BACKUP.kind()).size() == 1, "the schedule has not created exactly one backup");
+    fixture.require(
+        fixture.objects.list(BackupKind.BACKUP.kind()).size() == 1,
+        "the schedule has not created exactly one backup");
   }
 
   private static JsonObject withoutClusterCheck(JsonObject job) {
@@ -159,7 +189,8 @@ class BackupFaultsTest {
         job.map("spec").map("template").map("spec").list("initContainers").maps().stream()
             .filter(container -> !container.text("name").equals(Optional.of("check-cluster")))
             .toList();
-    JsonObject pod = JsonObject.of("spec", JsonObject.of("initContainers", JsonArray.of(containers)));
+    JsonObject pod =
+        JsonObject.of("spec", JsonObject.of("initContainers", JsonArray.of(containers)));
     return job.overlaidBy(JsonObject.of("spec", JsonObject.of("template", pod)));
   }
 
@@ -173,7 +204,8 @@ class BackupFaultsTest {
   }
 
   /** Changes the Jobs that the operator creates, or what it reads of them. */
-  private record JobBug(UnaryOperator<JsonObject> onCreate, UnaryOperator<ObservedJob> onRead) implements UnaryOperator<JobRepository> {
+  private record JobBug(UnaryOperator<JsonObject> onCreate, UnaryOperator<ObservedJob> onRead)
+      implements UnaryOperator<JobRepository> {
 
     @Override
     public JobRepository apply(JobRepository real) {

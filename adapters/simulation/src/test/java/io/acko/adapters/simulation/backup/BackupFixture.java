@@ -1,37 +1,37 @@
 package io.acko.adapters.simulation.backup;
 
-import io.acko.application.port.kubernetes.JobRepository;
-import java.util.function.UnaryOperator;
-
 import static org.assertj.core.api.Assertions.assertThat;
-import io.acko.domain.backup.job.BackupJob;
-import io.acko.domain.spec.BackupKind;
-import io.acko.domain.status.BackupPhase;
-import io.acko.domain.status.ClusterPhase;
+
 import io.acko.adapters.simulation.aerospike.data.DataPath;
-import java.time.Duration;
-import java.util.stream.IntStream;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonParser;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
-import java.util.List;
-import java.util.Map;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
-import java.util.Optional;
-import io.acko.application.port.runtime.ReconcileListener;
-import io.acko.adapters.simulation.engine.Seed;
-import java.util.Set;
-import io.acko.adapters.simulation.engine.SimulationEngine;
-import io.acko.adapters.simulation.scenario.SimulationEnvironment;
-import java.util.SortedMap;
-import io.acko.adapters.simulation.operator.StoreBackupRepository;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.operator.StoreBackupRepository;
+import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.application.port.kubernetes.JobRepository;
+import io.acko.application.port.runtime.ReconcileListener;
+import io.acko.domain.backup.job.BackupJob;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonParser;
+import io.acko.domain.spec.BackupKind;
+import io.acko.domain.status.BackupPhase;
+import io.acko.domain.status.ClusterPhase;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * A cluster with records, both loops of the operator and a backup store. It checks the invariants
@@ -82,7 +82,12 @@ final class BackupFixture {
   void addBackup(String id, String owner) {
     SortedMap<String, String> records = new TreeMap<>();
     KEYS.forEach(key -> records.put(key, key));
-    store.directories().put(id, new SimulatedBackupStore.Directory(owner, new TreeMap<>(Map.of(NAMESPACE, records)), true));
+    store
+        .directories()
+        .put(
+            id,
+            new SimulatedBackupStore.Directory(
+                owner, new TreeMap<>(Map.of(NAMESPACE, records)), true));
   }
 
   void createCluster() {
@@ -91,7 +96,12 @@ final class BackupFixture {
   }
 
   void awaitCluster() {
-    await(() -> env.user().cluster().flatMap(one -> one.clusterStatus().phase()).equals(Optional.of(ClusterPhase.COMPLETED)));
+    await(
+        () ->
+            env.user()
+                .cluster()
+                .flatMap(one -> one.clusterStatus().phase())
+                .equals(Optional.of(ClusterPhase.COMPLETED)));
   }
 
   private BackupProcess startProcess() {
@@ -100,7 +110,8 @@ final class BackupFixture {
         env.kubernetes(),
         env.aerospike(),
         bug,
-        problem -> require(!problem.contains(ReconcileListener.ReconcileReport.INTERNAL_ERROR), problem));
+        problem ->
+            require(!problem.contains(ReconcileListener.ReconcileReport.INTERNAL_ERROR), problem));
   }
 
   void killOperator() {
@@ -109,11 +120,14 @@ final class BackupFixture {
   }
 
   void write(String key, String value) {
-    assertThat(connection().write(key, value, engine.clock().elapsed().toMillis())).isInstanceOf(DataPath.Write.Acked.class);
+    assertThat(connection().write(key, value, engine.now().toEpochMilli()))
+        .isInstanceOf(DataPath.Write.Acked.class);
   }
 
   Optional<String> read(String key) {
-    return connection().read(key) instanceof DataPath.Read.Found found ? Optional.of(found.value()) : Optional.empty();
+    return connection().read(key) instanceof DataPath.Read.Found found
+        ? Optional.of(found.value())
+        : Optional.empty();
   }
 
   private DataPath connection() {
@@ -131,17 +145,21 @@ final class BackupFixture {
   /** Creates an hourly schedule that keeps two backups. */
   ObjectKey schedule() {
     return create(
-        BackupKind.SCHEDULE, "hourly", "\"schedule\":\"0 * * * *\",\"retention\":{\"maxCount\":2},\"destination\":" + DESTINATION);
+        BackupKind.SCHEDULE,
+        "hourly",
+        "\"schedule\":\"0 * * * *\",\"retention\":{\"maxCount\":2},\"destination\":" + DESTINATION);
   }
 
   ObjectKey create(BackupKind kind, String name, String fields) {
     ObjectKey key = new ObjectKey(kind.kind(), SimulationEnvironment.CLUSTER.namespace(), name);
-    objects.create(StoreWriter.USER, key, key.with(json("{\"clusterName\":\"demo\"," + fields + "}")));
+    objects.create(
+        StoreWriter.USER, key, key.with(json("{\"clusterName\":\"demo\"," + fields + "}")));
     return key;
   }
 
   void patch(ObjectKey key, String patch) {
-    objects.edit(StoreWriter.USER, key, WriteCondition.ANY, object -> object.overlaidBy(json(patch)));
+    objects.edit(
+        StoreWriter.USER, key, WriteCondition.ANY, object -> object.overlaidBy(json(patch)));
   }
 
   void force(ObjectKey key) {
@@ -165,7 +183,9 @@ final class BackupFixture {
     return objects.get(key).stream()
         .flatMap(object -> object.body().map("status").list("conditions").maps().stream())
         .filter(condition -> condition.text("type").equals(Optional.of("Ready")))
-        .map(condition -> condition.text("reason").orElse("") + ": " + condition.text("message").orElse(""))
+        .map(
+            condition ->
+                condition.text("reason").orElse("") + ": " + condition.text("message").orElse(""))
         .findAny()
         .orElse("");
   }
@@ -174,7 +194,10 @@ final class BackupFixture {
     Optional<String> uid = objects.get(key).map(object -> object.uid().text());
     return objects.list(Kinds.EVENT).stream()
         .map(StoredObject::written)
-        .filter(event -> event.text("regarding").equals(uid) && event.text("type").equals(Optional.of("Warning")))
+        .filter(
+            event ->
+                event.text("regarding").equals(uid)
+                    && event.text("type").equals(Optional.of("Warning")))
         .flatMap(event -> event.text("reason").stream())
         .toList();
   }
@@ -205,16 +228,26 @@ final class BackupFixture {
       Optional<String> owner = change.after().label(BackupJob.OWNER_UID_LABEL);
       long running =
           objects.list(Kinds.JOB_POD).stream()
-              .filter(pod -> pod.label(BackupJob.OWNER_UID_LABEL).equals(owner) && !pod.key().equals(change.key()))
+              .filter(
+                  pod ->
+                      pod.label(BackupJob.OWNER_UID_LABEL).equals(owner)
+                          && !pod.key().equals(change.key()))
               .filter(pod -> pod.body().text("status", "phase").equals(Optional.of("Running")))
               .count();
       require(running == 0, "two Jobs run for one resource");
     }
-    if (change.before().body().text("status", "phase").equals(Optional.of("Completed")) && StoreBackupRepository.resource(change.after()).isPresent()) {
-      require(change.after().status().equals(change.before().status()), "a completed status has changed");
+    if (change.before().body().text("status", "phase").equals(Optional.of("Completed"))
+        && StoreBackupRepository.resource(change.after()).isPresent()) {
+      require(
+          change.after().status().equals(change.before().status()),
+          "a completed status has changed");
     }
     for (StoredObject backup : objects.list(BackupKind.BACKUP.kind())) {
-      backup.body().text("status", "backup", "id").ifPresent(id -> require(store.complete().contains(id), "a completed backup has no manifest"));
+      backup
+          .body()
+          .text("status", "backup", "id")
+          .ifPresent(
+              id -> require(store.complete().contains(id), "a completed backup has no manifest"));
     }
   }
 
@@ -222,7 +255,9 @@ final class BackupFixture {
   void checkStore() {
     for (SimulatedBackupStore.Directory directory : store.directories().values()) {
       int records = directory.records().values().stream().mapToInt(Map::size).sum();
-      require(!directory.complete() || records == KEYS.size(), "a backup with a manifest lacks records");
+      require(
+          !directory.complete() || records == KEYS.size(),
+          "a backup with a manifest lacks records");
     }
   }
 

@@ -1,19 +1,20 @@
 package io.acko.adapters.simulation.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.acko.adapters.simulation.kubernetes.ApiFault;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.status.BackupPhase;
 import java.time.Duration;
-import io.acko.domain.failure.FailureReason;
 import java.time.Instant;
-import java.util.stream.IntStream;
-import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /** Backups, restores and schedules against the simulated cluster, one behaviour at a time. */
 class BackupScenarioTest {
@@ -69,7 +70,8 @@ class BackupScenarioTest {
     world.force(backup);
     world.await(backup, BackupPhase.COMPLETED);
     assertThat(world.status(backup, "attempts")).isEqualTo("2");
-    assertThat(world.objects.get(backup).orElseThrow().annotation("acko.io/force-reconcile")).isEmpty();
+    assertThat(world.objects.get(backup).orElseThrow().annotation("acko.io/force-reconcile"))
+        .isEmpty();
     world.engine.run(Duration.ofMinutes(1));
     assertThat(world.changesWithin(HOURS)).isZero();
   }
@@ -84,7 +86,8 @@ class BackupScenarioTest {
 
     assertThat(world.status(backup, "attempts")).isEqualTo("10");
     assertThat(Duration.between(start, world.engine.now())).isGreaterThan(Duration.ofMinutes(8));
-    assertThat(world.warnings(backup)).containsExactlyInAnyOrder("AttemptFailed", "StoreUnavailable");
+    assertThat(world.warnings(backup))
+        .containsExactlyInAnyOrder("AttemptFailed", "StoreUnavailable");
   }
 
   @Test
@@ -100,7 +103,13 @@ class BackupScenarioTest {
   @Test
   void rejectedJobIsExplainedInTheStatus() {
     BackupFixture world = withRecords();
-    world.env.kubernetes().api().add((_, key) -> Optional.of(ApiFault.forbidden()).filter(_ -> key.kind().equals(Kinds.JOB) ));
+    world
+        .env
+        .kubernetes()
+        .api()
+        .add(
+            (_, key) ->
+                Optional.of(ApiFault.forbidden()).filter(_ -> key.kind().equals(Kinds.JOB)));
 
     world.awaitReason(world.backup("one"), "Forbidden");
   }
@@ -121,7 +130,10 @@ class BackupScenarioTest {
   @Test
   void backupWaitsWhileAServerIsDown() {
     BackupFixture world = withRecords();
-    world.env.kubernetes().failNodeOf(world.env.user().pods().getLast().key(), Duration.ofMinutes(4));
+    world
+        .env
+        .kubernetes()
+        .failNodeOf(world.env.user().pods().getLast().key(), Duration.ofMinutes(4));
     world.engine.run(Duration.ofSeconds(10));
     ObjectKey backup = world.backup("one");
     world.awaitReason(backup, "WaitingForCluster");
@@ -138,7 +150,8 @@ class BackupScenarioTest {
     world.write("key-1", "newer");
     ObjectKey restore = world.restoreNewest("one");
     world.await(restore, BackupPhase.FAILED);
-    assertThat(world.ready(restore)).startsWith("NamespaceNotEmpty: Namespace test already has 1 records");
+    assertThat(world.ready(restore))
+        .startsWith("NamespaceNotEmpty: Namespace test already has 1 records");
     assertThat(world.read("key-2")).isEmpty();
 
     world.patch(restore, "{\"spec\":{\"overwrite\":true}}");
@@ -179,7 +192,11 @@ class BackupScenarioTest {
   void bootstrapRestoreOutlastsALongOutageOfTheStore() {
     BackupFixture world = withBackup();
     world.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
-    ObjectKey restore = world.create(BackupKind.RESTORE, "one", "\"allowNoBackup\":true,\"source\":" + BackupFixture.DESTINATION);
+    ObjectKey restore =
+        world.create(
+            BackupKind.RESTORE,
+            "one",
+            "\"allowNoBackup\":true,\"source\":" + BackupFixture.DESTINATION);
     world.await(restore, BackupPhase.FAILED);
     world.store.setOutage(Optional.empty());
 
@@ -240,7 +257,8 @@ class BackupScenarioTest {
         .extracting(one -> one.key().name())
         .containsExactly("hourly-202601010300", "hourly-202601010400");
     assertThat(world.store.complete()).hasSize(3).startsWith(OLD);
-    assertThat(world.ready(schedule)).isEqualTo("Scheduled: The next backup is at 2026-01-01T05:00:00Z");
+    assertThat(world.ready(schedule))
+        .isEqualTo("Scheduled: The next backup is at 2026-01-01T05:00:00Z");
     assertThat(world.changesWithin(Duration.ofMinutes(20))).isZero();
 
     world.delete(schedule);
@@ -261,18 +279,23 @@ class BackupScenarioTest {
 
     world.patch(schedule, "{\"spec\":{\"suspend\":false}}");
     world.engine.run(Duration.ofMinutes(10));
-    assertThat(world.objects.list(BackupKind.BACKUP.kind())).extracting(one -> one.key().name()).containsExactly("hourly-202601010500");
+    assertThat(world.objects.list(BackupKind.BACKUP.kind()))
+        .extracting(one -> one.key().name())
+        .containsExactly("hourly-202601010500");
   }
 
   @Test
   void failingScheduleKeepsThreeFailuresAndEveryBackup() {
     BackupFixture world = withRecords();
-    IntStream.rangeClosed(1, 3).forEach(day -> world.addBackup("2020010" + day + "T000000Z-hourly-1", "owner.default.hourly"));
+    IntStream.rangeClosed(1, 3)
+        .forEach(
+            day -> world.addBackup("2020010" + day + "T000000Z-hourly-1", "owner.default.hourly"));
     world.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
     ObjectKey schedule = world.schedule();
     world.engine.run(HOURS.plusMinutes(10));
 
-    assertThat(world.ready(schedule)).startsWith("BackupFailed: AerospikeBackup hourly-202601010500 is Failed");
+    assertThat(world.ready(schedule))
+        .startsWith("BackupFailed: AerospikeBackup hourly-202601010500 is Failed");
     assertThat(world.objects.list(BackupKind.BACKUP.kind())).hasSize(3);
     assertThat(world.store.complete()).hasSize(3);
   }
@@ -326,7 +349,14 @@ class BackupScenarioTest {
   @Test
   void rejectedBackupIsExplainedInTheScheduleStatus() {
     BackupFixture world = withRecords();
-    world.env.kubernetes().api().add((_, key) -> Optional.of(ApiFault.forbidden()).filter(_ -> key.kind().equals(BackupKind.BACKUP.kind())));
+    world
+        .env
+        .kubernetes()
+        .api()
+        .add(
+            (_, key) ->
+                Optional.of(ApiFault.forbidden())
+                    .filter(_ -> key.kind().equals(BackupKind.BACKUP.kind())));
 
     world.awaitReason(world.schedule(), "Forbidden");
   }

@@ -1,26 +1,27 @@
 package io.acko.adapters.simulation.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.acko.domain.spec.BackupKey;
-import io.acko.application.port.kubernetes.BackupRepository;
-import java.time.Duration;
-import io.acko.domain.json.JsonObject;
-import io.acko.adapters.simulation.kubernetes.Kinds;
-import java.util.List;
+
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
-
+import io.acko.application.port.kubernetes.BackupRepository;
 import io.acko.application.port.kubernetes.BackupRepositoryContract;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.BackupKey;
+import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 class StoreBackupRepositoryTest extends BackupRepositoryContract {
 
   private final SimulationEngine world = new SimulationEngine(new Seed(1));
   private final SimulatedKubernetes kubernetes = SimulatedKubernetes.withoutControllers(world);
-  private final BackupRepository repository = new StoreBackupRepository(world, kubernetes.api(), Duration.ofSeconds(1), _ -> {});
+  private final BackupRepository repository =
+      new StoreBackupRepository(world, kubernetes.api(), Duration.ofSeconds(1), _ -> {});
 
   @Override
   protected BackupRepository repository() {
@@ -34,13 +35,22 @@ class StoreBackupRepositoryTest extends BackupRepositoryContract {
 
   @Override
   protected void annotate(BackupKey key, String annotation, String value) {
-    JsonObject patch = JsonObject.of("metadata", JsonObject.of("annotations", JsonObject.of(annotation, value)));
-    kubernetes.store().edit(StoreWriter.USER, StoreBackupRepository.keyOf(key), WriteCondition.ANY, object -> object.overlaidBy(patch));
+    JsonObject patch =
+        JsonObject.of("metadata", JsonObject.of("annotations", JsonObject.of(annotation, value)));
+    kubernetes
+        .store()
+        .edit(
+            StoreWriter.USER,
+            StoreBackupRepository.keyOf(key),
+            WriteCondition.ANY,
+            object -> object.overlaidBy(patch));
   }
 
   @Override
   protected List<String> eventReasons(BackupKey key) {
-    return kubernetes.store().list(Kinds.EVENT).stream().flatMap(event -> event.written().text("reason").stream()).toList();
+    return kubernetes.store().list(Kinds.EVENT).stream()
+        .flatMap(event -> event.written().text("reason").stream())
+        .toList();
   }
 
   @Override

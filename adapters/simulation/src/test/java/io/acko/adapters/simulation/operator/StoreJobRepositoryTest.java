@@ -1,23 +1,23 @@
 package io.acko.adapters.simulation.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.acko.domain.backup.job.BackupJob;
-import io.acko.domain.spec.BackupKind;
-import java.time.Duration;
-import io.acko.application.port.kubernetes.JobRepository;
-import io.acko.domain.json.JsonObject;
-import java.util.List;
-import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.kubernetes.ObjectStore;
-import io.acko.adapters.simulation.engine.Seed;
+
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.backup.SimulatedBackupStore;
 import io.acko.adapters.simulation.backup.SimulatedJobs;
-import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
+import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
-
+import io.acko.application.port.kubernetes.JobRepository;
 import io.acko.application.port.kubernetes.JobRepositoryContract;
+import io.acko.domain.backup.job.BackupJob;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.BackupKind;
+import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 class StoreJobRepositoryTest extends JobRepositoryContract {
@@ -28,7 +28,13 @@ class StoreJobRepositoryTest extends JobRepositoryContract {
 
   StoreJobRepositoryTest() {
     ObjectStore store = kubernetes.store();
-    var _ = new SimulatedJobs(world, store, new SimulatedAerospike(world, store), new SimulatedBackupStore(), List.of());
+    var _ =
+        new SimulatedJobs(
+            world,
+            store,
+            new SimulatedAerospike(world, store),
+            new SimulatedBackupStore(),
+            List.of());
     store.create(StoreWriter.USER, owner, owner.with(JsonObject.EMPTY));
   }
 
@@ -44,7 +50,8 @@ class StoreJobRepositoryTest extends JobRepositoryContract {
 
   @Override
   protected BackupJob.Owner owner() {
-    return new BackupJob.Owner(owner.kind(), owner.name(), kubernetes.store().get(owner).orElseThrow().uid());
+    return new BackupJob.Owner(
+        owner.kind(), owner.name(), kubernetes.store().get(owner).orElseThrow().uid());
   }
 
   @Override
