@@ -136,6 +136,26 @@ enum Metric {
       "acko_namespace_limit_ratio",
       "Used part of an Aerospike namespace's storage at which writes stop",
       "aerospike_namespace"),
+  LAST_BACKUP(
+      Kind.GAUGE,
+      Origin.OWN,
+      "acko_last_backup_timestamp_seconds",
+      "Unix time at which the newest completed backup started; absent if there is none"),
+  BACKUP_DEADLINE(
+      Kind.GAUGE,
+      Origin.OWN,
+      Scope.SCHEDULE,
+      "acko_backup_schedule_deadline_timestamp_seconds",
+      "Unix time by which a schedule must complete a backup: the first scheduled time after its"
+          + " last completed backup, plus job.activeDeadlineSeconds; absent while it is suspended",
+      "schedule"),
+  BACKUP_SCHEDULE_READY(
+      Kind.GAUGE,
+      Origin.OWN,
+      Scope.SCHEDULE,
+      "acko_backup_schedule_ready",
+      "0 if the Ready condition of a schedule is False, otherwise 1; absent while it is suspended",
+      "schedule"),
   QUEUE_CLUSTERS(
       Kind.GAUGE, Origin.OWN, Scope.OPERATOR, "acko_queue_clusters", "Number of managed clusters"),
   QUEUE_RUNNING(
@@ -271,6 +291,8 @@ enum Metric {
   enum Scope {
     /** One cluster, identified by the first two labels. */
     CLUSTER,
+    /** A backup schedule of the cluster that the first two labels identify. */
+    SCHEDULE,
     /** The operator process. */
     OPERATOR
   }
@@ -313,7 +335,7 @@ enum Metric {
   List<String> labels() {
     Stream<String> further = Stream.of(labels.split(" ")).filter(label -> !label.isEmpty());
     return switch (scope) {
-      case CLUSTER -> Stream.concat(CLUSTER.stream(), further).toList();
+      case CLUSTER, SCHEDULE -> Stream.concat(CLUSTER.stream(), further).toList();
       case OPERATOR -> further.toList();
     };
   }

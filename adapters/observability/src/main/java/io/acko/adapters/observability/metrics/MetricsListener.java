@@ -97,6 +97,11 @@ public final class MetricsListener implements ReconcileListener {
             () -> series.remove(Metric.NEXT_RECONCILE, key));
   }
 
+  /** Returns the clusters that this replica has reconciled and still manages. */
+  public Set<ClusterKey> clusters() {
+    return Set.copyOf(known);
+  }
+
   @Override
   public void onRemoved(ClusterKey key) {
     if (known.remove(key)) {

@@ -35,6 +35,11 @@ final class StatusGauges {
         .lastReconcileTime()
         .ifPresent(
             changed -> series.set(Metric.STATUS_CHANGED, key, (double) changed.getEpochSecond()));
+    status
+        .lastBackup()
+        .ifPresentOrElse(
+            last -> series.set(Metric.LAST_BACKUP, key, (double) last.startTime().getEpochSecond()),
+            () -> series.remove(Metric.LAST_BACKUP, key));
     showPause(key, status, at);
     showConditions(key, status);
     showNamespaces(key, status);

@@ -183,6 +183,23 @@ spec:
           annotations:
             summary: A namespace rejects writes
             description: 'A namespace of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} rejects writes. See the StopWrites condition for the cause and the fix.'
+        - alert: AerospikeBackupTooOld
+          # The deadline follows from the schedule, so the rule fits hourly and weekly backups.
+          expr: |-
+            time() - max by (namespace, exported_namespace, name, schedule) (acko_backup_schedule_deadline_timestamp_seconds) > 0
+          for: 5m
+          labels: {severity: critical}
+          annotations:
+            summary: The last backup is too old
+            description: 'Schedule {{ $labels.schedule }} should have completed a backup of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} {{ $value | humanizeDuration }} ago. Run acko status for the cause.'
+        - alert: AerospikeBackupScheduleFailing
+          expr: |-
+            max by (namespace, exported_namespace, name, schedule) (acko_backup_schedule_ready) == 0
+          for: 15m
+          labels: {severity: warning}
+          annotations:
+            summary: A scheduled backup or its retention fails
+            description: 'Schedule {{ $labels.schedule }} of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} is not ready. Run acko status for the cause.'
         - alert: AerospikeClusterPausedLong
           expr: |-
             time() - max by (namespace, exported_namespace, name) (acko_cluster_paused_timestamp_seconds > 0) > 86400

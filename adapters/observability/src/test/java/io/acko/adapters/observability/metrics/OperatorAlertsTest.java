@@ -110,6 +110,15 @@ class OperatorAlertsTest {
               Map.entry("AerospikeDataAtRisk", r -> condition(r, "DataAtRisk")),
               Map.entry("AerospikeStopWrites", r -> condition(r, "StopWrites")),
               Map.entry(
+                  "AerospikeBackupTooOld",
+                  r ->
+                      r.with(
+                          "acko_backup_schedule_deadline_timestamp_seconds" + DEMO,
+                          during(in(BEGIN), in(Duration.ofDays(1))))),
+              Map.entry(
+                  "AerospikeBackupScheduleFailing",
+                  r -> r.with("acko_backup_schedule_ready" + DEMO, during(0, 1))),
+              Map.entry(
                   "AerospikeClusterPausedLong",
                   r ->
                       r.with(

@@ -5,9 +5,11 @@ import io.acko.application.port.runtime.CertificateMetrics.Validity;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.LastBackup;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.ByteArrayOutputStream;
@@ -46,6 +48,13 @@ final class OperatorMetricsFixture {
                 Map.of(
                     "serving",
                     new Validity(Clusters.NOON, Clusters.NOON.plus(Duration.ofDays(300))))));
+    BackupScheduleGauges.register(
+        registry,
+        listener::clusters,
+        _ -> new Reading.Known<>(List.of(BackupScheduleGaugesTest.schedule("nightly", "demo"))),
+        BackupScheduleGaugesTest.DAILY);
+    LastBackup backup = new LastBackup("nightly-1", Clusters.NOON, Clusters.NOON, "s3://backups");
+    world.status(world.status().toBuilder().lastBackup(Optional.of(backup)).build());
     initializeCounters();
   }
 

@@ -236,6 +236,13 @@ final class ClusterView {
             run ->
                 parts.add(run.id() + ": " + count(run.pendingPods().size(), "pod") + " remaining"));
     parts.add(
+        status
+            .lastBackup()
+            .map(
+                last ->
+                    "last backup " + RelativeTime.of(last.startTime(), now) + ", " + last.name())
+            .orElse("no backup"));
+    parts.add(
         status.pods().entrySet().stream()
             .flatMap(
                 pod -> pod.getValue().lastRestart().map(r -> Map.entry(pod.getKey(), r)).stream())

@@ -102,6 +102,26 @@ class OverviewPageTest {
   }
 
   @Test
+  void showsTheAgeOfTheLastBackup() {
+    Map<String, String> backup =
+        Map.of(
+            "name",
+            "nightly-1",
+            "startTime",
+            Clusters.NOON.minusSeconds(3 * 3600).toString(),
+            "completionTime",
+            Clusters.NOON.toString(),
+            "location",
+            "s3://backups");
+
+    String page =
+        OverviewPage.render(overview(Clusters.bare(stored(Map.of("lastBackup", backup)))));
+
+    assertThat(page).contains("last backup 3 h ago, nightly-1");
+    assertThat(article("shop/carts").getTextContent()).contains("no backup");
+  }
+
+  @Test
   void reportsLeadershipAndStaleWatches() {
     assertThat(PAGE).contains("This replica is the leader.").doesNotContain("may be stale");
     assertThat(

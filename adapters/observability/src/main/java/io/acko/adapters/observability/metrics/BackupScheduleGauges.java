@@ -1,0 +1,84 @@
+package io.acko.adapters.observability.metrics;
+
+import io.acko.application.port.runtime.CronCalendar;
+import io.acko.domain.observation.BackupResource.Schedule;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+
+/**
+ * Exports the backup schedules. They are read from the cache at every scrape, so the deadline of a
+ * schedule also passes if the operator fails to reconcile it.
+ */
+public final class BackupScheduleGauges {
+  private BackupScheduleGauges() {}
+
+  /**
+   * Registers the gauges.
+   *
+   * @param clusters returns the clusters whose schedules are exported
+   */
+  public static void register(
+      PrometheusRegistry registry,
+      Supplier<Set<ClusterKey>> clusters,
+      BackupCache cache,
+      CronCalendar calendar) {
+    Meters meters = new Meters(registry);
+    Supplier<Stream<Schedule>> schedules = () -> active(clusters.get(), cache);
+    gauge(
+        meters, Metric.BACKUP_DEADLINE, schedules, one -> deadline(one, calendar).getEpochSecond());
+    gauge(meters, Metric.BACKUP_SCHEDULE_READY, schedules, one -> isFailing(one) ? 0 : 1);
+  }
+
+  private static void gauge(
+      Meters meters,
+      Metric metric,
+      Supplier<Stream<Schedule>> schedules,
+      ToDoubleFunction<Schedule> value) {
+    meters.gaugeWithCallback(
+        metric,
+        callback ->
+            schedules
+                .get()
+                .forEach(
+                    one ->
+                        callback.call(
+                            value.applyAsDouble(one),
+                            one.cluster().namespace(),
+                            one.clusterName(),
+                            one.metadata().name())));
+  }
+
+  private static Stream<Schedule> active(Set<ClusterKey> clusters, BackupCache cache) {
+    return clusters.stream()
+        .map(ClusterKey::namespace)
+        .distinct()
+        .flatMap(namespace -> cache.list(namespace).known().orElse(List.of()).stream())
+        .filter(Schedule.class::isInstance)
+        .map(Schedule.class::cast)
+        .filter(one -> !one.spec().suspend() && clusters.contains(one.cluster()));
+  }
+
+  /** An invalid schedule never runs, so its backup is due at once. */
+  private static Instant deadline(Schedule schedule, CronCalendar calendar) {
+    Instant last = schedule.status().lastSuccessfulTime().orElse(schedule.metadata().created());
+    return calendar
+        .next(schedule.spec().schedule(), schedule.spec().timeZone(), last)
+        .known()
+        .orElse(last)
+        .plus(schedule.spec().backup().job().deadline());
+  }
+
+  private static boolean isFailing(Schedule schedule) {
+    return schedule.status().conditions().stream()
+        .anyMatch(
+            one -> one.type() == ConditionType.READY && one.status() == Condition.Status.FALSE);
+  }
+}
