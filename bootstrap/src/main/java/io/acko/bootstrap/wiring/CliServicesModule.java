@@ -10,6 +10,7 @@ import io.acko.adapters.kubernetes.KubernetesModule;
 import io.acko.adapters.kubernetes.client.KubernetesSession;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
 import io.acko.adapters.kubernetes.client.KubernetesSettings.LeaseSettings;
+import io.acko.application.port.kubernetes.BackupClient;
 import io.acko.application.port.kubernetes.ClusterEditor;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.ClusterReader;
@@ -81,12 +82,14 @@ public final class CliServicesModule extends AbstractModule {
       ClusterReader records,
       ClusterEditor editor,
       PlanCluster plan,
+      BackupClient backups,
       KubernetesSession session) {
     return new CliServices(
         new ForceRetry(annotator),
         new EditCluster(records, editor),
         plan,
         records,
+        backups,
         session.namespace(),
         session::close);
   }

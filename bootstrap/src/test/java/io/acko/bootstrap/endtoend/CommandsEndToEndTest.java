@@ -185,6 +185,9 @@ class CommandsEndToEndTest {
                 .withApiGroups("acko.io", "", "apps", "policy", "networking.k8s.io", "cilium.io")
                 .withResources(
                     "aerospikeclusters",
+                    "aerospikebackups",
+                    "aerospikerestores",
+                    "aerospikebackupschedules",
                     "services",
                     "configmaps",
                     "persistentvolumeclaims",

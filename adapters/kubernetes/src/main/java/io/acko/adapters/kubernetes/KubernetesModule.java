@@ -32,6 +32,7 @@ import io.acko.adapters.kubernetes.webhook.ApiWebhookInstaller;
 import io.acko.adapters.kubernetes.webhook.KubernetesWebhookCertificateStore;
 import io.acko.adapters.kubernetes.webhook.WebhookInstaller;
 import io.acko.adapters.kubernetes.write.KubernetesBackupRepository;
+import io.acko.adapters.kubernetes.write.KubernetesBackupClient;
 import io.acko.adapters.kubernetes.write.KubernetesClusterEditor;
 import io.acko.adapters.kubernetes.write.KubernetesEventRecorder;
 import io.acko.adapters.kubernetes.write.KubernetesForceRetryRequester;
@@ -39,6 +40,7 @@ import io.acko.adapters.kubernetes.write.KubernetesJobRepository;
 import io.acko.adapters.kubernetes.write.KubernetesResourceWriter;
 import io.acko.adapters.kubernetes.write.KubernetesStatusWriter;
 import io.acko.application.port.kubernetes.BackupRepository;
+import io.acko.application.port.kubernetes.BackupClient;
 import io.acko.application.port.kubernetes.ClusterEditor;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.ClusterReader;
@@ -231,6 +233,12 @@ public final class KubernetesModule extends AbstractModule {
   @Singleton
   static LiveVersionReader liveVersionReader(RestClient api, KubernetesFailureMapper mapper) {
     return new KubernetesLiveVersionReader(api, mapper);
+  }
+
+  @Provides
+  @Singleton
+  static BackupClient backupClient(RestClient api, KubernetesFailureMapper mapper) {
+    return new KubernetesBackupClient(api, mapper);
   }
 
   @Provides

@@ -35,6 +35,7 @@ import java.util.zip.ZipOutputStream;
  *
  * @param version the CLI version
  * @param object the stored AerospikeCluster
+ * @param backups the cluster's backups, restores and schedules
  * @param preview what the next reconcile would do
  */
 public record SupportBundle(
@@ -43,6 +44,7 @@ public record SupportBundle(
     Instant at,
     JsonObject object,
     Reading<List<Event>> events,
+    Reading<List<JsonObject>> backups,
     PreviewResult preview) {
   private static final int WIDTH = 100;
 
@@ -64,8 +66,9 @@ public record SupportBundle(
     Map<String, String> files = new TreeMap<>();
     files.put("README.txt", about());
     files.put("resource.json", json(object));
-    files.put("status.txt", page(out -> new StatusPrinter(object, events, at).print(out)));
+    files.put("status.txt", page(out -> new StatusPrinter(object, events, backups, at).print(out)));
     files.put("status.json", json(StatusDocument.of(object, events)));
+    files.put("backups.json", json(document(backups.known().map(JsonArray::of))));
     files.put("breaker.json", json(object.map("status").map("circuitBreaker")));
     switch (preview) {
       case PreviewResult.Unavailable(String why) ->
@@ -77,8 +80,8 @@ public record SupportBundle(
     return files;
   }
 
-  private static void addPreview(ChangePreview preview, Map<String, String> files) {
-    files.put("plan.txt", page(out -> new PlanPrinter(preview, "(live cluster)").print(out)));
+  private void addPreview(ChangePreview preview, Map<String, String> files) {
+    files.put("plan.txt", page(out -> PlanPrinter.live(preview, at).print(out)));
     Optional<ObservedCluster> seen = preview.observed();
     files.put("pods.json", json(document(seen.map(view -> ObservationDump.document(view.pods())))));
     files.put(
@@ -119,6 +122,7 @@ public record SupportBundle(
     plan.txt       what the next reconcile would do or wait for
     resource.json  the stored resource (status.json has its status and events)
     breaker.json   the circuit breaker
+    backups.json   the backups, restores and schedules
     pods.json      the observed pods (objects.json lists the other owned objects)
     servers.json   the info responses of each Aerospike node
 

@@ -1,9 +1,16 @@
 package io.acko.adapters.cli.command;
 
+import io.acko.application.port.kubernetes.BackupClient;
 import io.acko.application.port.kubernetes.ClusterReader;
 import io.acko.application.usecase.EditCluster;
 import io.acko.application.usecase.ForceRetry;
 import io.acko.application.usecase.PlanCluster;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.BackupKind;
+import io.acko.domain.spec.ClusterKey;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The use cases that a command can run over one connection to an API server.
@@ -12,6 +19,7 @@ import io.acko.application.usecase.PlanCluster;
  * @param edit edits the spec
  * @param plan previews a spec change
  * @param reader reads the stored resource and its events
+ * @param backups creates and reads backups, restores and schedules
  * @param namespace the default namespace of the kubeconfig context
  * @param disconnect closes the connection
  */
@@ -20,9 +28,23 @@ public record CliServices(
     EditCluster edit,
     PlanCluster plan,
     ClusterReader reader,
+    BackupClient backups,
     String namespace,
     Runnable disconnect)
     implements AutoCloseable {
+  /** Returns all backups, restores and schedules of a cluster. */
+  Reading<List<JsonObject>> backupResources(ClusterKey cluster) {
+    List<JsonObject> all = new ArrayList<>();
+    for (BackupKind kind : BackupKind.values()) {
+      Reading<List<JsonObject>> listed = backups.list(kind, cluster);
+      if (listed.known().isEmpty()) {
+        return listed;
+      }
+      all.addAll(listed.known().get());
+    }
+    return new Reading.Known<>(all);
+  }
+
   @Override
   public void close() {
     disconnect.run();

@@ -42,6 +42,8 @@ public record Commands(List<Callable<Integer>> all) {
             new PauseCommand(env),
             new ResumeCommand(env),
             new RestartCommand(env),
+            new BackupCommand(env),
+            new RestoreCommand(env),
             new ForceReconcileCommand(env),
             new CompletionCommand(),
             new CompleteCommand()));

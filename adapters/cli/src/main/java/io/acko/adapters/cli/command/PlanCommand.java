@@ -102,7 +102,7 @@ public final class PlanCommand implements Callable<Integer> {
     return isAllowed(cluster, stored)
         && printPlan(
             services.plan().plan(cluster.key(), desired),
-            "(live cluster)",
+            preview -> PlanPrinter.live(preview, env.time().now()),
             cluster.key(),
             () ->
                 env.simulator()
@@ -149,7 +149,7 @@ public final class PlanCommand implements Callable<Integer> {
             key, version.after().validator().templateValues(), before.map(PlanCommand::spec));
     return printPlan(
         simulation.plan(desired),
-        how,
+        preview -> PlanPrinter.simulated(preview, how),
         key,
         () -> Optional.of(simulation),
         simulated -> simulated.apply(desired, version.after().allowedLosses(before)));
@@ -161,7 +161,7 @@ public final class PlanCommand implements Callable<Integer> {
 
   private boolean printPlan(
       PreviewResult result,
-      String how,
+      Function<ChangePreview, PlanPrinter> printer,
       ClusterKey key,
       Supplier<Optional<SimulatedCluster>> simulation,
       Function<SimulatedCluster, SimulatedChange> rollout) {
@@ -169,7 +169,7 @@ public final class PlanCommand implements Callable<Integer> {
       case PreviewResult.Unavailable(String why) -> unreadable(key, why);
       case PreviewResult.Available(ChangePreview preview) -> {
         TextWriter writer = writer();
-        new PlanPrinter(preview, how).print(writer);
+        printer.apply(preview).print(writer);
         writer.flush();
         if (!noSimulation) {
           simulation

@@ -5,7 +5,6 @@ import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -14,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 
-/** Reads an AerospikeCluster every second until there is a result, or the cluster is deleted. */
-final class ClusterWatcher {
+/** Reads a resource every second until there is a result, or the resource is deleted. */
+final class ResourceWatcher {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /** Long enough for a restart of the API server. */
@@ -28,10 +27,10 @@ final class ClusterWatcher {
   /**
    * How a watch ended.
    *
-   * @param message follows the name of the cluster
+   * @param message follows the name of the resource
    */
   record Result(int exitCode, String message) {
-    void print(ClusterKey key, CommandLine line, int columns) {
+    void print(Object key, CommandLine line, int columns) {
       TextWriter writer = new TextWriter(exitCode == 0 ? line.getOut() : line.getErr(), columns);
       writer.text("", key + " " + message);
       writer.flush();
@@ -44,11 +43,11 @@ final class ClusterWatcher {
     Optional<Result> onRead(JsonObject object, Duration elapsed);
   }
 
-  ClusterWatcher(Supplier<ReadResult<JsonObject>> reader, TimeSource time) {
+  ResourceWatcher(Supplier<ReadResult<JsonObject>> reader, TimeSource time) {
     this(reader, time, interval -> LockSupport.parkNanos(interval.toNanos()));
   }
 
-  ClusterWatcher(
+  ResourceWatcher(
       Supplier<ReadResult<JsonObject>> reader, TimeSource time, Consumer<Duration> sleep) {
     this.reader = reader;
     this.time = time;

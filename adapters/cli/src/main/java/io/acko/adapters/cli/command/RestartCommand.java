@@ -1,9 +1,7 @@
 package io.acko.adapters.cli.command;
 
 import io.acko.adapters.cli.output.ProgressPrinter;
-import io.acko.adapters.ui.file.UsageException;
 import io.acko.application.usecase.RestartEdit;
-import io.acko.domain.spec.CircuitBreakerOverrides;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -58,15 +56,7 @@ public final class RestartCommand implements Callable<Integer> {
           "Empty each pod's storage and refill it from the other replicas, so that the restart brings no deleted records back.")
   private boolean refill;
 
-  @Option(names = "--wait", description = "Show the progress and wait for the result.")
-  private boolean wait;
-
-  @Option(
-      names = "--timeout",
-      paramLabel = "DURATION",
-      description = "Longest time to wait, such as 90s or 1h30m (default: none). Implies --wait.")
-  private Optional<String> timeout = Optional.empty();
-
+  @Mixin private WaitOptions wait = new WaitOptions();
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
   public RestartCommand(CliEnvironment env) {
@@ -76,29 +66,19 @@ public final class RestartCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     String id = "cli-" + ID.format(env.time().now());
-    Optional<Duration> limit = timeout.map(RestartCommand::duration);
+    Optional<Duration> limit = wait.timeout();
     return new EditRunner(env, connection, spec.commandLine())
         .run(
             name,
             new RestartEdit(id, pods, refill),
-            (services, key) -> wait || limit.isPresent() ? await(services, key, id, limit) : 0);
+            (services, key) -> wait.isRequested() ? await(services, key, id, limit) : 0);
   }
 
   private int await(CliServices services, ClusterKey key, String id, Optional<Duration> limit) {
-    ClusterWatcher.Result result =
+    ResourceWatcher.Result result =
         new RestartWaiter(id, new ProgressPrinter(spec.commandLine().getOut(), env.isTerminal()))
-            .await(new ClusterWatcher(() -> services.reader().stored(key), env.time()), limit);
+            .await(new ResourceWatcher(() -> services.reader().stored(key), env.time()), limit);
     result.print(key, spec.commandLine(), env.columns());
     return result.exitCode();
-  }
-
-  private static Duration duration(String text) {
-    return CircuitBreakerOverrides.duration(text)
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    "--timeout "
-                        + text
-                        + " is not a positive duration; use a value such as 90s or 1h30m"));
   }
 }

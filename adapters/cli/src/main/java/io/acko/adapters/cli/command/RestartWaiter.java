@@ -1,6 +1,6 @@
 package io.acko.adapters.cli.command;
 
-import io.acko.adapters.cli.command.ClusterWatcher.Result;
+import io.acko.adapters.cli.command.ResourceWatcher.Result;
 import io.acko.adapters.cli.output.ProgressPrinter;
 import io.acko.adapters.crd.mapping.StatusMapping;
 import io.acko.adapters.ui.text.RelativeTime;
@@ -43,7 +43,7 @@ final class RestartWaiter {
   }
 
   /** Waits until the restart has ended or cannot continue. */
-  Result await(ClusterWatcher watcher, Optional<Duration> timeout) {
+  Result await(ResourceWatcher watcher, Optional<Duration> timeout) {
     return watcher
         .watch(this::onRead, printer, timeout)
         .orElseGet(() -> unfinished(TIMED_OUT, "was not restarted within --timeout", state));

@@ -57,7 +57,7 @@ public final class StatusCommand implements Callable<Integer> {
         .read(
             name,
             (services, key, object) -> {
-              print(object, services.reader().events(key));
+              print(services, key, object);
               return watch ? watch(services, key) : 0;
             });
   }
@@ -65,8 +65,8 @@ public final class StatusCommand implements Callable<Integer> {
   private int watch(CliServices services, ClusterKey key) {
     spec.commandLine().getOut().println();
     ProgressPrinter printer = new ProgressPrinter(spec.commandLine().getOut(), env.isTerminal());
-    ClusterWatcher.Result result =
-        new ClusterWatcher(() -> services.reader().stored(key), env.time())
+    ResourceWatcher.Result result =
+        new ResourceWatcher(() -> services.reader().stored(key), env.time())
             .watch(
                 (object, elapsed) -> {
                   printer.show(elapsed, StatusMapping.read(object.map("status")));
@@ -79,13 +79,15 @@ public final class StatusCommand implements Callable<Integer> {
     return result.exitCode();
   }
 
-  private void print(JsonObject object, Reading<List<Event>> events) {
+  private void print(CliServices services, ClusterKey key, JsonObject object) {
+    Reading<List<Event>> events = services.reader().events(key);
     PrintWriter out = spec.commandLine().getOut();
     if (output.isJson()) {
       out.println(PrettyJson.write(StatusDocument.of(object, events)));
       out.flush();
     } else {
-      new StatusPrinter(object, events, env.time().now()).print(new TextWriter(out, env.columns()));
+      new StatusPrinter(object, events, services.backupResources(key), env.time().now())
+          .print(new TextWriter(out, env.columns()));
     }
   }
 }

@@ -59,6 +59,7 @@ public final class SupportBundleCommand implements Callable<Integer> {
         env.time().now(),
         object,
         services.reader().events(key),
+        services.backupResources(key),
         services.plan().plan(key, ClusterSpec.read(object.map("spec"))));
   }
 

@@ -6,6 +6,7 @@ import io.acko.adapters.crd.schema.SchemaFieldList;
 import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.plan.ChangePreview;
 import io.acko.application.plan.ChangeRisk;
+import io.acko.application.plan.PodImpact;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonValue;
@@ -19,6 +20,7 @@ import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,13 +35,26 @@ public final class PlanPrinter {
 
   private final ChangePreview preview;
   private final String where;
+  private final Optional<Instant> now;
+
+  /** Returns a printer for the preview of a live cluster. */
+  public static PlanPrinter live(ChangePreview preview, Instant now) {
+    return new PlanPrinter(preview, "(live cluster)", Optional.of(now));
+  }
 
   /**
-   * @param where which cluster was read, for the first line
+   * Returns a printer for the preview of a simulated cluster, whose backups are not known.
+   *
+   * @param where describes the cluster in the first line
    */
-  public PlanPrinter(ChangePreview preview, String where) {
+  public static PlanPrinter simulated(ChangePreview preview, String where) {
+    return new PlanPrinter(preview, where, Optional.empty());
+  }
+
+  private PlanPrinter(ChangePreview preview, String where, Optional<Instant> now) {
     this.preview = preview;
     this.where = where;
+    this.now = now;
   }
 
   public void print(TextWriter writer) {
@@ -60,6 +75,37 @@ public final class PlanPrinter {
             });
     new PodImpactPrinter(preview).print(writer);
     dangers(writer);
+    lastBackup(writer);
+  }
+
+  /** Before a change that risks data or stops a pod, shows what a restore would bring back. */
+  private void lastBackup(TextWriter writer) {
+    boolean risky =
+        !preview.risks().isEmpty() || preview.pods().stream().anyMatch(PlanPrinter::isStopped);
+    if (risky && preview.observed().isPresent() && now.isPresent()) {
+      ClusterKey key = preview.key();
+      writer.blank();
+      writer.item(
+          "last backup  ",
+          preview
+              .observed()
+              .get()
+              .resource()
+              .status()
+              .lastBackup()
+              .map(last -> BackupPrinter.last(last, now.get()))
+              .orElse("none completed"));
+      writer.item(
+          "  → ",
+          "to take one now: acko backup %s -n %s --wait".formatted(key.name(), key.namespace()));
+    }
+  }
+
+  private static boolean isStopped(PodImpact pod) {
+    return switch (pod.action()) {
+      case UNCHANGED, CREATE, RECONFIGURE -> false;
+      case HIBERNATE, RESTART, REMOVE -> true;
+    };
   }
 
   private String seen() {

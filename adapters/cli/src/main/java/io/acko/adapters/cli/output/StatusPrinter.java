@@ -40,17 +40,24 @@ public final class StatusPrinter {
   private final JsonObject stored;
   private final ClusterStatus status;
   private final Reading<List<Event>> events;
+  private final Reading<List<JsonObject>> backups;
   private final Instant now;
 
   /**
    * @param object the whole AerospikeCluster resource
+   * @param backups the cluster's backups, restores and schedules
    * @param now the time that ages are relative to
    */
-  public StatusPrinter(JsonObject object, Reading<List<Event>> events, Instant now) {
+  public StatusPrinter(
+      JsonObject object,
+      Reading<List<Event>> events,
+      Reading<List<JsonObject>> backups,
+      Instant now) {
     this.metadata = object.map("metadata");
     this.stored = object.map("status");
     this.status = StatusMapping.read(stored);
     this.events = events;
+    this.backups = backups;
     this.now = now;
   }
 
@@ -72,11 +79,18 @@ public final class StatusPrinter {
     status
         .namespaces()
         .forEach((name, one) -> entry(out, "namespace", name + ": " + one.summary()));
+    if (!stored.isEmpty()) {
+      entry(
+          out,
+          "backup",
+          status.lastBackup().map(last -> BackupPrinter.last(last, now)).orElse("none completed"));
+    }
     status.templateSnapshot().ifPresent(snapshot -> entry(out, "template", template(snapshot)));
     status.operatorState().operation().ifPresent(run -> entry(out, "operation", operation(run)));
     entry(out, "restarts", list("pending: ", status.pendingRestartPods()));
     pods(out);
     restarts(out);
+    BackupPrinter.print(backups, now, out);
     conditions(out);
     events(out);
     out.flush();

@@ -41,6 +41,16 @@ class SupportBundleTest {
   private static final PreviewResult UNSEEN =
       new PreviewResult.Unavailable("password=hunter2-c was refused");
 
+  private static final Reading<List<JsonObject>> NO_BACKUPS = new Reading.Known<>(List.of());
+
+  private static final String BACKUP =
+      """
+      kind: AerospikeBackup
+      metadata: {name: nightly-1}
+      spec: {destination: {s3: {endpoint: "https://a:hunter2-o@s3", credentialsSecretName: kept-s3}}}
+      status: {conditions: [{type: Ready, reason: JobFailed, message: "token=hunter2-p"}]}
+      """;
+
   private static final String HOSTILE =
       """
       metadata:
@@ -84,6 +94,7 @@ class SupportBundleTest {
                     "Failed",
                     "curl -H 'authorization: basic aHVudGVyMi1t' secret=hunter2-n",
                     Optional.of(NOON)))),
+        new Reading.Known<>(List.of(YamlCodec.read("given", BACKUP).getFirst().object())),
         UNSEEN);
   }
 
@@ -97,6 +108,7 @@ class SupportBundleTest {
         .contains("the-admin-secret", "kept-name", "kept-key", "REDACTED", "HARMLESS")
         .contains("\"automountServiceAccountToken\"")
         .doesNotContain("managedFields");
+    assertThat(files.get("backups.json")).contains("nightly-1", "kept-s3", "JobFailed");
     assertThat(files.get("plan.txt")).contains("cannot read the cluster").contains("was refused");
     assertThat(files.get("README.txt")).contains("data/memory-3", "acko 1.2.3", "9.9.9");
   }
@@ -139,7 +151,8 @@ class SupportBundleTest {
   void redactsEverySecretFormatAndKeepsSurroundingText(String field) throws InvalidYamlException {
     JsonObject object = YamlCodec.read("given", "spec: {" + field + "}").getFirst().object();
     SupportBundle bundle =
-        new SupportBundle("1.2.3", KEY, NOON, object, new Reading.Unknown<>("not asked"), UNSEEN);
+        new SupportBundle(
+            "1.2.3", KEY, NOON, object, new Reading.Unknown<>("not asked"), NO_BACKUPS, UNSEEN);
 
     String json = bundle.files().get("resource.json");
     assertThat(json).doesNotContain("hunter2").contains("kept");
@@ -177,7 +190,8 @@ class SupportBundleTest {
                 ports.time())
             .plan(KEY, spec);
     Map<String, String> files =
-        new SupportBundle("1.2.3", KEY, NOON, object, new Reading.Unknown<>("not asked"), outlook)
+        new SupportBundle(
+                "1.2.3", KEY, NOON, object, new Reading.Unknown<>("not asked"), NO_BACKUPS, outlook)
             .files();
     assertThat(files.get("pods.json")).contains("\"memory-3-0-2\"", "\"ready\"");
     assertThat(files.get("servers.json")).contains("\"memory-3-0-0\"", "\"membership\"");
@@ -197,7 +211,13 @@ class SupportBundleTest {
     for (Event event : events) {
       SupportBundle bundle =
           new SupportBundle(
-              "1.2.3", KEY, NOON, hostile().object(), new Reading.Known<>(List.of(event)), UNSEEN);
+              "1.2.3",
+              KEY,
+              NOON,
+              hostile().object(),
+              new Reading.Known<>(List.of(event)),
+              NO_BACKUPS,
+              UNSEEN);
       assertThat(bundle.files().get("status.txt")).contains("--password").doesNotContain("hunter2");
     }
   }

@@ -2,7 +2,7 @@ package io.acko.adapters.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.cli.command.ClusterWatcher.Result;
+import io.acko.adapters.cli.command.ResourceWatcher.Result;
 import io.acko.adapters.cli.output.ProgressPrinter;
 import io.acko.adapters.crd.mapping.StatusMapping;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
@@ -168,7 +168,7 @@ class RestartWaiterTest {
     env.user().applySpec();
     return new RestartWaiter(ID, new ProgressPrinter(new PrintWriter(out), terminal))
         .await(
-            new ClusterWatcher(this::read, env.engine()::now, env.engine()::run),
+            new ResourceWatcher(this::read, env.engine()::now, env.engine()::run),
             Optional.of(timeout));
   }
 

@@ -45,7 +45,8 @@ class StatusPrinterTest {
   @ValueSource(strings = {"status-open", "status-waiting", "status-none"})
   void matchesGoldenFile(String name) throws IOException, InvalidYamlException {
     StringWriter out = new StringWriter();
-    new StatusPrinter(given(name), EVENTS, NOON).print(new TextWriter(new PrintWriter(out), 100));
+    new StatusPrinter(given(name), EVENTS, backups(name), NOON)
+        .print(new TextWriter(new PrintWriter(out), 100));
 
     Path golden = RESOURCES.resolve("golden/" + name + ".txt");
     if (Boolean.getBoolean("pages.write")) {
@@ -55,12 +56,18 @@ class StatusPrinterTest {
   }
 
   @Test
-  void reportsUnreadableEventsAsUnknown() throws IOException, InvalidYamlException {
+  void reportsUnreadableEventsAndBackupsAsUnknown() throws IOException, InvalidYamlException {
     StringWriter out = new StringWriter();
-    new StatusPrinter(given("status-none"), new Reading.Unknown<>("events is forbidden"), NOON)
+    new StatusPrinter(
+            given("status-none"),
+            new Reading.Unknown<>("events is forbidden"),
+            new Reading.Unknown<>("backups are forbidden"),
+            NOON)
         .print(new TextWriter(new PrintWriter(out), 100));
 
-    assertThat(out.toString()).contains("events  unknown: events is forbidden");
+    assertThat(out.toString())
+        .contains(
+            "events  unknown: events is forbidden", "backups  unknown: backups are forbidden");
   }
 
   @Test
@@ -72,7 +79,11 @@ class StatusPrinterTest {
           conditions: [{type: FutureCondition, status: "True", reason: Why, message: text}]
         """;
     StringWriter out = new StringWriter();
-    new StatusPrinter(YamlCodec.read("acko", yaml).getFirst().object(), EVENTS, NOON)
+    new StatusPrinter(
+            YamlCodec.read("acko", yaml).getFirst().object(),
+            EVENTS,
+            new Reading.Known<>(List.of()),
+            NOON)
         .print(new TextWriter(new PrintWriter(out), 100));
 
     assertThat(out.toString()).contains("FuturePhase", "FutureCondition").doesNotContain("breaker");
@@ -91,7 +102,16 @@ class StatusPrinterTest {
   }
 
   private static JsonObject given(String name) throws IOException, InvalidYamlException {
+    return documents(name).getFirst();
+  }
+
+  private static Reading<List<JsonObject>> backups(String name)
+      throws IOException, InvalidYamlException {
+    return new Reading.Known<>(documents(name).stream().skip(1).toList());
+  }
+
+  private static List<JsonObject> documents(String name) throws IOException, InvalidYamlException {
     Path file = RESOURCES.resolve("given/" + name + ".yaml");
-    return YamlCodec.read(name, Files.readString(file)).getFirst().object();
+    return YamlCodec.read(name, Files.readString(file)).stream().map(one -> one.object()).toList();
   }
 }

@@ -48,7 +48,19 @@ public final class UncachedReader {
 
   /** Reads a list. */
   public Reading<JsonObject> list(ApiPath path) {
-    return switch (get(path)) {
+    return list(get(path));
+  }
+
+  /** Reads a list, which is empty if its CRD is not installed. */
+  public Reading<JsonObject> listIfInstalled(ApiPath path) {
+    ApiResponse response = get(path);
+    return response instanceof Rejected rejected && rejected.code() == NOT_FOUND
+        ? new Reading.Known<>(JsonObject.EMPTY)
+        : list(response);
+  }
+
+  private Reading<JsonObject> list(ApiResponse response) {
+    return switch (response) {
       case Accepted(JsonObject body) -> new Reading.Known<>(body);
       case Rejected rejected -> new Reading.Unknown<>(describe(rejected));
       case NoResponse unanswered -> new Reading.Unknown<>(describe(unanswered));

@@ -59,6 +59,10 @@ public final class StoreContractWorld implements ContractEnvironment {
         .findFirst();
   }
 
+  ObjectStore store() {
+    return store;
+  }
+
   /** Returns operator ports with synced caches. */
   public OperatorProcess process() {
     OperatorProcess process =
