@@ -3,6 +3,12 @@ package io.acko.bootstrap.blackbox;
 import static io.acko.bootstrap.blackbox.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
+import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
+import java.time.Instant;
+import io.acko.bootstrap.CliRunner;
 import com.aerospike.client.AerospikeClient;
 import com.aerospike.client.Info;
 import io.acko.adapters.testkit.cluster.Clusters;
@@ -38,12 +44,14 @@ final class ClusterUnderTest implements AutoCloseable {
   private static final String SMALL =
       "podSpec: {aerospikeContainer: {resources: {requests: {cpu: 100m, memory: 256Mi}}}}";
 
+  private final Installation installation;
   private final KubernetesClient client;
   private final ScratchNamespace namespace;
   private Optional<Records> records = Optional.empty();
   private Optional<PodHistory> history = Optional.empty();
 
   ClusterUnderTest(Installation installation) {
+    this.installation = installation;
     client = installation.client();
     namespace = ScratchNamespace.create(client, "acko-e2e");
   }
@@ -128,11 +136,58 @@ final class ClusterUnderTest implements AutoCloseable {
 
   /** Returns the response of every Aerospike node to an info command. */
   List<String> info(String command) {
-    try (AerospikeClient aerospike = records().connect()) {
+    try (AerospikeClient aerospike = connect()) {
       return Arrays.stream(aerospike.getNodes())
           .map(node -> Info.request(aerospike.getInfoPolicyDefault(), node, command))
           .toList();
     }
+  }
+
+  /** Returns a new client, which the caller closes. */
+  AerospikeClient connect() {
+    return Records.connect(this::readyIps);
+  }
+
+  /** Runs a command of the CLI in this namespace. */
+  CliRunner.Result acko(String words) {
+    CliRunner.Result result =
+        new CliRunner()
+            .at(Instant::now)
+            .with("ACKO_KUBECONFIG", installation.kubeconfig())
+            .run((words + " -n " + namespace()).split(" "));
+    System.out.printf("$ acko %s%n%s%s", words, result.out(), result.err());
+    return result;
+  }
+
+  /** Creates other objects in this namespace. */
+  void createObjects(String yaml) {
+    client.resourceList(yaml).inNamespace(namespace()).create();
+  }
+
+  /** Returns the client for a kind of {@code acko.io} in this namespace. */
+  NonNamespaceOperation<
+          GenericKubernetesResource,
+          GenericKubernetesResourceList,
+          Resource<GenericKubernetesResource>>
+      resources(String kind) {
+    return client.genericKubernetesResources("acko.io/v1alpha1", kind).inNamespace(namespace());
+  }
+
+  /** Deletes the cluster and waits until its pods are gone. */
+  void delete() {
+    resource().delete();
+    await("deletion of the cluster")
+        .until(() -> resource().get() == null && databasePods().list().getItems().isEmpty());
+  }
+
+  /** Deletes the Kubernetes namespace with all its objects, and creates it again. */
+  void recreateNamespace() {
+    Resource<Namespace> old = client.namespaces().withName(namespace());
+    old.delete();
+    await("deletion of the namespace").until(() -> old.get() == null);
+    client
+        .resource(new NamespaceBuilder().withNewMetadata().withName(namespace()).endMetadata().build())
+        .create();
   }
 
   /** Asserts that the cluster accepts writes and has every record that it acknowledged. */

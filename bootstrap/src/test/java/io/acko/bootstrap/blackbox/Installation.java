@@ -3,6 +3,7 @@ package io.acko.bootstrap.blackbox;
 import static io.acko.bootstrap.blackbox.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.spec.BackupKind;
 import io.acko.adapters.testkit.cluster.Clusters;
 import io.acko.bootstrap.Wiring;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -64,6 +65,19 @@ final class Installation implements AutoCloseable {
     return client;
   }
 
+  /** Returns the path of a kubeconfig for the CLI. */
+  String kubeconfig() {
+    if (k3s.isEmpty()) {
+      return System.getenv("KUBECONFIG");
+    }
+    try {
+      return Files.writeString(Path.of("target", "k3s.yaml"), k3s.get().getKubeConfigYaml())
+          .toString();
+    } catch (IOException unwritable) {
+      throw new UncheckedIOException(unwritable);
+    }
+  }
+
   private Deployment install() {
     List<HasMetadata> objects = new ArrayList<>(client.resourceList(Wiring.run("crds")).items());
     Map<?, ?> kustomization =
@@ -122,6 +136,10 @@ final class Installation implements AutoCloseable {
     List<Pod> pods = client.pods().inNamespace(namespace).list().getItems();
     return Stream.of(
             Clusters.of(client).inNamespace(namespace).list().getItems().stream()
+                .map(Serialization::asYaml),
+            Stream.of(BackupKind.values())
+                .map(kind -> client.genericKubernetesResources(BackupKind.API_VERSION, kind.kind()))
+                .flatMap(all -> all.inNamespace(namespace).list().getItems().stream())
                 .map(Serialization::asYaml),
             client.v1().events().inNamespace(namespace).list().getItems().stream()
                 .map(

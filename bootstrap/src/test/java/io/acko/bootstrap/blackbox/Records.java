@@ -59,12 +59,16 @@ final class Records implements AutoCloseable {
 
   /** Returns a new client, which the caller closes. */
   AerospikeClient connect() {
-    return await("a connection to Aerospike")
-        .ignoreExceptionsInstanceOf(AerospikeException.class)
-        .until(this::newClient, _ -> true);
+    return connect(seeds);
   }
 
-  private AerospikeClient newClient() {
+  static AerospikeClient connect(Supplier<List<String>> seeds) {
+    return await("a connection to Aerospike")
+        .ignoreExceptionsInstanceOf(AerospikeException.class)
+        .until(() -> newClient(seeds), _ -> true);
+  }
+
+  private static AerospikeClient newClient(Supplier<List<String>> seeds) {
     ClientPolicy policy = new ClientPolicy();
     policy.timeout = TIMEOUT_MILLIS;
     policy.writePolicyDefault.setTimeout(TIMEOUT_MILLIS);
@@ -148,7 +152,7 @@ final class Records implements AutoCloseable {
   private void reconnect() {
     try {
       AerospikeClient failed = client;
-      client = newClient();
+      client = newClient(seeds);
       failed.close();
     } catch (AerospikeException | KubernetesClientException unavailable) {
       // The next failed write tries again.

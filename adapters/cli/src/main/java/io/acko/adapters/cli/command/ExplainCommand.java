@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
     name = "explain",
     description = {
       "Describe a field, parameter, annotation, validation rule, condition or reason.",
-      "Examples: spec.rackConfig.racks.id, namespaces.default-ttl, proto-fd-max."
+      "Examples: spec.rackConfig.racks.id, namespaces.default-ttl, proto-fd-max, AerospikeRestore.source."
     },
     mixinStandardHelpOptions = true)
 public final class ExplainCommand implements Callable<Integer> {

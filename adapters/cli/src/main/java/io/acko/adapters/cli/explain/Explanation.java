@@ -1,5 +1,6 @@
 package io.acko.adapters.cli.explain;
 
+import io.acko.domain.spec.BackupKind;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.CrdField;
 import io.acko.adapters.crd.schema.SchemaFieldList;
@@ -13,7 +14,7 @@ import java.util.SortedSet;
 
 /**
  * Looks a name up for {@code acko explain}: first among CRD fields, then Aerospike parameters,
- * validation rules, status conditions and reasons, and annotations.
+ * validation rules, status conditions and reasons, fields of the backup kinds, and annotations.
  */
 public final class Explanation {
   private static final String CONFIG = "aerospikeConfig.";
@@ -38,7 +39,38 @@ public final class Explanation {
         || RulePrinter.print(name, writer)
         || StatusTermPrinter.print(name, writer)
         || printFields(writer, "spec." + name)
+        || printBackupFields(writer)
         || AnnotationPrinter.print(name, writer);
+  }
+
+  /** Prints a field of a backup, restore or schedule. A leading kind selects one of them. */
+  private boolean printBackupFields(TextWriter writer) {
+    List<String> printed = new ArrayList<>();
+    for (BackupKind kind : BackupKind.values()) {
+      String path = name.replaceFirst("(?i)^" + kind.kind() + "(\\.|$)", "");
+      SchemaFieldList fields = SchemaFieldList.of(definition(kind));
+      Optional<CrdField> field =
+          fields
+              .find(path.isEmpty() && !name.isEmpty() ? "spec" : path)
+              .or(() -> fields.find("spec." + path))
+              .filter(one -> !printed.contains(one.description()));
+      if (field.isPresent()) {
+        if (!printed.isEmpty()) {
+          writer.blank();
+        }
+        printed.add(field.get().description());
+        new FieldPrinter(kind.kind(), fields, field.get()).print(writer);
+      }
+    }
+    return !printed.isEmpty();
+  }
+
+  private static CustomResourceDefinitions definition(BackupKind kind) {
+    return switch (kind) {
+      case BACKUP -> CustomResourceDefinitions.BACKUPS;
+      case RESTORE -> CustomResourceDefinitions.RESTORES;
+      case SCHEDULE -> CustomResourceDefinitions.SCHEDULES;
+    };
   }
 
   private boolean printFields(TextWriter writer, String path) {

@@ -132,6 +132,17 @@ class ExplanationTest {
     assertThat(explanation(written)).startsWith(path + "\n");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "AerospikeRestore, spec, AerospikeRestore",
+    "aerospikebackupschedule.destination.s3, spec.destination.s3, AerospikeBackupSchedule",
+    "AerospikeBackup.status.phase, status.phase, AerospikeBackup",
+    "retention.maxCount, spec.retention.maxCount, AerospikeBackupSchedule"
+  })
+  void findsFieldOfABackupKind(String written, String path, String kind) {
+    assertThat(explanation(written)).startsWith(path + "\n  a field of " + kind + "\n");
+  }
+
   @Test
   void everyRuleIsExplainedByItsId() {
     for (ValidationRule rule : RuleCatalog.ALL) {
