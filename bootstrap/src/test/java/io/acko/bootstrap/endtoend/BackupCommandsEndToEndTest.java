@@ -81,7 +81,7 @@ class BackupCommandsEndToEndTest {
     assertResult("backup memory-3 --name b", 0, "is created");
 
     assertResult("restore memory-3 --name a --backup b --overwrite", 0, "is created");
-    assertSpec("AerospikeRestore", "a", "backupName: b", "overwrite: true", "job: {parallel: 4}");
+    assertSpec("AerospikeRestore", "a", "backupName: b", "overwrite: true");
     assertResult("restore memory-3 --name b --from pvc://nightly/" + ID + "/", 0, "is created");
     assertSpec("AerospikeRestore", "b", "source: " + STORE, "backupId: " + ID, "overwrite: false");
     assertResult("restore memory-3 --name c --schedule nightly", 0, "is created");

@@ -114,15 +114,15 @@ public final class RestoreCommand implements Callable<Integer> {
             });
   }
 
-  /** The backup's Job settings have the service account and the images that reach its store. */
+  /** The operator would wait for a backup that does not exist, so a wrong name is reported here. */
   private int ofBackup(
       CliServices services, ClusterKey key, BackupRunner runner, JsonObjectBuilder restore) {
     BackupKey source = new BackupKey(BackupKind.BACKUP, key.namespace(), backup.orElseThrow());
     return switch (services.backups().stored(source)) {
-      case ReadResult.Found(JsonObject found) ->
+      case ReadResult.Found<JsonObject> _ ->
           create(
               runner,
-              restore.put("backupName", source.name()).put("job", found.map("spec").get("job")));
+              restore.put("backupName", source.name()));
       case ReadResult.NotFound<JsonObject> _ ->
           runner.fail(source, "does not exist; check the name, or give its location with --from");
       case ReadResult.Unknown<JsonObject>(String why) ->
