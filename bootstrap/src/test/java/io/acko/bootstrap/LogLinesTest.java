@@ -13,8 +13,10 @@ import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.adapters.observability.ObservabilityModule;
 import io.acko.adapters.observability.http.HealthCheck;
 import io.acko.adapters.observability.metrics.ApiRequests;
+import io.acko.adapters.observability.metrics.BackupCache;
 import io.acko.adapters.observability.metrics.WatchAges;
 import io.acko.adapters.observability.metrics.WorkQueueStats;
+import io.acko.application.port.runtime.CronCalendar;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
@@ -25,6 +27,7 @@ import io.acko.domain.Clusters;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.ReconcileDecision;
@@ -58,6 +61,8 @@ class LogLinesTest {
               protected void configure() {
                 bind(WatchAges.class).toInstance(TreeMap::new);
                 bind(ApiRequests.class).toInstance(_ -> {});
+                bind(BackupCache.class).toInstance(_ -> new Reading.Known<>(List.of()));
+                bind(CronCalendar.class).toInstance((_, _, after) -> new Reading.Known<>(after));
                 bind(LeaderStatus.class).toInstance(() -> true);
                 bind(WorkQueueStats.class)
                     .toInstance(

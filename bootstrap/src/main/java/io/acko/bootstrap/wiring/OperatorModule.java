@@ -16,6 +16,7 @@ import io.acko.adapters.observability.ObservabilityModule;
 import io.acko.adapters.observability.http.HealthCheck;
 import io.acko.adapters.observability.http.TelemetryEndpoint;
 import io.acko.adapters.observability.metrics.ApiRequests;
+import io.acko.adapters.observability.metrics.BackupCache;
 import io.acko.adapters.observability.metrics.WatchAges;
 import io.acko.adapters.observability.metrics.WorkQueueStats;
 import io.acko.adapters.statuspage.StatusPageModule;
@@ -24,6 +25,7 @@ import io.acko.adapters.statuspage.page.Overview;
 import io.acko.adapters.webhook.WebhookModule;
 import io.acko.adapters.webhook.WebhookSettings;
 import io.acko.adapters.webhook.server.WebhookServer;
+import io.acko.application.port.kubernetes.BackupRepository;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.TemplateRepository;
 import io.acko.application.port.runtime.CronCalendar;
@@ -164,6 +166,12 @@ public final class OperatorModule extends AbstractModule {
     return () ->
         new Overview(
             watch.clusters(), leadership.isLeader(), watch.isWatching(), VERSION, time.now());
+  }
+
+  @Provides
+  @Singleton
+  static BackupCache backupCache(BackupRepository backups) {
+    return backups::list;
   }
 
   @Provides

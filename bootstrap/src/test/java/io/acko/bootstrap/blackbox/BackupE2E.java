@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.aerospike.client.AerospikeClient;
 import io.acko.bootstrap.CliRunner;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
@@ -120,11 +119,15 @@ class BackupE2E {
     try (AerospikeClient client = cluster.connect()) {
       DataSet.damage(client);
 
-      CliRunner.Result refused = cluster.acko("restore db --name one --backup manual --timeout 10m");
+      CliRunner.Result refused =
+          cluster.acko("restore db --name one --backup manual --timeout 10m");
       assertThat(refused.code()).isEqualTo(1);
       assertThat(refused.err()).contains("NamespaceNotEmpty", "overwrite");
 
-      assertThat(cluster.acko("restore db --name two --backup manual --overwrite --timeout 10m").code())
+      assertThat(
+              cluster
+                  .acko("restore db --name two --backup manual --overwrite --timeout 10m")
+                  .code())
           .isZero();
       data.assertIsIn(client);
     }

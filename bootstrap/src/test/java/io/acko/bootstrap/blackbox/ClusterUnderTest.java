@@ -3,29 +3,29 @@ package io.acko.bootstrap.blackbox;
 import static io.acko.bootstrap.blackbox.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.api.model.Namespace;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
-import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
-import java.time.Instant;
-import io.acko.bootstrap.CliRunner;
 import com.aerospike.client.AerospikeClient;
 import com.aerospike.client.Info;
 import io.acko.adapters.testkit.cluster.Clusters;
 import io.acko.adapters.testkit.controlplane.ScratchNamespace;
+import io.acko.bootstrap.CliRunner;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodList;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.FilterWatchListDeletable;
+import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -186,7 +186,8 @@ final class ClusterUnderTest implements AutoCloseable {
     old.delete();
     await("deletion of the namespace").until(() -> old.get() == null);
     client
-        .resource(new NamespaceBuilder().withNewMetadata().withName(namespace()).endMetadata().build())
+        .resource(
+            new NamespaceBuilder().withNewMetadata().withName(namespace()).endMetadata().build())
         .create();
   }
 

@@ -14,7 +14,6 @@ import com.aerospike.client.Key;
 import com.aerospike.client.Language;
 import com.aerospike.client.Operation;
 import com.aerospike.client.Value;
-import com.aerospike.client.cdt.MapOrder;
 import com.aerospike.client.operation.HLLOperation;
 import com.aerospike.client.operation.HLLPolicy;
 import com.aerospike.client.policy.BatchWritePolicy;
@@ -144,7 +143,7 @@ final class DataSet {
             Operation.put(new Bin("blob", blob)),
             Operation.put(new Bin("list", Arrays.asList(id, "text", null, blob, nested))),
             Operation.put(new Bin("map", Map.of(id, nested, "empty", List.of()))),
-            Operation.put(new Bin("ordered", new TreeMap<>(nested), MapOrder.KEY_ORDERED)),
+            Operation.put(new Bin("ordered", new TreeMap<>(nested))),
             Operation.put(Bin.asGeoJSON("geojson", point)),
             HLLOperation.add(HLLPolicy.Default, "hll", List.of(Value.get(id)), 4)));
   }

@@ -3,9 +3,9 @@ package io.acko.bootstrap.blackbox;
 import static io.acko.bootstrap.blackbox.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.spec.BackupKind;
 import io.acko.adapters.testkit.cluster.Clusters;
 import io.acko.bootstrap.Wiring;
+import io.acko.domain.spec.BackupKind;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;

@@ -2,7 +2,6 @@ package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import io.acko.adapters.testkit.cluster.Clusters;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.ScratchNamespace;
@@ -15,6 +14,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -51,7 +51,10 @@ class BackupCommandsEndToEndTest {
 
     assertResult("backup memory-3", 0, "memory-3-20260601-120000 is created");
     assertSpec(
-        "AerospikeBackup", "memory-3-20260601-120000", "destination: " + STORE, "job: {parallel: 4}");
+        "AerospikeBackup",
+        "memory-3-20260601-120000",
+        "destination: " + STORE,
+        "job: {parallel: 4}");
 
     schedule("weekly");
     assertResult("backup memory-3 --name b", 2, "one of: nightly, weekly");
@@ -65,7 +68,9 @@ class BackupCommandsEndToEndTest {
   void backupTakesAUrl() {
     String options = " --endpoint http://s3 --secret keys --timeout 1s -n " + namespace.name();
     CliRunner.Result result =
-        cli().at(Instant::now).run(("backup memory-3 --name b --to s3://bucket/a/b/" + options).split(" "));
+        cli()
+            .at(Instant::now)
+            .run(("backup memory-3 --name b --to s3://bucket/a/b/" + options).split(" "));
 
     assertThat(result.code()).isEqualTo(5);
     assertThat(result.out()).contains("the operator has not written a status yet");
@@ -110,7 +115,8 @@ class BackupCommandsEndToEndTest {
       String smaller = same.replace("size: 3", "size: 2");
 
       assertThat(plan(rig, same)).doesNotContain("backup");
-      assertThat(plan(rig, smaller)).contains("last backup  none completed", "acko backup memory-3");
+      assertThat(plan(rig, smaller))
+          .contains("last backup  none completed", "acko backup memory-3");
       Clusters.of(client)
           .inNamespace(rig.namespace.name())
           .withName("memory-3")
@@ -126,7 +132,10 @@ class BackupCommandsEndToEndTest {
   }
 
   private String plan(OperatorFixture rig, String yaml) {
-    return cli().withStdin(yaml).run("plan", "-f", "-", "--no-simulation", "-n", rig.namespace.name()).out();
+    return cli()
+        .withStdin(yaml)
+        .run("plan", "-f", "-", "--no-simulation", "-n", rig.namespace.name())
+        .out();
   }
 
   private void schedule(String name) {

@@ -8,6 +8,8 @@ import io.acko.adapters.observability.http.HttpTelemetryEndpoint;
 import io.acko.adapters.observability.http.TelemetryEndpoint;
 import io.acko.adapters.observability.logging.LoggingListener;
 import io.acko.adapters.observability.metrics.ApiRequests;
+import io.acko.adapters.observability.metrics.BackupCache;
+import io.acko.adapters.observability.metrics.BackupScheduleGauges;
 import io.acko.adapters.observability.metrics.CertificateGauges;
 import io.acko.adapters.observability.metrics.MetricsListener;
 import io.acko.adapters.observability.metrics.ProcessGauges;
@@ -18,6 +20,7 @@ import io.acko.adapters.observability.metrics.WorkQueueStats;
 import io.acko.adapters.observability.tracing.TracingConfig;
 import io.acko.adapters.observability.tracing.TracingListener;
 import io.acko.application.port.runtime.CertificateMetrics;
+import io.acko.application.port.runtime.CronCalendar;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.ReconcileListener;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -27,8 +30,8 @@ import java.util.Map;
 
 /**
  * Binds the reconcile listeners and the telemetry endpoint. Requires bindings for {@link
- * HealthCheck}, {@link WatchAges}, {@link ApiRequests}, {@link WorkQueueStats} and {@link
- * LeaderStatus}.
+ * HealthCheck}, {@link WatchAges}, {@link ApiRequests}, {@link WorkQueueStats}, {@link
+ * BackupCache}, {@link CronCalendar} and {@link LeaderStatus}.
  */
 public final class ObservabilityModule extends AbstractModule {
   private final int port;
@@ -53,10 +56,16 @@ public final class ObservabilityModule extends AbstractModule {
 
   @Provides
   @Singleton
-  ReconcileListener listener(PrometheusRegistry registry) {
+  MetricsListener metrics(PrometheusRegistry registry) {
+    return new MetricsListener(registry);
+  }
+
+  @Provides
+  @Singleton
+  ReconcileListener listener(MetricsListener metrics) {
     List<ReconcileListener> listeners = new ArrayList<>();
     listeners.add(new LoggingListener());
-    listeners.add(new MetricsListener(registry));
+    listeners.add(metrics);
     if (TracingConfig.isEnabled(System.getenv())) {
       TracingListener.configured(version, Map.of()).ifPresent(listeners::add);
     }
@@ -77,7 +86,11 @@ public final class ObservabilityModule extends AbstractModule {
       WatchAges watches,
       ApiRequests requests,
       WorkQueueStats queue,
-      LeaderStatus leadership) {
+      LeaderStatus leadership,
+      MetricsListener metrics,
+      BackupCache backups,
+      CronCalendar calendar) {
+    BackupScheduleGauges.register(registry, metrics::clusters, backups, calendar);
     ProcessGauges.register(registry, queue, leadership, version);
     WatchGauges.register(registry, watches);
     RequestCounters.register(registry, requests);

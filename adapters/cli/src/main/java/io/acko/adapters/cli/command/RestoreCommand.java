@@ -120,9 +120,7 @@ public final class RestoreCommand implements Callable<Integer> {
     BackupKey source = new BackupKey(BackupKind.BACKUP, key.namespace(), backup.orElseThrow());
     return switch (services.backups().stored(source)) {
       case ReadResult.Found<JsonObject> _ ->
-          create(
-              runner,
-              restore.put("backupName", source.name()));
+          create(runner, restore.put("backupName", source.name()));
       case ReadResult.NotFound<JsonObject> _ ->
           runner.fail(source, "does not exist; check the name, or give its location with --from");
       case ReadResult.Unknown<JsonObject>(String why) ->

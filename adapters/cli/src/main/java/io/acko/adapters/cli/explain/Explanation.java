@@ -1,12 +1,12 @@
 package io.acko.adapters.cli.explain;
 
-import io.acko.domain.spec.BackupKind;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.CrdField;
 import io.acko.adapters.crd.schema.SchemaFieldList;
 import io.acko.adapters.ui.text.TextWriter;
 import io.acko.domain.aerospike.parameter.ConfigSectionDefinition;
 import io.acko.domain.aerospike.parameter.RemovedParameter;
+import io.acko.domain.spec.BackupKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
