@@ -7,6 +7,7 @@ import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.ScratchNamespace;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.bootstrap.CliRunner;
+import io.acko.domain.spec.BackupKind;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -34,6 +35,10 @@ class BackupCommandsEndToEndTest {
     this.controlPlane = controlPlane;
     client = controlPlane.newClient();
     OperatorFixture.installCrds(client);
+    // The first list of a new CRD is answered with 429, which this client retries.
+    for (BackupKind kind : BackupKind.values()) {
+      client.genericKubernetesResources(BackupKind.API_VERSION, kind.kind()).list();
+    }
     namespace = ScratchNamespace.create(client, "backup-cli");
     Clusters.apply(client, namespace.name(), Files.readString(SAMPLE));
   }

@@ -1,5 +1,6 @@
 package io.acko.adapters.kubernetes.write;
 
+import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
@@ -7,6 +8,8 @@ import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.BackupClient;
 import io.acko.application.port.kubernetes.BackupClientContract;
+import io.acko.domain.spec.BackupKind;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 
 @WithControlPlane
@@ -15,6 +18,11 @@ class KubernetesBackupClientTest extends BackupClientContract {
 
   KubernetesBackupClientTest(ControlPlane controlPlane) {
     world = new ApiContractEnvironment(controlPlane);
+    world.install(CustomResourceDefinitions.BACKUPS, CustomResourceDefinitions.RESTORES);
+    // The first list of a new CRD is answered with 429, which this client retries.
+    for (BackupKind kind : List.of(BackupKind.BACKUP, BackupKind.RESTORE)) {
+      world.client().genericKubernetesResources(BackupKind.API_VERSION, kind.kind()).list();
+    }
   }
 
   @Override
