@@ -21,6 +21,23 @@ rules:
   - apiGroups: [acko.io]
     resources: [aerospikeclusters/finalizers]
     verbs: [update]
+  # The patch removes the force-reconcile annotation.
+  - apiGroups: [acko.io]
+    resources: [aerospikebackups, aerospikerestores, aerospikebackupschedules]
+    verbs: [list, watch, patch]
+  - apiGroups: [acko.io]
+    resources: [aerospikebackups/status, aerospikerestores/status, aerospikebackupschedules/status]
+    verbs: [patch]
+  # A schedule creates and deletes its backups, and a cluster the restore for spec.bootstrap.
+  - apiGroups: [acko.io]
+    resources: [aerospikebackups, aerospikerestores]
+    verbs: [create, delete]
+  - apiGroups: [acko.io]
+    resources: [aerospikerestores]
+    verbs: [get]
+  - apiGroups: [batch]
+    resources: [jobs]
+    verbs: [get, create, delete]
   - apiGroups: [""]
     resources: [configmaps, services]
     verbs: [get, list, watch, create, patch, delete]
@@ -149,6 +166,9 @@ rules:
   - apiGroups: [acko.io]
     resources: [aerospikeclusters, aerospikeclusters/status, aerospikeclusters/scale, aerospikeclustertemplates]
     verbs: [get, list, watch]
+  - apiGroups: [acko.io]
+    resources: [aerospikebackups, aerospikerestores, aerospikebackupschedules]
+    verbs: [get, list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -160,6 +180,9 @@ metadata:
 rules:
   - apiGroups: [acko.io]
     resources: [aerospikeclusters, aerospikeclusters/scale, aerospikeclustertemplates]
+    verbs: [create, update, patch, delete, deletecollection]
+  - apiGroups: [acko.io]
+    resources: [aerospikebackups, aerospikerestores, aerospikebackupschedules]
     verbs: [create, update, patch, delete, deletecollection]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -385,6 +408,48 @@ webhooks:
         expression: >-
           has(oldObject.spec.lifecycle) && has(oldObject.spec.lifecycle.deletionProtection)
           && oldObject.spec.lifecycle.deletionProtection && !has(oldObject.metadata.deletionTimestamp)
+    failurePolicy: Fail
+    sideEffects: None
+    timeoutSeconds: 10
+    admissionReviewVersions: [v1]
+  - name: vaerospikebackup.kb.io
+    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /validate-acko-io-v1alpha1-aerospikebackup}}
+    rules:
+      - apiGroups: [acko.io]
+        apiVersions: [v1alpha1]
+        operations: [CREATE, UPDATE]
+        resources: [aerospikebackups]
+    matchConditions:
+      - name: is-not-on-its-way-out
+        expression: "!has(object.metadata.deletionTimestamp)"
+    failurePolicy: Fail
+    sideEffects: None
+    timeoutSeconds: 10
+    admissionReviewVersions: [v1]
+  - name: vaerospikerestore.kb.io
+    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /validate-acko-io-v1alpha1-aerospikerestore}}
+    rules:
+      - apiGroups: [acko.io]
+        apiVersions: [v1alpha1]
+        operations: [CREATE, UPDATE]
+        resources: [aerospikerestores]
+    matchConditions:
+      - name: is-not-on-its-way-out
+        expression: "!has(object.metadata.deletionTimestamp)"
+    failurePolicy: Fail
+    sideEffects: None
+    timeoutSeconds: 10
+    admissionReviewVersions: [v1]
+  - name: vaerospikebackupschedule.kb.io
+    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /validate-acko-io-v1alpha1-aerospikebackupschedule}}
+    rules:
+      - apiGroups: [acko.io]
+        apiVersions: [v1alpha1]
+        operations: [CREATE, UPDATE]
+        resources: [aerospikebackupschedules]
+    matchConditions:
+      - name: is-not-on-its-way-out
+        expression: "!has(object.metadata.deletionTimestamp)"
     failurePolicy: Fail
     sideEffects: None
     timeoutSeconds: 10

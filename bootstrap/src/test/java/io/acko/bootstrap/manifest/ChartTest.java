@@ -2,6 +2,7 @@ package io.acko.bootstrap.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.bootstrap.Wiring;
 import io.acko.bootstrap.config.OperatorSettings;
 import io.acko.bootstrap.config.Setting;
@@ -453,7 +454,7 @@ class ChartTest {
             one ->
                 one.getKind().equals("CustomResourceDefinition")
                     || one.getKind().equals("AerospikeCluster"))
-        .hasSize(3)
+        .hasSize(1 + CustomResourceDefinitions.all().size())
         .allMatch(
             one ->
                 one.getMetadata().getAnnotations().get("helm.sh/resource-policy").equals("keep"));
