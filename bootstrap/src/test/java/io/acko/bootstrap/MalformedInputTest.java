@@ -35,7 +35,7 @@ class MalformedInputTest {
         "{kind: AerospikeCluster, spec: {}}    | <stdin>:1: apiVersion is missing; expected apiVersion: acko.io/v1alpha1",
         "{apiVersion: acko.io/v1alpha1}        | <stdin>:1: kind is missing",
         OURS
-            + "kind: AerospikeClutser}        | 'AerospikeClutser' is not a kind in acko.io; use AerospikeCluster or",
+            + "kind: AerospikeClutser}        | 'AerospikeClutser' is not a kind in acko.io; use one of AerospikeCluster,",
         "{apiVersion: v1, kind: List, items: [5]} | <stdin>:1: ",
         "- a                                   | <stdin>:1: the document is not an object but a list",
         "{kind: A, kind: B}                    | found duplicate key kind",

@@ -21,6 +21,7 @@ public final class Operator implements AutoCloseable {
   private final ReconcileLoop loop;
   private final VirtualThreadReconcileExecutor executor;
   private final LeaderGatedQueue queue;
+  private final BackupController backups;
   private final ClusterWatch watch;
   private final LeaderElection election;
   private final TelemetryEndpoint endpoint;
@@ -32,6 +33,7 @@ public final class Operator implements AutoCloseable {
       ReconcileLoop loop,
       VirtualThreadReconcileExecutor executor,
       LeaderGatedQueue queue,
+      BackupController backups,
       ClusterWatch watch,
       LeaderElection election,
       TelemetryEndpoint endpoint,
@@ -41,6 +43,7 @@ public final class Operator implements AutoCloseable {
     this.loop = loop;
     this.executor = executor;
     this.queue = queue;
+    this.backups = backups;
     this.watch = watch;
     this.election = election;
     this.endpoint = endpoint;
@@ -66,6 +69,7 @@ public final class Operator implements AutoCloseable {
   public void start(Runnable lost) {
     endpoint.start();
     statusPage.start();
+    backups.start();
     watch.start(queue);
     webhook.start();
     election.start(() -> Thread.ofVirtual().name("lead").start(this::leadAfterSync), lost);
@@ -80,6 +84,7 @@ public final class Operator implements AutoCloseable {
       }
     } finally {
       queue.onLeadershipAcquired();
+      backups.onLeadershipAcquired();
     }
   }
 
@@ -87,7 +92,9 @@ public final class Operator implements AutoCloseable {
   @Override
   public void close() {
     loop.stop();
+    backups.stop();
     executor.close();
+    backups.close();
     // After the reconciles, whose writes may call the webhook. Before the caches, which it reads.
     webhook.close();
     watch.close();

@@ -5,34 +5,35 @@ import io.acko.adapters.kubernetes.leader.LeaderElection;
 import io.acko.adapters.observability.http.HealthCheck;
 import io.acko.adapters.webhook.server.WebhookServer;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * The liveness and readiness checks.
  *
- * <p>Liveness fails if the timer thread has died or a watch is stale, because a restart fixes both.
+ * <p>Liveness fails if a timer thread has died or a watch is stale, because a restart fixes both.
  * An unreachable API server does not fail it. Readiness requires synced caches, access to the Lease
  * and, if the webhook is enabled, a certificate. It does not depend on leadership.
  */
 public final class ProcessHealth implements HealthCheck {
   private final ClusterWatch watch;
-  private final VirtualThreadReconcileExecutor executor;
+  private final BooleanSupplier timersAlive;
   private final WebhookServer webhook;
   private final LeaderElection election;
 
   public ProcessHealth(
       ClusterWatch watch,
-      VirtualThreadReconcileExecutor executor,
+      BooleanSupplier timersAlive,
       WebhookServer webhook,
       LeaderElection election) {
     this.watch = watch;
-    this.executor = executor;
+    this.timersAlive = timersAlive;
     this.webhook = webhook;
     this.election = election;
   }
 
   @Override
   public Optional<String> livenessFailure() {
-    return executor.isTimerAlive()
+    return timersAlive.getAsBoolean()
         ? watch
             .staleObject()
             .map(

@@ -25,9 +25,12 @@ import io.acko.adapters.statuspage.page.Overview;
 import io.acko.adapters.webhook.WebhookModule;
 import io.acko.adapters.webhook.WebhookSettings;
 import io.acko.adapters.webhook.server.WebhookServer;
+import io.acko.application.observer.TemplateResolvingObserver;
 import io.acko.application.port.kubernetes.BackupRepository;
 import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.JobRepository;
 import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.CronCalendar;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.ReconcileListener;
@@ -35,12 +38,15 @@ import io.acko.application.port.runtime.TimeSource;
 import io.acko.application.queue.ReconcileLoop;
 import io.acko.application.queue.WorkQueueState;
 import io.acko.application.usecase.AdmitResource;
+import io.acko.application.usecase.ReconcileBackup;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.bootstrap.config.OperatorSettings;
+import io.acko.bootstrap.lifecycle.BackupController;
 import io.acko.bootstrap.lifecycle.LeaderGatedQueue;
 import io.acko.bootstrap.lifecycle.Operator;
 import io.acko.bootstrap.lifecycle.ProcessHealth;
 import io.acko.bootstrap.lifecycle.VirtualThreadReconcileExecutor;
+import io.acko.domain.backup.BackupPlanner;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import java.util.Set;
@@ -152,12 +158,45 @@ public final class OperatorModule extends AbstractModule {
 
   @Provides
   @Singleton
+  ReconcileBackup reconcileBackup(
+      BackupRepository resources,
+      JobRepository jobs,
+      ClusterObserver clusters,
+      TemplateRepository templates,
+      AerospikeInfoReader nodes,
+      CronCalendar calendar,
+      LeaderStatus leadership) {
+    return new ReconcileBackup(
+        new BackupPlanner(settings.breaker()),
+        resources,
+        jobs,
+        new TemplateResolvingObserver(clusters, templates, time),
+        nodes,
+        calendar,
+        leadership,
+        time);
+  }
+
+  @Provides
+  @Singleton
+  BackupController backups(
+      ReconcileBackup reconcile,
+      ClusterWatch watch,
+      @Named(KubernetesModule.REQUESTS_WAIT) BooleanSupplier requestsWait) {
+    // A second executor, because each has only one timer.
+    return new BackupController(reconcile, watch, execution(requestsWait), time);
+  }
+
+  @Provides
+  @Singleton
   static HealthCheck health(
       ClusterWatch watch,
       VirtualThreadReconcileExecutor execution,
       WebhookServer webhook,
+      BackupController backups,
       LeaderElection election) {
-    return new ProcessHealth(watch, execution, webhook, election);
+    return new ProcessHealth(
+        watch, () -> execution.isTimerAlive() && backups.isTimerAlive(), webhook, election);
   }
 
   @Provides
@@ -202,6 +241,7 @@ public final class OperatorModule extends AbstractModule {
       ReconcileLoop loop,
       VirtualThreadReconcileExecutor execution,
       LeaderGatedQueue intake,
+      BackupController backups,
       ClusterWatch watch,
       LeaderElection campaign,
       TelemetryEndpoint endpoint,
@@ -209,6 +249,6 @@ public final class OperatorModule extends AbstractModule {
       WebhookServer webhook,
       KubernetesSession session) {
     return new Operator(
-        loop, execution, intake, watch, campaign, endpoint, statusPage, webhook, session);
+        loop, execution, intake, backups, watch, campaign, endpoint, statusPage, webhook, session);
   }
 }

@@ -107,7 +107,7 @@ class ProcessHealthTest {
       ProcessHealth health =
           new ProcessHealth(
               new Watch(true, NOTHING),
-              idle,
+              idle::isTimerAlive,
               new Webhook(),
               new Election(Optional.of("forbidden")));
 
@@ -129,7 +129,7 @@ class ProcessHealthTest {
   }
 
   private static ProcessHealth health(Watch watch, VirtualThreadReconcileExecutor execution) {
-    return new ProcessHealth(watch, execution, new Webhook(), new Election(NOTHING));
+    return new ProcessHealth(watch, execution::isTimerAlive, new Webhook(), new Election(NOTHING));
   }
 
   private static VirtualThreadReconcileExecutor idle() {
