@@ -139,7 +139,7 @@ public record BootstrapState(Stage stage, String reason, String message) {
     return new BootstrapState(
         Stage.RESTORING,
         "Restoring",
-        "Waiting for " + name + " to restore the newest backup at " + settings.url() + detail);
+        "Waiting for " + name + " to restore from " + settings.url() + detail);
   }
 
   private static BootstrapState ended(String reason, String message) {

@@ -1,17 +1,19 @@
 package io.acko.domain.spec;
 
+import java.util.Optional;
 import io.acko.domain.json.JsonObject;
 
 /**
  * {@code spec.bootstrap}: where a new cluster gets its data from.
  *
  * @param restoreFrom a {@link BackupDestination}, as the user wrote it
+ * @param backupId the backup to restore; empty for the newest complete one, if there is one
  * @param job the {@link BackupJobSettings}, as the user wrote them
  */
-public record BootstrapSettings(JsonObject restoreFrom, JsonObject job) {
+public record BootstrapSettings(JsonObject restoreFrom, Optional<String> backupId, JsonObject job) {
 
   static BootstrapSettings read(JsonObject bootstrap) {
-    return new BootstrapSettings(bootstrap.map("restoreFrom"), bootstrap.map("job"));
+    return new BootstrapSettings(bootstrap.map("restoreFrom"), bootstrap.nonEmptyText("backupId"), bootstrap.map("job"));
   }
 
   /** Returns the location for display. */
@@ -21,19 +23,20 @@ public record BootstrapSettings(JsonObject restoreFrom, JsonObject job) {
         .orElse("spec.bootstrap.restoreFrom");
   }
 
-  /** Returns the spec of the AerospikeRestore: the newest complete backup, if there is one. */
+  /** Returns the spec of the AerospikeRestore. */
   public JsonObject restoreSpec(String clusterName) {
     return JsonObject.build()
         .put("clusterName", clusterName)
         .put("source", restoreFrom)
-        .put("allowNoBackup", true)
+        .putText("backupId", backupId)
+        .put("allowNoBackup", backupId.isEmpty())
         .putUnlessEmpty("job", job)
         .build();
   }
 
-  /** Returns whether a restore has these settings. Its other fields belong to the user. */
-  public boolean isAppliedTo(RestoreSpec restore) {
+  /** Returns whether a restore selects the same backup. */
+  public boolean hasSourceOf(RestoreSpec restore) {
     return restore.source().equals(BackupDestination.read(restoreFrom))
-        && restore.job().equals(BackupJobSettings.read(job));
+        && restore.backupId().map(BackupId::text).equals(backupId);
   }
 }

@@ -1,5 +1,11 @@
 package io.acko.application.port.kubernetes;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.BackupDestination;
+import io.acko.domain.spec.BackupKey;
+import io.acko.domain.spec.BackupKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.application.port.ContractEnvironment;
@@ -141,6 +147,24 @@ public abstract class ClusterObserverContract {
     assertThat(seen.owner()).isEmpty();
     assertThat(sees(other, view -> view.object(others.ref()).isPresent()).objects())
         .containsOnlyKeys(others.ref());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"BACKUP, destination", "RESTORE, source"})
+  void observesBackupResourceByClusterName(BackupKind kind, String locationField) {
+    ClusterResource cluster = world().createCluster();
+    ClusterResource other = world().createCluster();
+    String name = cluster.key().name();
+    JsonObject spec =
+        JsonObject.of("clusterName", name)
+            .with(locationField, new BackupDestination.Pvc("backups", "").toJson());
+    ObjectRef ref = new ObjectRef(ObjectKind.of(kind), name);
+    world().create(cluster.key(), Manifest.owned(cluster, ref, Map.of(), JsonObject.EMPTY, JsonObject.of("spec", spec)));
+
+    assertThat(sees(cluster, view -> !view.kubernetes().backups().isEmpty()).kubernetes().backups())
+        .extracting(one -> one.metadata().key())
+        .containsExactly(new BackupKey(kind, cluster.key().namespace(), name));
+    assertThat(sees(other, _ -> true).kubernetes().backups()).isEmpty();
   }
 
   @Test

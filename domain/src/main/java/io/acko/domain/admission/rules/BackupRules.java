@@ -165,8 +165,8 @@ final class BackupRules {
                   "spec.backupId",
                   "'{}' is not the ID of a backup",
                   "use the name of its directory, such as 20260131T020000Z-nightly-1-x7k2p",
-                  ifText(id -> BackupId.parse(id).isEmpty()))
-              .forKinds(RESTORE),
+                  ifText(id -> BackupId.parse(id).isEmpty()).at("backupId", "bootstrap.backupId"))
+              .forKinds(RESTORE, ValidatedResourceKind.CLUSTER),
           ValidationRule.error(
                   "restore-fields-conflict",
                   "spec.*",

@@ -1,5 +1,6 @@
 package io.acko.domain.policy.lifecycle;
 
+import io.acko.domain.spec.BackupJobSettings;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.BackupMetadata;
 import io.acko.domain.observation.BackupResource;
@@ -58,7 +59,11 @@ public final class BootstrapPolicy implements ReconcilePolicy {
     if (restore.isEmpty()) {
       return context.apply(manifest);
     }
-    return settings.isAppliedTo(restore.get().spec())
+    if (!settings.hasSourceOf(restore.get().spec())) {
+      // The source is immutable. The next reconcile creates the restore again.
+      return List.of(delete(context, restore.get().metadata()));
+    }
+    return restore.get().spec().job().equals(BackupJobSettings.read(settings.job()))
         ? List.of()
         : List.of(new WriteStep.Apply(manifest, Optional.of(restore.get().metadata().uid())));
   }
@@ -67,6 +72,6 @@ public final class BootstrapPolicy implements ReconcilePolicy {
     return new WriteStep.Delete(
         context.names().bootstrapRestore(),
         new WritePrecondition(restore.uid(), restore.version()),
-        "the bootstrap was skipped or removed");
+        "the bootstrap was changed, skipped or removed");
   }
 }

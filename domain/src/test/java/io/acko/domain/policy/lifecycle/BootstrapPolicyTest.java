@@ -31,6 +31,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BootstrapPolicyTest {
   private static final ObjectRef RESTORE = new ObjectNames(Clusters.KEY).bootstrapRestore();
@@ -41,13 +42,13 @@ class BootstrapPolicyTest {
   private static final BackupStatus FAILED =
       BackupFixtures.status(BackupPhase.FAILED, "Namespace test is not empty.");
 
-  private final TestCluster cluster = TestCluster.stable(spec("backups"));
+  private final TestCluster cluster = TestCluster.stable(spec());
 
   @Test
   void firstReconcileCreatesTheRestoreAndThePods() {
     List<WriteStep> steps =
         new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT)
-            .plan(Clusters.bare(Clusters.resource(spec("backups"))), Clusters.NOON)
+            .plan(Clusters.bare(Clusters.resource(spec())), Clusters.NOON)
             .plan()
             .steps();
 
@@ -139,10 +140,24 @@ class BootstrapPolicyTest {
     assertUnfinished("Restoring");
   }
 
-  @Test
-  void correctedLocationIsAppliedToTheRestore() {
+  @ParameterizedTest
+  @ValueSource(strings = {"{restoreFrom: {s3: {bucket: other}}}", "{backupId: 20260101T000000Z-a-b}"})
+  void anotherSourceReplacesTheRestore(String change) {
     observe(FAILED);
-    cluster.withUnappliedSpec(spec("other"));
+    changeBootstrap(change);
+
+    assertThat(restoreSteps()).singleElement().isInstanceOf(WriteStep.Delete.class);
+    cluster.withBackups();
+    JsonObject created = ((WriteStep.Apply) restoreSteps().getFirst()).manifest().body();
+    assertThat(created.map("spec").isTrue("allowNoBackup")).isEqualTo(!change.contains("backupId"));
+    cluster.withBackups(BackupFixtures.restore(created, RUNNING));
+    assertThat(restoreSteps()).isEmpty();
+  }
+
+  @Test
+  void changedJobSettingsAreAppliedToTheRestore() {
+    observe(FAILED);
+    changeBootstrap("{job: {parallel: 4}}");
 
     assertThat(restoreSteps())
         .singleElement()
@@ -150,8 +165,8 @@ class BootstrapPolicyTest {
             WriteStep.Apply.class,
             apply -> {
               assertThat(apply.expected()).contains(new Uid("uid-job"));
-              assertThat(apply.manifest().body().text("spec", "source", "s3", "bucket"))
-                  .contains("other");
+              assertThat(apply.manifest().body().text("spec", "job", "parallel"))
+                  .contains("4");
             });
   }
 
@@ -199,7 +214,7 @@ class BootstrapPolicyTest {
   void fieldAddedToRunningClusterRestoresNothing() {
     TestCluster running = TestCluster.stable(3);
     running.reconcile();
-    running.withUnappliedSpec(spec("backups"));
+    running.withUnappliedSpec(spec());
 
     assertThat(running.reconcile().plan().steps())
         .extracting(step -> step.target().kind())
@@ -220,14 +235,19 @@ class BootstrapPolicyTest {
     assertUnfinished("Restoring");
   }
 
-  private static ClusterSpec spec(String bucket) {
-    JsonObject bootstrap = Doc.of("{restoreFrom: {s3: {bucket: " + bucket + "}}}");
+  private static ClusterSpec spec() {
+    JsonObject bootstrap = Doc.of("{restoreFrom: {s3: {bucket: backups}}}");
     return ClusterSpec.read(TestCluster.spec(3).document().with("bootstrap", bootstrap));
+  }
+
+  private void changeBootstrap(String change) {
+    JsonObject patch = JsonObject.of("bootstrap", Doc.of(change));
+    cluster.withUnappliedSpec(ClusterSpec.read(cluster.spec().document().overlaidBy(patch)));
   }
 
   private static JsonObject manifest() {
     ReconcileContext fresh =
-        new ReconcileContext(Clusters.bare(Clusters.resource(spec("backups"))), Clusters.NOON);
+        new ReconcileContext(Clusters.bare(Clusters.resource(spec())), Clusters.NOON);
     return ((WriteStep.Apply) steps(fresh).getFirst()).manifest().body();
   }
 

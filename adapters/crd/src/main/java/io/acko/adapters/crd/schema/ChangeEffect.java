@@ -12,6 +12,7 @@ public enum ChangeEffect {
   PARAMETER("depends on the parameter; see for example: acko explain namespaces.default-ttl"),
   NEXT_POD("restarts no pods; takes effect when a pod is next recreated"),
   NEW_PVC("applies to new PVCs only; existing PVCs and their data are unchanged"),
+  NEW_CLUSTER("applies to a new cluster, until its bootstrap has ended"),
   IMMUTABLE("immutable after the StatefulSet is created"),
   DATA_DELETION("controls when data is deleted"),
   ADMISSION("used for validation only; does not change the running cluster"),

@@ -81,6 +81,7 @@ public final class InformerClusterObserver implements ClusterObserver {
                 .map(conversions::pod)
                 .sorted(Comparator.comparing(ObservedPod::name))
                 .toList())
+        .withBackups(caches.backupsOf(resource.key()).map(conversions::backup).toList())
         .withUnserved(caches.unserved())
         .withHosts(nodeAddresses.nodeAddresses(pods));
   }

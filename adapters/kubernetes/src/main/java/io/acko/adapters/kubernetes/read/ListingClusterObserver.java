@@ -1,5 +1,9 @@
 package io.acko.adapters.kubernetes.read;
 
+import java.util.stream.Stream;
+import io.acko.adapters.crd.mapping.BackupMapping;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.spec.BackupKind;
 import io.acko.adapters.crd.mapping.ClusterMapping;
 import io.acko.adapters.crd.mapping.JsonConverter;
 import io.acko.adapters.kubernetes.client.ApiPath;
@@ -36,6 +40,12 @@ import java.util.stream.Collectors;
  * retried.
  */
 public final class ListingClusterObserver implements ClusterObserver {
+  /** The reconcile of a cluster does not depend on its schedules. */
+  private static final List<BackupKind> BACKUP_KINDS = List.of(BackupKind.BACKUP, BackupKind.RESTORE);
+
+  private static final List<ObjectKind> KINDS =
+      Stream.concat(ObjectKind.watched().stream(), BACKUP_KINDS.stream().map(ObjectKind::of)).toList();
+
   private final UncachedReader reader;
   private final OpenShiftDetector openShift;
 
@@ -47,7 +57,7 @@ public final class ListingClusterObserver implements ClusterObserver {
   @Override
   public ReadResult<ObservedCluster> observe(ClusterKey key) {
     Map<ObjectKind, JsonObject> lists = new EnumMap<>(ObjectKind.class);
-    for (ObjectKind kind : ObjectKind.watched()) {
+    for (ObjectKind kind : KINDS) {
       switch (reader.listOfKind(path(key, kind), kind.mayBeUninstalled())) {
         case ReadResult.Found(JsonObject list) -> lists.put(kind, list);
         case ReadResult.NotFound<JsonObject> _ -> {}
@@ -68,7 +78,7 @@ public final class ListingClusterObserver implements ClusterObserver {
   /** Selects the same objects as the informers. */
   private static ApiPath path(ClusterKey key, ObjectKind kind) {
     ApiPath all = ApiPath.collection(key.namespace(), kind.apiVersion(), kind.plural());
-    return kind == ObjectKind.AEROSPIKE_CLUSTER
+    return kind == ObjectKind.AEROSPIKE_CLUSTER || BackupKind.of(kind.kind()).isPresent()
         ? all
         : all.with("labelSelector", ObjectNames.NAME_LABEL + "=" + ObjectNames.APPLICATION);
   }
@@ -95,7 +105,15 @@ public final class ListingClusterObserver implements ClusterObserver {
             .collect(Collectors.toSet());
     return ObservedCluster.of(resource, objects, pods(objects, lists), seenUpTo)
         .withPreflightPods(podsOwnedBy(List.of(Optional.of(resource.uid())), lists))
+        .withBackups(backups(lists))
         .withUnserved(unserved);
+  }
+
+  private static List<BackupResource> backups(Map<ObjectKind, JsonObject> lists) {
+    return BACKUP_KINDS.stream()
+        .flatMap(
+            kind -> items(lists, ObjectKind.of(kind)).stream().map(item -> BackupMapping.read(kind, item)))
+        .toList();
   }
 
   private static boolean belongs(ObjectKind kind, JsonObject item, ClusterResource resource) {

@@ -46,6 +46,8 @@ final class DocumentedEffects {
       case NEW_PVC -> EnumSet.of(ObservedEffect.LATER);
       // The cascade-delete annotation of the PVCs is updated immediately.
       case DATA_DELETION -> EnumSet.of(ObservedEffect.LATER, ObservedEffect.OBJECTS);
+      // An annotation of the ConfigMaps records that the cluster is not new.
+      case NEW_CLUSTER -> EnumSet.of(ObservedEffect.OBJECTS);
       case IMMUTABLE -> EnumSet.of(ObservedEffect.REJECTED);
       case ADMISSION, NO_EFFECT -> EnumSet.of(ObservedEffect.NOTHING);
       case STATUS -> EnumSet.of(ObservedEffect.STATUS);

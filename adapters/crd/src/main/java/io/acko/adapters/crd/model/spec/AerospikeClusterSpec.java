@@ -150,4 +150,8 @@ public record AerospikeClusterSpec(
         @Size(max = 16)
         @Nullable List<MaintenanceWindowSpec> maintenanceWindows,
     @JsonPropertyDescription("Deletion protection, canary restarts and hibernation.")
-        @Nullable LifecycleSpec lifecycle) {}
+        @Nullable LifecycleSpec lifecycle,
+    @JsonPropertyDescription(
+            "Restore the newest complete backup into a new cluster, or start empty if there is "
+                + "none. The cluster is not Ready before that has ended.")
+        @Nullable BootstrapSpec bootstrap) {}

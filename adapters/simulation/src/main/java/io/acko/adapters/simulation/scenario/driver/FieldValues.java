@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.scenario.driver;
 
+import io.acko.adapters.crd.schema.ChangeEffect;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.domain.json.FieldPath;
 import io.acko.domain.json.JsonArray;
@@ -45,7 +46,11 @@ public final class FieldValues {
     JsonObject values = InitialSpecs.section("values");
     values.entries().forEach((path, value) -> specials.put(path, value.asMap()));
     List<FieldVariation> variations =
-        SpecLeafField.all().stream().flatMap(leaf -> variations(leaf).stream()).toList();
+        SpecLeafField.all().stream()
+            // A bootstrap needs a backup store, which the fuzzer's environment lacks.
+            .filter(leaf -> leaf.field().effect() != ChangeEffect.NEW_CLUSTER)
+            .flatMap(leaf -> variations(leaf).stream())
+            .toList();
     for (InitialSpec initialSpec : initialSpecs.values()) {
       all.put(
           initialSpec.name(),

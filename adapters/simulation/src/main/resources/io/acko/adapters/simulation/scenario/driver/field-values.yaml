@@ -215,6 +215,26 @@ values:
   cluster.spec.bandwidthConfig.egress: {to: [1G]}
   cluster.spec.bandwidthConfig.ingress: {to: [1G]}
 
+  cluster.spec.bootstrap.backupId: {to: [20260131T020000Z-nightly-x], with: &bucket {spec.bootstrap.restoreFrom.s3.bucket: backups}}
+  cluster.spec.bootstrap.job.absctlImage: {to: ["absctl:2"], with: *bucket}
+  cluster.spec.bootstrap.job.activeDeadlineSeconds: {with: *bucket}
+  cluster.spec.bootstrap.job.bandwidthMiBPerSecond: {with: *bucket}
+  cluster.spec.bootstrap.job.imagePullSecrets: {to: [[{name: pull}]], with: *bucket}
+  cluster.spec.bootstrap.job.metadata.annotations: {with: *bucket}
+  cluster.spec.bootstrap.job.metadata.labels: {with: *bucket}
+  cluster.spec.bootstrap.job.nodeSelector: {with: *bucket}
+  cluster.spec.bootstrap.job.parallel: {with: *bucket}
+  cluster.spec.bootstrap.job.rcloneImage: {to: ["rclone:2"], with: *bucket}
+  cluster.spec.bootstrap.job.recordsPerSecond: {with: *bucket}
+  cluster.spec.bootstrap.job.resources: {to: [{requests: {cpu: 100m}}], with: *bucket}
+  cluster.spec.bootstrap.job.securityContext: {to: [{fsGroup: 1000}], with: *bucket}
+  cluster.spec.bootstrap.job.serviceAccountName: {with: *bucket}
+  cluster.spec.bootstrap.job.tolerations: {to: [[{key: dedicated, operator: Exists}]], with: *bucket}
+  cluster.spec.bootstrap.restoreFrom.pvc.prefix: {with: {spec.bootstrap.restoreFrom.pvc.claimName: backups}}
+  cluster.spec.bootstrap.restoreFrom.s3.credentialsSecretName: {with: *bucket}
+  cluster.spec.bootstrap.restoreFrom.s3.endpoint: {to: ["https://s3.example.org"], with: *bucket}
+  cluster.spec.bootstrap.restoreFrom.s3.prefix: {with: *bucket}
+  cluster.spec.bootstrap.restoreFrom.s3.region: {with: *bucket}
   cluster.spec.circuitBreaker.failureThreshold: {to: [3]}
   cluster.spec.circuitBreaker.initialBackoff: {to: [4s]}
   cluster.spec.circuitBreaker.maxBackoff: {to: [8s]}
