@@ -1,5 +1,10 @@
 package io.acko.adapters.simulation.operator;
 
+import java.util.stream.Stream;
+import io.acko.adapters.crd.mapping.BackupMapping;
+import io.acko.domain.spec.BackupKind;
+import io.acko.domain.observation.BackupResource;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.Informers;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -31,9 +36,11 @@ final class CachedClusterObserver implements ClusterObserver {
       CachedClusterObserver::resource;
 
   private final Informers caches;
+  private final ObjectStore store;
 
-  CachedClusterObserver(Informers caches) {
+  CachedClusterObserver(Informers caches, ObjectStore store) {
     this.caches = caches;
+    this.store = store;
   }
 
   @Override
@@ -70,7 +77,15 @@ final class CachedClusterObserver implements ClusterObserver {
         .forEach(pod -> hosts.put(pod.name(), host(pod.network().hostIp().orElse(""))));
     return ObservedCluster.of(stored.as(RESOURCE), objects, pods, caches.seenUpTo())
         .withPreflightPods(preflight)
+        .withBackups(backups())
         .withHosts(hosts);
+  }
+
+  /** Reads without a watch, because its random delays would change the trace of every seed. */
+  private List<BackupResource> backups() {
+    return Stream.of(BackupKind.values())
+        .flatMap(kind -> store.list(kind.kind()).stream().map(one -> BackupMapping.read(kind, one.body())))
+        .toList();
   }
 
   private static Reading<KubernetesNodeAddresses> host(String name) {

@@ -1,5 +1,8 @@
 package io.acko.adapters.simulation.operator;
 
+import java.util.Optional;
+import io.acko.adapters.crd.mapping.BackupMapping;
+import io.acko.domain.spec.BackupKind;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Informers;
@@ -64,7 +67,12 @@ public final class OperatorProcess implements KubernetesPorts {
     editor = new StoreClusterEditor(kubernetes.store());
     templates = new StoreTemplateRepository(kubernetes.store());
     kubernetes.store().listen(change -> templates.users(change.key()).forEach(onChange));
+    kubernetes.store().listen(change -> clusterOfBackup(change.after()).ifPresent(onChange));
     events = new StoreEventRecorder(kubernetes.api());
+  }
+
+  private static Optional<ClusterKey> clusterOfBackup(StoredObject object) {
+    return BackupKind.of(object.key().kind()).map(kind -> BackupMapping.read(kind, object.body()).cluster());
   }
 
   private static void enqueue(StoredObject object, Consumer<ClusterKey> onChange) {
@@ -92,7 +100,7 @@ public final class OperatorProcess implements KubernetesPorts {
 
   @Override
   public ClusterObserver observer() {
-    return new CachedClusterObserver(caches);
+    return new CachedClusterObserver(caches, store);
   }
 
   @Override
