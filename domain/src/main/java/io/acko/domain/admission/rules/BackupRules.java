@@ -162,7 +162,7 @@ final class BackupRules {
               .forKinds(RESTORE),
           ValidationRule.error(
                   "restore-backup-id-malformed",
-                  "spec.backupId",
+                  "spec.**",
                   "'{}' is not the ID of a backup",
                   "use the name of its directory, such as 20260131T020000Z-nightly-1-x7k2p",
                   ifText(id -> BackupId.parse(id).isEmpty()).at("backupId", "bootstrap.backupId"))

@@ -268,7 +268,7 @@ public final class SpecBuilder {
   }
 
   /** Sets a complete spec that overrides all other values. */
-  SpecBuilder override(JsonObject spec) {
+  public SpecBuilder override(JsonObject spec) {
     override = spec;
     return this;
   }
