@@ -1,7 +1,7 @@
 package io.acko.domain.spec;
 
-import java.util.Optional;
 import io.acko.domain.json.JsonObject;
+import java.util.Optional;
 
 /**
  * {@code spec.bootstrap}: where a new cluster gets its data from.
@@ -13,7 +13,8 @@ import io.acko.domain.json.JsonObject;
 public record BootstrapSettings(JsonObject restoreFrom, Optional<String> backupId, JsonObject job) {
 
   static BootstrapSettings read(JsonObject bootstrap) {
-    return new BootstrapSettings(bootstrap.map("restoreFrom"), bootstrap.nonEmptyText("backupId"), bootstrap.map("job"));
+    return new BootstrapSettings(
+        bootstrap.map("restoreFrom"), bootstrap.nonEmptyText("backupId"), bootstrap.map("job"));
   }
 
   /** Returns the location for display. */

@@ -1,11 +1,5 @@
 package io.acko.application.port.kubernetes;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.spec.BackupDestination;
-import io.acko.domain.spec.BackupKey;
-import io.acko.domain.spec.BackupKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.application.port.ContractEnvironment;
@@ -18,13 +12,19 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.spec.BackupDestination;
+import io.acko.domain.spec.BackupKey;
+import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The contract of every {@link ClusterObserver} implementation. */
 public abstract class ClusterObserverContract {
@@ -159,7 +159,10 @@ public abstract class ClusterObserverContract {
         JsonObject.of("clusterName", name)
             .with(locationField, new BackupDestination.Pvc("backups", "").toJson());
     ObjectRef ref = new ObjectRef(ObjectKind.of(kind), name);
-    world().create(cluster.key(), Manifest.owned(cluster, ref, Map.of(), JsonObject.EMPTY, JsonObject.of("spec", spec)));
+    world()
+        .create(
+            cluster.key(),
+            Manifest.owned(cluster, ref, Map.of(), JsonObject.EMPTY, JsonObject.of("spec", spec)));
 
     assertThat(sees(cluster, view -> !view.kubernetes().backups().isEmpty()).kubernetes().backups())
         .extracting(one -> one.metadata().key())

@@ -1,6 +1,5 @@
 package io.acko.domain.policy.lifecycle;
 
-import io.acko.domain.spec.BackupJobSettings;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.BackupMetadata;
 import io.acko.domain.observation.BackupResource;
@@ -11,6 +10,7 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.spec.BackupJobSettings;
 import io.acko.domain.spec.BootstrapSettings;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.BackupPhase;

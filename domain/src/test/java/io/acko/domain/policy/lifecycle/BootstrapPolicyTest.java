@@ -141,7 +141,8 @@ class BootstrapPolicyTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"{restoreFrom: {s3: {bucket: other}}}", "{backupId: 20260101T000000Z-a-b}"})
+  @ValueSource(
+      strings = {"{restoreFrom: {s3: {bucket: other}}}", "{backupId: 20260101T000000Z-a-b}"})
   void anotherSourceReplacesTheRestore(String change) {
     observe(FAILED);
     changeBootstrap(change);
@@ -165,8 +166,7 @@ class BootstrapPolicyTest {
             WriteStep.Apply.class,
             apply -> {
               assertThat(apply.expected()).contains(new Uid("uid-job"));
-              assertThat(apply.manifest().body().text("spec", "job", "parallel"))
-                  .contains("4");
+              assertThat(apply.manifest().body().text("spec", "job", "parallel")).contains("4");
             });
   }
 

@@ -1,9 +1,6 @@
 package io.acko.adapters.kubernetes.read;
 
-import java.util.stream.Stream;
 import io.acko.adapters.crd.mapping.BackupMapping;
-import io.acko.domain.observation.BackupResource;
-import io.acko.domain.spec.BackupKind;
 import io.acko.adapters.crd.mapping.ClusterMapping;
 import io.acko.adapters.crd.mapping.JsonConverter;
 import io.acko.adapters.kubernetes.client.ApiPath;
@@ -12,10 +9,12 @@ import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -34,6 +33,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads a cluster with list requests instead of informers, for the CLI. Errors are reported, not
@@ -41,10 +41,12 @@ import java.util.stream.Collectors;
  */
 public final class ListingClusterObserver implements ClusterObserver {
   /** The reconcile of a cluster does not depend on its schedules. */
-  private static final List<BackupKind> BACKUP_KINDS = List.of(BackupKind.BACKUP, BackupKind.RESTORE);
+  private static final List<BackupKind> BACKUP_KINDS =
+      List.of(BackupKind.BACKUP, BackupKind.RESTORE);
 
   private static final List<ObjectKind> KINDS =
-      Stream.concat(ObjectKind.watched().stream(), BACKUP_KINDS.stream().map(ObjectKind::of)).toList();
+      Stream.concat(ObjectKind.watched().stream(), BACKUP_KINDS.stream().map(ObjectKind::of))
+          .toList();
 
   private final UncachedReader reader;
   private final OpenShiftDetector openShift;
@@ -112,7 +114,9 @@ public final class ListingClusterObserver implements ClusterObserver {
   private static List<BackupResource> backups(Map<ObjectKind, JsonObject> lists) {
     return BACKUP_KINDS.stream()
         .flatMap(
-            kind -> items(lists, ObjectKind.of(kind)).stream().map(item -> BackupMapping.read(kind, item)))
+            kind ->
+                items(lists, ObjectKind.of(kind)).stream()
+                    .map(item -> BackupMapping.read(kind, item)))
         .toList();
   }
 

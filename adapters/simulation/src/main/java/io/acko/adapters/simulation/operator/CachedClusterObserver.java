@@ -1,23 +1,22 @@
 package io.acko.adapters.simulation.operator;
 
-import java.util.stream.Stream;
 import io.acko.adapters.crd.mapping.BackupMapping;
-import io.acko.domain.spec.BackupKind;
-import io.acko.domain.observation.BackupResource;
-import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.Informers;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.KubernetesNodeAddresses;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.AccessAddressType;
+import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
@@ -29,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Reads a cluster and its objects from the informer caches of one operator process. */
 final class CachedClusterObserver implements ClusterObserver {
@@ -84,7 +84,9 @@ final class CachedClusterObserver implements ClusterObserver {
   /** Reads without a watch, because its random delays would change the trace of every seed. */
   private List<BackupResource> backups() {
     return Stream.of(BackupKind.values())
-        .flatMap(kind -> store.list(kind.kind()).stream().map(one -> BackupMapping.read(kind, one.body())))
+        .flatMap(
+            kind ->
+                store.list(kind.kind()).stream().map(one -> BackupMapping.read(kind, one.body())))
         .toList();
   }
 

@@ -1,8 +1,6 @@
 package io.acko.adapters.simulation.operator;
 
-import java.util.Optional;
 import io.acko.adapters.crd.mapping.BackupMapping;
-import io.acko.domain.spec.BackupKind;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Informers;
@@ -24,9 +22,11 @@ import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
+import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The simulated ports of one operator process. Its caches start empty. */
@@ -72,7 +72,8 @@ public final class OperatorProcess implements KubernetesPorts {
   }
 
   private static Optional<ClusterKey> clusterOfBackup(StoredObject object) {
-    return BackupKind.of(object.key().kind()).map(kind -> BackupMapping.read(kind, object.body()).cluster());
+    return BackupKind.of(object.key().kind())
+        .map(kind -> BackupMapping.read(kind, object.body()).cluster());
   }
 
   private static void enqueue(StoredObject object, Consumer<ClusterKey> onChange) {

@@ -90,7 +90,8 @@ class ClusterBackupScenarioTest {
 
     String uid = world.env.user().cluster().orElseThrow().uid().text();
     world.patch(
-        CLUSTER, "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}".formatted(BootstrapState.SKIP, uid));
+        CLUSTER,
+        "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}".formatted(BootstrapState.SKIP, uid));
     world.await(world.backup("one"), BackupPhase.COMPLETED);
     assertThat(isReady()).isTrue();
     assertThat(world.objects.get(RESTORE)).isEmpty();
@@ -106,6 +107,7 @@ class ClusterBackupScenarioTest {
     world.env.user().spec().operation("PodRestart", "now", "demo-0-1");
     world.env.user().applySpec();
 
+    world.env.user().allowDataLoss(List.of("test"));
     world.await(() -> reason(ConditionType.DISRUPTION_BLOCKED).equals("BackupInProgress"));
     world.await(backup, BackupPhase.COMPLETED);
     assertThat(world.env.user().pods()).isEqualTo(pods);
@@ -119,7 +121,10 @@ class ClusterBackupScenarioTest {
     world = withBackup();
     recreateWithBootstrap();
     AtomicInteger writes = new AtomicInteger();
-    world.env.operator().setCrashPlan(_ -> writes.incrementAndGet() == crashAt ? moment : CrashPoint.NOT_NOW);
+    world
+        .env
+        .operator()
+        .setCrashPlan(_ -> writes.incrementAndGet() == crashAt ? moment : CrashPoint.NOT_NOW);
     awaitRestored();
     return writes.get();
   }

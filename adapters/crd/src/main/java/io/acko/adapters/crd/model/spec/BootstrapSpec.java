@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Where a new cluster gets its data from. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record BootstrapSpec(
-    @JsonPropertyDescription("The destination to which the backups were written.")
-        @Required
+    @JsonPropertyDescription("The destination to which the backups were written.") @Required
         @Nullable BackupLocationSpec restoreFrom,
     @JsonPropertyDescription(
             "The directory of one backup, which must exist. Defaults to the newest complete "

@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.scenario.driver;
 
-import io.acko.adapters.crd.schema.ChangeEffect;
 import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.crd.schema.ChangeEffect;
 import io.acko.domain.json.FieldPath;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonBoolean;
