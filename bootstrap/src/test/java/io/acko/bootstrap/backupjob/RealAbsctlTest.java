@@ -260,6 +260,20 @@ class RealAbsctlTest {
   }
 
   @Test
+  void setIndexIsBackedUpOrExplained() throws Exception {
+    assumeTrue(
+        info("sindex-create:namespace=test;set=items;indexname=all;indextype=set")
+            .equalsIgnoreCase("ok"),
+        "the server has no set indexes");
+    await().untilAsserted(() -> assertThat(info("sindex-list:")).contains("indexname=all"));
+
+    assertThat(run(backup()))
+        .satisfiesAnyOf(
+            result -> assertThat(result).isInstanceOf(JobResult.BackedUp.class),
+            result -> assertThat(failure(result)).contains("PERMANENT", "spec.job.absctlImage"));
+  }
+
+  @Test
   void restartedServerFailsTheBackup() throws Exception {
     String key = info("cluster-stable");
     replaceServer(120);

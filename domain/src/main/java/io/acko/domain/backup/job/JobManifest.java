@@ -228,6 +228,8 @@ public final class JobManifest {
         variables.put("RCLONE_S3_ENV_AUTH", "true");
         // Otherwise rclone creates a missing bucket.
         variables.put("RCLONE_S3_NO_CHECK_BUCKET", "true");
+        // With SSE-KMS an ETag is not the MD5. The manifest has a checksum of its own.
+        variables.put("RCLONE_IGNORE_CHECKSUM", "true");
         s3.endpoint().ifPresent(endpoint -> variables.put("RCLONE_S3_ENDPOINT", endpoint));
       }
       case BackupDestination.Pvc pvc -> variables.put("STORE", path("/" + BACKUPS, pvc.prefix()));

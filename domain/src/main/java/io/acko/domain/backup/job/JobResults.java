@@ -85,7 +85,6 @@ public final class JobResults {
         .or(
             () ->
                 failed
-                    // The cache of pods may be behind that of Jobs.
                     .or(() -> condition(job, "Complete"))
                     .filter(_ -> pods.isEmpty())
                     .map(_ -> failed(FailureReason.JOB_FAILED, "The Job's pod was deleted")));

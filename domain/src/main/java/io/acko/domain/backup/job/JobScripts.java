@@ -41,6 +41,12 @@ final class JobScripts {
           s/^.*(NOTICE|ERROR|CRITICAL) ?: //; s/^.*last error was: //
           s/(RequestID|HostID): [^,]*, //g; s/\\\\n/ /g; s/\\\\//g')
         case "$KIND $1 $error" in
+          *'invalid header field value'*)
+            fail StoreAccessDenied "AWS_ACCESS_KEY_ID contains a line break. Create the Secret without it" ;;
+          *'no EC2 IMDS role found'*)
+            fail StoreUnavailable "The Job got no credentials for $URL. Set credentialsSecretName, or spec.job.serviceAccountName for workload identity" ;;
+          *'invalid sindex index type'*)
+            fail InvalidSpec "Cannot $action, because this absctl does not support set indexes. Set spec.job.absctlImage to version 1.1.1 or newer" ;;
           *ExpiredToken* | *RequestTimeTooSkewed*) reason=StoreUnavailable ;;
           *'StatusCode: 40'[13]* | pvc*'permission denied'* | pvc*'read-only file system'*)
             reason=StoreAccessDenied ;;

@@ -45,6 +45,7 @@ public record AerospikeRestoreSpec(
         @Nullable Boolean allowNoBackup,
     @JsonPropertyDescription(
             "Whether the namespaces may already have records. Records in the backup replace"
-                + " those with the same key, and all others are kept.")
+                + " those with the same key, and all others are kept. UDF modules and"
+                + " secondary indexes with the same name are always replaced.")
         @Nullable Boolean overwrite,
     @JsonPropertyDescription("Settings of the Jobs.") @Nullable BackupJobSpec job) {}
