@@ -45,8 +45,8 @@ final class JobScripts {
             fail StoreAccessDenied "AWS_ACCESS_KEY_ID contains a line break. Create the Secret without it" ;;
           *'no EC2 IMDS role found'*)
             fail StoreUnavailable "The Job got no credentials for $URL. Set credentialsSecretName, or spec.job.serviceAccountName for workload identity" ;;
-          *'invalid sindex index type'*)
-            fail InvalidSpec "Cannot $action, because this absctl does not support set indexes. Set spec.job.absctlImage to version 1.1.1 or newer" ;;
+          *'failed to parse sindex'*)
+            fail InvalidSpec "Cannot $action, because absctl cannot read an index definition, such as that of a set index. Set spec.job.absctlImage to version 1.1.1 or newer" ;;
           *ExpiredToken* | *RequestTimeTooSkewed*) reason=StoreUnavailable ;;
           *'StatusCode: 40'[13]* | pvc*'permission denied'* | pvc*'read-only file system'*)
             reason=StoreAccessDenied ;;
