@@ -11,6 +11,7 @@ import io.acko.domain.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -86,7 +87,8 @@ final class JobRunner {
       }
       status = status.with(kind + "Statuses", JsonArray.of(statuses));
     }
-    return JobResults.of(job, List.of(JsonObject.of("status", status))).orElseThrow();
+    return JobResults.of(job, List.of(JsonObject.of("status", status)), Instant.EPOCH)
+        .orElseThrow();
   }
 
   private JsonObject run(JsonObject container, Path directory, String uid)

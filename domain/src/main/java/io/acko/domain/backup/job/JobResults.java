@@ -22,7 +22,13 @@ public final class JobResults {
 
   private JobResults() {}
 
-  /** Like {@link #of(JsonObject, List)}, but a Job also fails after {@link #START_TIMEOUT}. */
+  /**
+   * Returns how a Job ended; empty while it runs. Only the message of a pod's last container counts
+   * as a success, so a Job whose pod was deleted has failed. So has one that exceeds {@link
+   * #START_TIMEOUT}.
+   *
+   * @param pods the pods that the Job controls
+   */
   public static Optional<JobResult> of(JsonObject job, List<JsonObject> pods, Instant now) {
     Stream<Optional<String>> ends =
         pods.stream()
@@ -36,7 +42,7 @@ public final class JobResults {
                 .max(Instant::compareTo)
                 .filter(since -> now.isAfter(since.plus(START_TIMEOUT)))
                 .isPresent();
-    return of(job, pods).or(() -> stalled ? Optional.of(notStarted(pods)) : Optional.empty());
+    return ended(job, pods).or(() -> stalled ? Optional.of(notStarted(pods)) : Optional.empty());
   }
 
   private static JobResult notStarted(List<JsonObject> pods) {
@@ -58,13 +64,7 @@ public final class JobResults {
                     + ", most likely because its volume cannot be mounted"));
   }
 
-  /**
-   * Returns how a Job ended; empty while it runs. Only the message of a pod's last container counts
-   * as a success, so a Job whose pod was deleted has failed.
-   *
-   * @param pods the pods that the Job controls
-   */
-  public static Optional<JobResult> of(JsonObject job, List<JsonObject> pods) {
+  private static Optional<JobResult> ended(JsonObject job, List<JsonObject> pods) {
     Optional<JobResult> success = pods.stream().flatMap(pod -> success(pod).stream()).findFirst();
     if (success.isPresent()) {
       return success;

@@ -42,6 +42,10 @@ class JobResultsTest {
     return pod("Succeeded", "containerStatuses", "terminated", exit(0, "Completed", message));
   }
 
+  private static Optional<JobResult> result(JsonObject job, List<JsonObject> pods) {
+    return JobResults.of(job, pods, CREATED);
+  }
+
   private static String failure(Optional<JobResult> result) {
     JobResult.Failed failed = (JobResult.Failed) result.orElseThrow();
     return failed.failure().reason().text() + ": " + failed.failure().message();
@@ -49,28 +53,27 @@ class JobResultsTest {
 
   @Test
   void resultOfThePodOutweighsTheDeadline() {
-    assertThat(
-            JobResults.of(job("Failed", "DeadlineExceeded"), succeeded("{\"result\":\"Deleted\"}")))
+    assertThat(result(job("Failed", "DeadlineExceeded"), succeeded("{\"result\":\"Deleted\"}")))
         .contains(new JobResult.Deleted());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "{\"result\":\"BackedUp\"}", "{\"result\":\"Listed\",\"comp", "ok"})
   void unreadableResultIsAFailure(String message) {
-    assertThat(failure(JobResults.of(ACTIVE, succeeded(message))))
+    assertThat(failure(result(ACTIVE, succeeded(message))))
         .isEqualTo("JobFailed: The Job ended without a readable result");
   }
 
   @Test
   void completeJobWithoutItsPodHasFailed() {
-    assertThat(failure(JobResults.of(job("Complete", ""), List.of()))).contains("pod was deleted");
+    assertThat(failure(result(job("Complete", ""), List.of()))).contains("pod was deleted");
   }
 
   @Test
   void deadlineIsNamedInsteadOfTheKilledContainer() {
     List<JsonObject> killed = pod("Failed", "containerStatuses", "terminated", exit(137, "", ""));
 
-    assertThat(failure(JobResults.of(job("FailureTarget", "DeadlineExceeded"), killed)))
+    assertThat(failure(result(job("FailureTarget", "DeadlineExceeded"), killed)))
         .contains("within 60 s");
   }
 
@@ -78,9 +81,7 @@ class JobResultsTest {
   void reportsAContainerThatRanOutOfMemory() {
     JsonObject end = exit(137, "OOMKilled", "");
 
-    assertThat(
-            failure(
-                JobResults.of(ACTIVE, pod("Failed", "initContainerStatuses", "terminated", end))))
+    assertThat(failure(result(ACTIVE, pod("Failed", "initContainerStatuses", "terminated", end))))
         .isEqualTo("OOMKilled: Container step ended with exit code 137 (OOMKilled)");
   }
 
