@@ -29,6 +29,7 @@ import io.acko.domain.plan.Requeue;
 import io.acko.domain.reconcile.report.RemediationHints;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupJobSettings;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.JobAttempts;
@@ -106,7 +107,7 @@ final class JobAttemptPolicy {
 
   private static boolean hasTrials(BackupResource resource, BreakerOpenState open) {
     return resource instanceof BackupResource.Restore restore
-        && restore.spec().allowNoBackup()
+        && restore.metadata().labels().containsKey(ObjectNames.CLUSTER_UID_LABEL)
         && open.cause() == BreakerOpenCause.CONSECUTIVE_FAILURES;
   }
 

@@ -56,7 +56,7 @@ public record BootstrapState(Stage stage, String reason, String message) {
           "ExistingCluster",
           "spec.bootstrap has no effect, because the cluster is not new. To restore a backup into it, create an AerospikeRestore");
     }
-    return unfinished(cluster, restore, settings);
+    return unfinished(observed, restore, settings);
   }
 
   /** Returns whether the cluster may lack the data of its bootstrap, by its stored status alone. */
@@ -71,17 +71,18 @@ public record BootstrapState(Stage stage, String reason, String message) {
 
   /** Returns the AerospikeRestore that this cluster, and not a former one, has created. */
   public static Optional<BackupResource.Restore> restore(ObservedCluster observed) {
-    ClusterResource cluster = observed.resource();
+    String uid = observed.resource().uid().text();
+    return restoreWithItsName(observed)
+        .filter(one -> uid.equals(one.metadata().labels().get(ObjectNames.CLUSTER_UID_LABEL)));
+  }
+
+  /** Returns the AerospikeRestore with the name of the bootstrap's, whoever has created it. */
+  public static Optional<BackupResource.Restore> restoreWithItsName(ObservedCluster observed) {
+    String name = observed.resource().names().bootstrapRestore().name();
     return observed.kubernetes().backups().stream()
         .flatMap(
             one -> one instanceof BackupResource.Restore restore ? Stream.of(restore) : Stream.of())
-        .filter(one -> one.metadata().name().equals(cluster.names().bootstrapRestore().name()))
-        .filter(
-            one ->
-                cluster
-                    .uid()
-                    .text()
-                    .equals(one.metadata().labels().get(ObjectNames.CLUSTER_UID_LABEL)))
+        .filter(one -> one.metadata().name().equals(name))
         .findAny();
   }
 
@@ -107,15 +108,19 @@ public record BootstrapState(Stage stage, String reason, String message) {
   }
 
   private static BootstrapState unfinished(
-      ClusterResource cluster,
+      ObservedCluster observed,
       Optional<BackupResource.Restore> restore,
       BootstrapSettings settings) {
+    ClusterResource cluster = observed.resource();
     String name = "AerospikeRestore " + cluster.names().bootstrapRestore().name();
     if (restore.isEmpty()) {
       return new BootstrapState(
           Stage.RESTORING,
           "Restoring",
-          name + " does not exist yet. If that persists, check that its CRD is installed");
+          restoreWithItsName(observed).isPresent()
+              ? name
+                  + " was not created by this cluster. Delete it, so that the bootstrap can start"
+              : name + " does not exist yet. If that persists, check that its CRD is installed");
     }
     Optional<BackupStatus> status =
         restore

@@ -36,7 +36,7 @@ public final class StatusBackup {
   /** ConfigMap annotation: the state of the operation at its start or its end. */
   public static final String OPERATION = "acko.io/operation-state";
 
-  /** ConfigMap annotation: present once {@code spec.bootstrap} has ended. */
+  /** ConfigMap annotation: the UID of the cluster, once its {@code spec.bootstrap} has ended. */
   private static final String BOOTSTRAP_ENDED = "acko.io/bootstrap-ended";
 
   /** The API server limits the annotations of an object to 256 KiB. */
@@ -58,12 +58,15 @@ public final class StatusBackup {
         .putText(OPERATION, run.map(now -> print(withoutProgress(observed, now))))
         .putText(
             BOOTSTRAP_ENDED,
-            BootstrapState.of(observed).filter(BootstrapState::hasEnded).map(_ -> "true"))
+            BootstrapState.of(observed)
+                .filter(BootstrapState::hasEnded)
+                .map(_ -> observed.resource().uid().text()))
         .build();
   }
 
+  /** An adopted ConfigMap may be a copy, and the data of its cluster may be gone. */
   static boolean hasBootstrapEnded(ObservedCluster observed) {
-    return values(observed, BOOTSTRAP_ENDED).findAny().isPresent();
+    return values(observed, BOOTSTRAP_ENDED).anyMatch(observed.resource().uid().text()::equals);
   }
 
   /** Returns the status, with the copies in place of the parts that it lacks. */

@@ -25,12 +25,12 @@ public record BootstrapSettings(JsonObject restoreFrom, Optional<String> backupI
   }
 
   /** Returns the spec of the AerospikeRestore. */
-  public JsonObject restoreSpec(String clusterName) {
+  public JsonObject restoreSpec(String clusterName, boolean mayStartEmpty) {
     return JsonObject.build()
         .put("clusterName", clusterName)
         .put("source", restoreFrom)
         .putText("backupId", backupId)
-        .put("allowNoBackup", backupId.isEmpty())
+        .put("allowNoBackup", mayStartEmpty && backupId.isEmpty())
         .putUnlessEmpty("job", job)
         .build();
   }

@@ -1,9 +1,11 @@
 package io.acko.domain.policy.lifecycle;
 
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.BackupMetadata;
 import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.BootstrapState;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
@@ -49,15 +51,21 @@ public final class BootstrapPolicy implements ReconcilePolicy {
       Optional<BackupResource.Restore> restore) {
     SortedMap<String, String> labels = context.names().labels();
     labels.put(ObjectNames.CLUSTER_UID_LABEL, context.resource().uid().text());
+    boolean mayStartEmpty =
+        restore.map(one -> one.spec().allowNoBackup()).orElseGet(() -> !mayHaveRecords(context));
     Manifest manifest =
         Manifest.owned(
             context.resource(),
             context.names().bootstrapRestore(),
             labels,
             JsonObject.EMPTY,
-            JsonObject.of("spec", settings.restoreSpec(context.resource().key().name())));
+            JsonObject.of(
+                "spec", settings.restoreSpec(context.resource().key().name(), mayStartEmpty)));
     if (restore.isEmpty()) {
-      return context.apply(manifest);
+      // A name collision would count in the cluster's circuit breaker. The condition reports it.
+      return BootstrapState.restoreWithItsName(context.observed()).isPresent()
+          ? List.of()
+          : context.apply(manifest);
     }
     if (!settings.hasSourceOf(restore.get().spec())) {
       // The source is immutable. The next reconcile creates the restore again.
@@ -66,6 +74,20 @@ public final class BootstrapPolicy implements ReconcilePolicy {
     return restore.get().spec().job().equals(BackupJobSettings.read(settings.job()))
         ? List.of()
         : List.of(new WriteStep.Apply(manifest, Optional.of(restore.get().metadata().uid())));
+  }
+
+  /** Records may come from half a restore, so a store without a backup must then be an error. */
+  private static boolean mayHaveRecords(ReconcileContext context) {
+    ObservedCluster observed = context.observed();
+    return observed.pods().stream()
+        .anyMatch(
+            pod ->
+                observed
+                    .node(pod.name())
+                    .flatMap(AerospikeNodeInfo::namespaces)
+                    .known()
+                    .map(all -> all.values().stream().anyMatch(one -> !one.objects().is(0L)))
+                    .orElseGet(context::hasEverFormed));
   }
 
   private static WriteStep delete(ReconcileContext context, BackupMetadata restore) {

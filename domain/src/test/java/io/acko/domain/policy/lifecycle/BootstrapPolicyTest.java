@@ -10,6 +10,7 @@ import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.disruption.BackupChecks;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.BootstrapState;
+import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
@@ -146,6 +147,9 @@ class BootstrapPolicyTest {
   void anotherSourceReplacesTheRestore(String change) {
     observe(FAILED);
     changeBootstrap(change);
+    cluster
+        .podNames()
+        .forEach(pod -> cluster.pod(pod).responses().set("namespace/test/objects", "0"));
 
     assertThat(restoreSteps()).singleElement().isInstanceOf(WriteStep.Delete.class);
     cluster.withBackups();
@@ -153,6 +157,33 @@ class BootstrapPolicyTest {
     assertThat(created.map("spec").isTrue("allowNoBackup")).isEqualTo(!change.contains("backupId"));
     cluster.withBackups(BackupFixtures.restore(created, RUNNING));
     assertThat(restoreSteps()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void halfRestoredClusterCannotStartEmpty(boolean unreachable) {
+    observe(RUNNING);
+    cluster.withBackups();
+    if (unreachable) {
+      cluster.podNames().forEach(pod -> cluster.pod(pod).unreachable());
+    }
+
+    JsonObject created = ((WriteStep.Apply) restoreSteps().getFirst()).manifest().body();
+    assertThat(created.text("spec", "allowNoBackup")).contains("false");
+  }
+
+  @Test
+  void configMapCopiedFromFormerClusterDoesNotEndTheBootstrap() {
+    ObservedObject map =
+        cluster.observed().object(new ObjectNames(Clusters.KEY).configMap(0)).orElseThrow();
+    JsonObject mark =
+        JsonObject.of("annotations", JsonObject.of("acko.io/bootstrap-ended", "former"));
+    JsonObject copy = map.body().overlaidBy(JsonObject.of("metadata", mark));
+    cluster.withObject(
+        new ObservedObject(map.ref(), map.uid(), map.version(), map.owner(), false, copy));
+    settle();
+
+    assertUnfinished("Restoring");
   }
 
   @Test
@@ -233,6 +264,8 @@ class BootstrapPolicyTest {
     settle();
 
     assertUnfinished("Restoring");
+    assertThat(bootstrapped().message()).contains("not created by this cluster");
+    assertThat(restoreSteps()).isEmpty();
   }
 
   private static ClusterSpec spec() {

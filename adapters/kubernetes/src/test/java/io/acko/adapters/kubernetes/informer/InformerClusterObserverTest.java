@@ -3,6 +3,7 @@ package io.acko.adapters.kubernetes.informer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.StatefulSets;
 import io.acko.adapters.kubernetes.client.KubernetesClients;
@@ -52,6 +53,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
   @BeforeEach
   void begin() {
     world = new ApiContractEnvironment(controlPlane);
+    world.install(CustomResourceDefinitions.BACKUPS, CustomResourceDefinitions.RESTORES);
     follow(Set.of(world.namespace()));
     watch.start(dirty::add);
   }

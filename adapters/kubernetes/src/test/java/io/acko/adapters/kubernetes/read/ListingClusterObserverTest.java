@@ -3,6 +3,7 @@ package io.acko.adapters.kubernetes.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.StatefulSets;
 import io.acko.adapters.kubernetes.client.KubernetesClients;
@@ -43,6 +44,7 @@ class ListingClusterObserverTest extends ClusterObserverContract {
   ListingClusterObserverTest(ControlPlane controlPlane) {
     this.controlPlane = controlPlane;
     world = new ApiContractEnvironment(controlPlane);
+    world.install(CustomResourceDefinitions.BACKUPS, CustomResourceDefinitions.RESTORES);
   }
 
   @Override

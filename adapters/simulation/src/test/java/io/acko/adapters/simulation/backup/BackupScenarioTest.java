@@ -192,11 +192,8 @@ class BackupScenarioTest {
   void bootstrapRestoreOutlastsALongOutageOfTheStore() {
     BackupFixture world = withBackup();
     world.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
-    ObjectKey restore =
-        world.create(
-            BackupKind.RESTORE,
-            "one",
-            "\"allowNoBackup\":true,\"source\":" + BackupFixture.DESTINATION);
+    ObjectKey restore = world.restoreNewest("one");
+    world.patch(restore, "{\"metadata\":{\"labels\":{\"acko.io/cluster-uid\":\"any\"}}}");
     world.await(restore, BackupPhase.FAILED);
     world.store.setOutage(Optional.empty());
 
