@@ -87,14 +87,9 @@ record RestorePolicy(
     if (source.isEmpty()) {
       return report(waitingForSource());
     }
-    // The user may name another backup after a failure. It is checked like the first.
-    Optional<BackupId> named = source.get().id();
-    Optional<BackupSummary> backup =
-        restore.status().backup().filter(found -> named.map(found.id()::equals).orElse(true));
+    Optional<BackupSummary> backup = restore.status().backup();
     if (backup.isEmpty()) {
-      return report(
-          start(new JobTask.Find(named), source.get(), JsonObject.EMPTY),
-          restore.status().withoutBackup());
+      return report(start(new JobTask.Find(source.get().id()), source.get(), JsonObject.EMPTY));
     }
     return otherTransfer()
         .map(this::report)

@@ -58,10 +58,7 @@ public record BackupStatus(
     return with(Optional.empty(), Optional.empty(), backup);
   }
 
-  /** Returns a copy for a restore that has not found its backup yet. */
-  public BackupStatus withoutBackup() {
-    return with(Optional.empty(), Optional.empty(), Optional.empty());
-  }
+  
 
   public BackupStatus withBackup(BackupSummary summary) {
     return with(clusterUid, startTime, Optional.of(summary));

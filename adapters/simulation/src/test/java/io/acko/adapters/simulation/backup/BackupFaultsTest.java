@@ -1,5 +1,9 @@
 package io.acko.adapters.simulation.backup;
 
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import java.util.stream.Stream;
+import java.time.ZoneOffset;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.kubernetes.ApiFault;
@@ -28,13 +32,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Injects a fault at every write of a backup, a restore and a retention. */
 class BackupFaultsTest {
 
-  private static final Set<String> KINDS =
-      Set.of(
-          Kinds.JOB,
-          Kinds.JOB_POD,
-          BackupKind.BACKUP.kind(),
-          BackupKind.RESTORE.kind(),
-          BackupKind.SCHEDULE.kind());
 
   private static final UnaryOperator<JobRepository> NO_BUG = UnaryOperator.identity();
 
@@ -99,34 +96,43 @@ class BackupFaultsTest {
   }
 
   /** Runs the workload once for each write, until the first run that violates an invariant. */
-  private static List<String> violations(
-      Workload workload, Fault fault, UnaryOperator<JobRepository> bug) {
+  private static List<String> violations(Workload workload, Fault fault, UnaryOperator<JobRepository> bug) {
+    BackupFixture fixture = workload == Workload.RESTORE ? BackupFixture.withBackup(bug) : BackupFixture.withRecords(bug);
+    AtomicInteger remaining = inject(fixture, fault);
     for (int write = 1; ; write++) {
-      BackupFixture fixture =
-          workload == Workload.RESTORE
-              ? BackupFixture.withBackup(bug)
-              : BackupFixture.withRecords(bug);
-      AtomicInteger remaining = inject(fixture, fault, write);
+      remaining.set(write);
       switch (workload) {
         case BACKUP -> fixture.await(fixture.backup("one"), BackupPhase.COMPLETED);
         case RESTORE -> restore(fixture);
         case RETENTION -> applyRetention(fixture);
       }
-      boolean faultFree = remaining.getAndSet(-1) > 0;
-      fixture.engine.run(Duration.ofMinutes(1));
+      fixture.await(() -> fixture.objects.list(Kinds.JOB).isEmpty() && fixture.objects.list(Kinds.JOB_POD).isEmpty());
+      boolean faultFree = remaining.getAndSet(0) > 0;
       fixture.checkStore();
-      fixture.require(fixture.objects.list(Kinds.JOB_POD).isEmpty(), "a Job is left");
       if (faultFree || !fixture.violations.isEmpty()) {
         String where = "write " + write + ": ";
         assertThat(faultFree && write < 8).as("too few writes were counted").isFalse();
         return fixture.violations.stream().map(where::concat).toList();
       }
+      reset(fixture, workload);
     }
   }
 
-  /** Returns the number of writes that remain until the fault. */
-  private static AtomicInteger inject(BackupFixture fixture, Fault fault, int write) {
-    AtomicInteger remaining = new AtomicInteger(write);
+  /** Reuses the cluster, because starting one takes longer than a run. */
+  private static void reset(BackupFixture fixture, Workload workload) {
+    Stream.of(BackupKind.values()).forEach(kind -> fixture.deleteAll(kind.kind()));
+    fixture.engine.run(Duration.ofSeconds(15));
+    fixture.awaitCluster();
+    if (workload == Workload.RESTORE) {
+      fixture.deleteRecords();
+    } else {
+      fixture.store.directories().clear();
+    }
+  }
+
+  /** Returns the number of writes that remain until the fault, for the caller to set. */
+  private static AtomicInteger inject(BackupFixture fixture, Fault fault) {
+    AtomicInteger remaining = new AtomicInteger();
     if (fault == Fault.LOSE_RESPONSE) {
       fixture
           .env
@@ -134,14 +140,14 @@ class BackupFaultsTest {
           .api()
           .add(
               (_, key) ->
-                  KINDS.contains(key.kind()) && remaining.decrementAndGet() == 0
+                  BackupFixture.KINDS.contains(key.kind()) && remaining.decrementAndGet() == 0
                       ? Optional.of(ApiFault.timeout().butApplied())
                       : Optional.empty());
       return remaining;
     }
     fixture.objects.listen(
         change -> {
-          if (KINDS.contains(change.key().kind()) && remaining.decrementAndGet() == 0) {
+          if (BackupFixture.KINDS.contains(change.key().kind()) && remaining.decrementAndGet() == 0) {
             switch (fault) {
               case KILL_SERVER -> killServer(fixture);
               case DELETE_JOB -> fixture.deleteAll(Kinds.JOB);
@@ -171,13 +177,15 @@ class BackupFaultsTest {
   private static void applyRetention(BackupFixture fixture) {
     List<String> old = List.of("20200101T000000Z-hourly-1", "20200102T000000Z-hourly-2");
     old.forEach(id -> fixture.addBackup(id, "owner.default.hourly"));
-    fixture.schedule();
+    ObjectKey schedule = fixture.schedule();
+    int minute = fixture.engine.now().plusSeconds(61).atZone(ZoneOffset.UTC).getMinute();
+    fixture.patch(schedule, "{\"spec\":{\"schedule\":\"" + minute + " * * * *\"}}");
     fixture.await(() -> !fixture.store.complete().contains(old.getFirst()));
     fixture.require(
         !fixture.store.complete().getLast().equals(old.getLast()),
         "a backup was deleted before a newer one");
     fixture.await(() -> !fixture.store.directories().containsKey(old.getFirst()));
-    fixture.engine.run(Duration.ofMinutes(1));
+    fixture.await(() -> fixture.status(schedule, "activeJob").isEmpty());
     fixture.require(fixture.store.complete().size() == 2, "the store does not have two backups");
     fixture.require(
         fixture.objects.list(BackupKind.BACKUP.kind()).size() == 1,

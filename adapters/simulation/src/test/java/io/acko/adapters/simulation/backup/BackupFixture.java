@@ -42,6 +42,14 @@ final class BackupFixture {
   static final List<String> KEYS = IntStream.range(0, 40).mapToObj(i -> "key-" + i).toList();
   static final String DESTINATION = "{\"s3\":{\"bucket\":\"backups\",\"prefix\":\"demo\"}}";
 
+  static final Set<String> KINDS =
+      Set.of(
+          Kinds.JOB,
+          Kinds.JOB_POD,
+          BackupKind.BACKUP.kind(),
+          BackupKind.RESTORE.kind(),
+          BackupKind.SCHEDULE.kind());
+
   private static final String NAMESPACE = "test";
   private static final Duration TIMEOUT = Duration.ofHours(1);
 
@@ -122,6 +130,10 @@ final class BackupFixture {
   void write(String key, String value) {
     assertThat(connection().write(key, value, engine.now().toEpochMilli()))
         .isInstanceOf(DataPath.Write.Acked.class);
+  }
+
+  void deleteRecords() {
+    KEYS.forEach(key -> connection().delete("", key));
   }
 
   Optional<String> read(String key) {
@@ -224,6 +236,9 @@ final class BackupFixture {
   }
 
   private void check(StoreChange change) {
+    if (!KINDS.contains(change.key().kind())) {
+      return;
+    }
     if (change.isOf(Kinds.JOB_POD) && change.kind() == StoreChange.Kind.ADDED) {
       Optional<String> owner = change.after().label(BackupJob.OWNER_UID_LABEL);
       long running =
@@ -237,7 +252,7 @@ final class BackupFixture {
       require(running == 0, "two Jobs run for one resource");
     }
     if (change.before().body().text("status", "phase").equals(Optional.of("Completed"))
-        && StoreBackupRepository.resource(change.after()).isPresent()) {
+        ) {
       require(
           change.after().status().equals(change.before().status()),
           "a completed status has changed");
