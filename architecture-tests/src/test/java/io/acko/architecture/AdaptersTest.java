@@ -17,6 +17,7 @@ import io.acko.application.usecase.EditResult;
 import io.acko.application.usecase.ForceRetry;
 import io.acko.application.usecase.PauseEdit;
 import io.acko.application.usecase.PlanCluster;
+import io.acko.application.usecase.ReconcileBackup;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.application.usecase.RestartEdit;
 import io.acko.application.usecase.SpecEdit;
@@ -57,7 +58,7 @@ class AdaptersTest {
           "webhook",
           Set.of(AdmitResource.class),
           "simulation",
-          Set.of(ReconcileCluster.class));
+          Set.of(ReconcileCluster.class, ReconcileBackup.class));
 
   /** The types, besides its Guice module, that code outside an adapter may use. */
   private static final Map<String, Set<String>> ENTRY_TYPES =

@@ -1,5 +1,10 @@
 package io.acko.domain.backup;
 
+import java.util.Comparator;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.status.JobAttempts;
+
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.backup.job.StoredBackup;
@@ -29,7 +34,7 @@ record BackupPolicy(
   }
 
   private BackupPlan next(ObservedCluster cluster) {
-    return otherTransfer(cluster)
+    return superseded().or(() -> otherTransfer(cluster))
         .map(this::report)
         .orElseGet(
             () ->
@@ -38,6 +43,25 @@ record BackupPolicy(
                   case Reading.Unknown<StableCluster>(String why) ->
                       report(job.waitingForCluster(why));
                 });
+  }
+
+  /**
+   * Scheduled backups that were copied without their status would all run again, and the retention
+   * would then replace the whole history with copies of the present state.
+   */
+  private Optional<JobProgress> superseded() {
+    JobAttempts attempts = backup.attempts();
+    if (attempts.count() > 0 || attempts.breaker().openCount() > 0 || !SchedulePolicy.hasScheduledName(backup)) {
+      return Optional.empty();
+    }
+    return observed
+        .othersOfCluster(BackupResource.Backup.class)
+        .filter(other -> other.scheduleName().equals(backup.scheduleName()))
+        .filter(SchedulePolicy::hasScheduledName)
+        .map(other -> other.metadata().name())
+        .filter(name -> name.compareTo(backup.metadata().name()) > 0)
+        .max(Comparator.naturalOrder())
+        .map(name -> job.failed(new Failure.Rejected(FailureReason.BACKUP_SUPERSEDED, "The schedule already has the later backup " + name)));
   }
 
   private Reading<StableCluster> stable(ObservedCluster cluster) {

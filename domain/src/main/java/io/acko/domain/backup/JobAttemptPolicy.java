@@ -62,6 +62,10 @@ final class JobAttemptPolicy {
   private static final Duration MAX_POLL = Duration.ofSeconds(15);
   private static final int POLLS_PER_AGE = 20;
 
+  /** After any other error, the API server may have created the Job. */
+  private static final Set<FailureReason> REFUSED =
+      Set.of(FailureReason.REJECTED_BY_API_SERVER, FailureReason.FORBIDDEN, FailureReason.QUOTA_EXCEEDED, FailureReason.WEBHOOK_DENIED, FailureReason.WEBHOOK_UNAVAILABLE);
+
   private final BackupObservation observed;
   private final CircuitBreakerConfig config;
   private final BackupMetadata owner;
@@ -154,7 +158,7 @@ final class JobAttemptPolicy {
           waiting(BackupReason.WAITING_FOR_JOB, "Stopping the Job, because the spec has changed"));
     }
     List<JsonObject> pods =
-        observed.job().pods().stream().filter(pod -> isOwnedBy(pod, job.get())).toList();
+        podsOf(job.get());
     return JobResults.of(job.get(), pods, observed.now())
         .map(ended)
         .orElseGet(
@@ -172,11 +176,29 @@ final class JobAttemptPolicy {
         .orElse(" is waiting for its next container to start");
   }
 
-  /** Returns what {@link #start} has noted on the existing Job. */
+  /**
+   * Returns whether the main container of the active attempt is known never to have started: its Job
+   * was refused, an init container failed, or the pod cannot start.
+   */
+  boolean hasNotStarted() {
+    Optional<Failure> rejection = observed.rejectionOf(BackupWrite.CreateJob.class);
+    if (rejection.isPresent()) {
+      return REFUSED.contains(rejection.get().reason());
+    }
+    List<JsonObject> pods = observed.job().job().map(this::podsOf).orElse(List.of());
+    return number() == stored.count() && !pods.isEmpty() && pods.stream().allMatch(JobResults::hasNotStarted);
+  }
+
+  private List<JsonObject> podsOf(JsonObject job) {
+    return observed.job().pods().stream().filter(pod -> isOwnedBy(pod, job)).toList();
+  }
+
+  /** Returns what {@link #start} has noted on the Job that exists or was just rejected. */
   JsonObject notes() {
     return observed
         .job()
         .job()
+        .or(() -> observed.rejection().map(BackupObservation.Rejection::write).flatMap(write -> write instanceof BackupWrite.CreateJob(var job) ? Optional.of(job) : Optional.empty()))
         .flatMap(job -> job.text("metadata", "annotations", ATTEMPT))
         .flatMap(JsonParser::parse)
         .map(JsonValue::asMap)
@@ -196,7 +218,7 @@ final class JobAttemptPolicy {
     if (remaining.isPresent()) {
       return waiting(
           BackupReason.WAITING_FOR_JOB,
-          "Waiting until " + remaining.get() + " of the former attempt is deleted");
+          "Waiting until " + remaining.get() + " of the former attempt is deleted. If its Kubernetes node is shut down, delete the pod with --force");
     }
     int number = stored.count() + 1;
     JsonObject attempt =
@@ -342,7 +364,7 @@ final class JobAttemptPolicy {
             BackupReason.RETRY_PENDING.text(),
             "%s. Failure %d of at most %d; the next attempt is at %s"
                 .formatted(
-                    closed.message(),
+                    withoutPeriod(closed.message()),
                     closed.failures(),
                     config.threshold(),
                     next.truncatedTo(ChronoUnit.SECONDS)),
@@ -361,7 +383,7 @@ final class JobAttemptPolicy {
     String message =
         "%s. %s %s, run: kubectl annotate %s %s -n %s %s=true"
             .formatted(
-                open.message(),
+                withoutPeriod(open.message()),
                 RemediationHints.forReason(open.reason()),
                 hasTrials
                     ? "To retry before " + open.nextTrial().truncatedTo(ChronoUnit.SECONDS)
@@ -430,6 +452,10 @@ final class JobAttemptPolicy {
       ClusterEvent.Severity severity, String reason, String message, int number) {
     String dedupKey = reason + "/" + owner.generation() + "/" + number;
     return new BackupWrite.RecordEvent(new ClusterEvent(severity, reason, message, dedupKey));
+  }
+
+  private static String withoutPeriod(String message) {
+    return message.endsWith(".") ? message.substring(0, message.length() - 1) : message;
   }
 
   private static boolean hasEnded(JsonObject pod) {

@@ -20,7 +20,7 @@ import io.acko.domain.status.BackupStatus;
 import io.acko.domain.status.BackupSummary;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.Set;
+
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -36,10 +36,6 @@ record RestorePolicy(
 
   /** Whether an earlier attempt may have written to the same cluster. */
   private static final String REPEATED = "repeated";
-
-  /** The Job reports these before it writes a record. */
-  private static final Set<FailureReason> BEFORE_WRITING =
-      Set.of(FailureReason.BACKUP_DAMAGED, FailureReason.BACKUP_NOT_FOUND);
 
   /** Where the backup is, and the settings with which a Job can read it. */
   private record Source(
@@ -77,9 +73,16 @@ record RestorePolicy(
   }
 
   BackupPlan plan() {
-    return restore.status().phase() == BackupPhase.COMPLETED
-        ? job.done().plan(restore, observed)
-        : job.advance(this::next, this::ended, this::report);
+    if (restore.status().phase() == BackupPhase.COMPLETED) {
+      return job.done().plan(restore, observed);
+    }
+    // The Job finds the nodes by name, and must not write to a new cluster with the same name.
+    if (restore.status().clusterUid().isPresent() && observed.cluster().filter(cluster -> hasWrittenTo(restore, cluster)).isEmpty()) {
+      return report(
+          failed(FailureReason.CLUSTER_DELETED, "AerospikeCluster " + restore.clusterName() + " was deleted during the restore"),
+          restore.status().withoutAttempt());
+    }
+    return job.advance(this::next, this::ended, this::report);
   }
 
   private BackupPlan next(ObservedCluster cluster) {
@@ -196,25 +199,9 @@ record RestorePolicy(
       case JobResult.Restored restored ->
           observed
               .cluster()
-              .filter(cluster -> hasWrittenTo(restore, cluster))
-              .map(
-                  cluster ->
-                      whenStable(
-                          cluster, this::waitingToCount, stable -> report(count(restored, stable))))
-              .orElseGet(
-                  () ->
-                      report(
-                          failed(
-                              FailureReason.CLUSTER_CHANGED,
-                              "The cluster was deleted during the restore")));
-      case JobResult.Failed(Failure failure) ->
-          report(
-              job.failed(failure),
-              BEFORE_WRITING.contains(failure.reason()) && !job.notes().isTrue(REPEATED)
-                  ? restore.status().withoutAttempt()
-                  : restore.status());
-      case JobResult.BackedUp _, JobResult.Listed _, JobResult.Deleted _ ->
-          report(job.failed(result));
+              .map(cluster -> whenStable(cluster, this::waitingToCount, stable -> report(count(restored, stable))))
+              .orElseGet(() -> report(waitingToCount("the cluster does not exist")));
+      case JobResult.Failed _, JobResult.BackedUp _, JobResult.Listed _, JobResult.Deleted _ -> report(job.failed(result));
     };
   }
 
@@ -249,11 +236,13 @@ record RestorePolicy(
   }
 
   /**
-   * The Job has counted acknowledged writes, which a node failure can lose. Missing records are
-   * accepted only if no node has left and the nodes report deletes or expirations.
+   * The Job has counted acknowledged writes, which a node failure can lose. Other records could hide
+   * that loss, so any change of the cluster repeats the restore.
    */
   private JobProgress count(JobResult.Restored restored, StableCluster cluster) {
-    boolean sameNodes = job.notes().text(CLUSTER_KEY).equals(Optional.of(cluster.key()));
+    if (!job.notes().text(CLUSTER_KEY).equals(Optional.of(cluster.key()))) {
+      return failed(FailureReason.CLUSTER_CHANGED, "An Aerospike node left or joined during the restore");
+    }
     for (JobResult.RestoredNamespace namespace : restored.namespaces()) {
       long expected = namespace.written() + namespace.existed();
       Optional<Long> records = cluster.records(namespace.name()).known();
@@ -261,8 +250,7 @@ record RestorePolicy(
         return waitingToCount("a node does not report them");
       }
       boolean explained =
-          sameNodes
-              && cluster
+           cluster
                   .onNodes(namespace.name())
                   .anyMatch(one -> one.hasDeletes() || one.hasExpirations());
       if (records.get() < expected && !explained) {
@@ -329,8 +317,11 @@ record RestorePolicy(
     return job.failed(new Failure.Rejected(reason, message));
   }
 
+  /** If the only attempt has ended before its first write, the next one checks for records again. */
   private BackupPlan report(JobProgress progress) {
-    return report(progress, restore.status());
+    boolean ended = restore.attempts().activeJob().isPresent() && progress.attempts().activeJob().isEmpty();
+    boolean untouched = ended && job.hasNotStarted() && !job.notes().isTrue(REPEATED);
+    return report(progress, untouched ? restore.status().withoutAttempt() : restore.status());
   }
 
   /** The Job that reads the manifest does not touch the cluster, so the phase stays Pending. */

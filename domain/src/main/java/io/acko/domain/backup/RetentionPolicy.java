@@ -22,17 +22,26 @@ final class RetentionPolicy {
   private RetentionPolicy() {}
 
   /**
-   * Returns the newest completed backup at the schedule's destination. Only older ones are deleted.
-   * A backup without records does not count, so a cluster that has lost its data keeps its backups.
+   * Returns the newest completed backup that has records. Only older ones are deleted, so nothing
+   * is deleted while the cluster is empty.
    */
   static Optional<BackupId> newest(BackupResource.Schedule schedule, BackupObservation observed) {
+    return completed(schedule, observed).filter(summary -> summary.records() > 0).map(BackupSummary::id).max(Comparator.naturalOrder());
+  }
+
+  /** Treats backups without records like failed attempts, so that they displace no other backup. */
+  static JobResult.Listed withoutEmpty(JobResult.Listed listed, BackupResource.Schedule schedule, BackupObservation observed) {
+    List<BackupId> empty = completed(schedule, observed).filter(summary -> summary.records() == 0).map(BackupSummary::id).toList();
+    return new JobResult.Listed(
+        listed.completeCount() - empty.size(),
+        listed.complete().stream().filter(id -> !empty.contains(id)).toList(),
+        Stream.concat(listed.incomplete().stream(), listed.complete().stream().filter(empty::contains)).toList());
+  }
+
+  private static Stream<BackupSummary> completed(BackupResource.Schedule schedule, BackupObservation observed) {
     return SchedulePolicy.backups(schedule, observed)
-        .filter(
-            backup -> backup.spec().destination().equals(schedule.spec().backup().destination()))
-        .flatMap(backup -> backup.status().backup().stream())
-        .filter(summary -> summary.records() > 0)
-        .map(BackupSummary::id)
-        .max(Comparator.naturalOrder());
+        .filter(backup -> backup.spec().destination().equals(schedule.spec().backup().destination()))
+        .flatMap(backup -> backup.status().backup().stream());
   }
 
   /** Returns a value that changes whenever the retention has to be applied again. */

@@ -1,5 +1,7 @@
 package io.acko.domain.backup;
 
+import io.acko.domain.status.Condition;
+
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.failure.Failure;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -50,33 +53,41 @@ record SchedulePolicy(
         .filter(backup -> backup.scheduleName().equals(Optional.of(schedule.metadata().name())));
   }
 
+  /** Returns whether a backup is named after its schedule and a scheduled time. */
+  static boolean hasScheduledName(BackupResource.Backup backup) {
+    return backup.scheduleName().filter(schedule -> backup.metadata().name().matches(Pattern.quote(schedule) + "-[0-9]{12}")).isPresent();
+  }
+
   BackupPlan plan() {
     return job.advance(this::retain, this::ended, this::report);
   }
 
   private BackupPlan retain(ObservedCluster cluster) {
-    // After a data loss, the older backups may be the only ones that have every record.
-    boolean dataLoss = cluster.resource().status().operatorState().possibleDataLoss().isPresent();
-    if (schedule.spec().suspend() || dataLoss || observed.rejection().isPresent()) {
+    if (schedule.spec().suspend() || observed.rejection().isPresent()) {
       return report(job.done());
     }
     String name = schedule.metadata().name();
     Optional<String> applied = schedule.status().retentionAppliedFor();
     List<BackupId> pending = RetentionPolicy.withoutRestored(pending(), observed);
     if (!pending.isEmpty()) {
-      return report(start(new JobTask.Delete(name, pending), JsonObject.EMPTY), applied, pending);
+      return report(start(cluster, new JobTask.Delete(name, pending), JsonObject.EMPTY), applied, pending);
     }
     JobProgress progress =
         RetentionPolicy.trigger(schedule, observed)
             .filter(trigger -> !applied.equals(Optional.of(trigger)))
-            .map(trigger -> start(new JobTask.ListBackups(name), JsonObject.of(TRIGGER, trigger)))
+            .map(trigger -> start(cluster, new JobTask.ListBackups(name), JsonObject.of(TRIGGER, trigger)))
             .orElseGet(job::done);
     return report(progress, applied, pending);
   }
 
-  private JobProgress start(JobTask task, JsonObject notes) {
+  /** A running backup has no manifest yet, so it would be taken for a failed attempt. */
+  private JobProgress start(ObservedCluster cluster, JobTask task, JsonObject notes) {
+    if (cluster.resource().status().operatorState().possibleDataLoss().isPresent()) {
+      return job.waitingForCluster("it may have lost records that only the older backups have");
+    }
     BackupSpec backup = schedule.spec().backup();
-    return job.start(task, backup.destination().orElseThrow(), backup.job(), notes);
+    return job.waitingForRunningBackup()
+        .orElseGet(() -> job.start(task, backup.destination().orElseThrow(), backup.job(), notes));
   }
 
   private BackupPlan ended(JobResult result) {
@@ -101,15 +112,14 @@ record SchedulePolicy(
         RetentionPolicy.newest(schedule, observed)
             .map(
                 newest ->
-                    RetentionPolicy.select(
-                        schedule.spec().retention(), listed, newest, observed.now()))
+                    RetentionPolicy.select(schedule.spec().retention(), RetentionPolicy.withoutEmpty(listed, schedule, observed), newest, observed.now()))
             .map(all -> RetentionPolicy.withoutRestored(all, observed))
             .orElse(List.of());
     boolean listAgain = !selected.isEmpty() && listed.complete().size() < listed.completeCount();
     return report(
         job.succeeded(
             BackupReason.RETENTION_APPLIED,
-            "The store has %d complete backups; %d directories will be deleted"
+            "Complete backups in the store: %d; directories to delete: %d"
                 .formatted(listed.completeCount(), selected.size())),
         job.notes().text(TRIGGER).filter(_ -> !listAgain),
         selected);
@@ -280,8 +290,12 @@ record SchedulePolicy(
             backup.status().ready().map(ready -> ": " + ready.message()).orElse(""));
   }
 
+  /** A pod on a lost Kubernetes node can block its own backup for ever, but not the next ones. */
   private Optional<BackupResource.Backup> unfinished() {
-    return inPhase(BackupPhase.PENDING, BackupPhase.RUNNING).findFirst();
+    Optional<String> blocked = Optional.of(BackupReason.WAITING_FOR_JOB.text());
+    return inPhase(BackupPhase.PENDING, BackupPhase.RUNNING)
+        .filter(backup -> !backup.status().ready().map(Condition::reason).equals(blocked))
+        .findFirst();
   }
 
   private Stream<BackupResource.Backup> inPhase(BackupPhase... phases) {

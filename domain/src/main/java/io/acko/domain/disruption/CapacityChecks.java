@@ -113,10 +113,7 @@ public final class CapacityChecks {
     }
     return Optional.of(
         nodes.stream()
-            .allMatch(
-                node ->
-                    hasRoom(
-                        Optional.of(node.storage()),
+            .allMatch(node -> !node.isFull() && hasRoom(Optional.of(node.storage()),
                         node.replicationFactor().known().map(factor -> bytes * factor),
                         nodes.size())));
   }

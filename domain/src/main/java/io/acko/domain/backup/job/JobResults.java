@@ -90,6 +90,13 @@ public final class JobResults {
                     .map(_ -> failed(FailureReason.JOB_FAILED, "The Job's pod was deleted")));
   }
 
+  /** Returns whether a pod has failed or is stuck before its main container. */
+  public static boolean hasNotStarted(JsonObject pod) {
+    return pod.map("status").list("containerStatuses").maps().stream().allMatch(container -> container.at("state", "waiting").isPresent())
+        && (problem(pod).isPresent()
+            || containers(pod).flatMap(container -> container.text("state", "terminated", "exitCode").stream()).anyMatch(code -> !code.equals("0")));
+  }
+
   /** Returns the name of the running container, which says what the Job is doing. */
   public static Optional<String> step(JsonObject pod) {
     return containers(pod)

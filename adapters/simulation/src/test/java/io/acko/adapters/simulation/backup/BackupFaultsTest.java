@@ -87,12 +87,10 @@ class BackupFaultsTest {
   }
 
   @Test
-  void detectsARestoreThatBelievesTheJobsCount() {
-    UnaryOperator<JobRepository> bug =
-        new JobBug(UnaryOperator.identity(), BackupFaultsTest::withoutCounts);
+  void restoreDoesNotBelieveAJobThatOverstatesItsCount() {
+    BackupFixture fixture = BackupFixture.withBackup(new JobBug(UnaryOperator.identity(), BackupFaultsTest::overstated));
 
-    assertThat(violations(Workload.RESTORE, Fault.KILL_SERVER, bug))
-        .anyMatch(one -> one.contains("restore lacks records"));
+    fixture.awaitReason(fixture.restoreNewest("one"), "RetryPending: Namespace test has only 40 of the 41");
   }
 
   /** Runs the workload once for each write, until the first run that violates an invariant. */
@@ -202,11 +200,11 @@ class BackupFaultsTest {
     return job.overlaidBy(JsonObject.of("spec", JsonObject.of("template", pod)));
   }
 
-  private static ObservedJob withoutCounts(ObservedJob seen) {
+  private static ObservedJob overstated(ObservedJob seen) {
     return new ObservedJob(
         seen.job(),
         seen.pods().stream()
-            .map(pod -> JsonPrinter.print(pod).replaceAll("(written|existed)(\\W+)\\d+", "$1$20"))
+            .map(pod -> JsonPrinter.print(pod).replaceAll("(written)(\\W+)\\d+", "$1$241"))
             .map(text -> JsonParser.parse(text).orElseThrow().asMap())
             .toList());
   }

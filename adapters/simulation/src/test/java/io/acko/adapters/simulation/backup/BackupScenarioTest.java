@@ -1,5 +1,9 @@
 package io.acko.adapters.simulation.backup;
 
+import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
+import java.util.List;
+import java.util.stream.Stream;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.kubernetes.ApiFault;
@@ -295,16 +299,6 @@ class BackupScenarioTest {
   }
 
   @Test
-  void backupsOfAnEmptyClusterDeleteNothing() {
-    BackupFixture world = withBackup();
-    world.addBackup(OLD, "owner.default.hourly");
-    world.schedule();
-    world.engine.run(HOURS.plusMinutes(10));
-
-    assertThat(world.store.complete()).hasSize(6).startsWith(OLD);
-  }
-
-  @Test
   void retentionKeepsABackupThatARestoreStillNeeds() {
     BackupFixture world = withRecords();
     world.addBackup(OLD, "owner.default.hourly");
@@ -353,5 +347,88 @@ class BackupScenarioTest {
                     .filter(_ -> key.kind().equals(BackupKind.BACKUP.kind())));
 
     world.awaitReason(world.schedule(), "Forbidden");
+  }
+
+
+  @Test
+  void scheduledBackupsCopiedWithoutStatusDoNotRunAgain() {
+    BackupFixture world = withRecords();
+    List<ObjectKey> copies = Stream.of("01", "02", "03").map(day -> world.backup("hourly-202501" + day + "0000")).toList();
+    copies.forEach(copy -> world.patch(copy, "{\"metadata\":{\"labels\":{\"acko.io/backup-schedule\":\"hourly\"}}}"));
+    world.await(copies.getLast(), BackupPhase.COMPLETED);
+    world.engine.run(Duration.ofMinutes(2));
+
+    assertThat(world.ready(copies.getFirst())).startsWith("BackupSuperseded");
+    assertThat(world.store.complete()).hasSize(1);
+    world.force(copies.getFirst());
+    world.await(copies.getFirst(), BackupPhase.COMPLETED);
+  }
+
+  @Test
+  void restoreDoesNotContinueInARecreatedCluster() {
+    BackupFixture world = withBackup();
+    ObjectKey restore = world.restoreNewest("one");
+    world.await(restore, BackupPhase.RUNNING);
+    world.env.user().deleteCluster();
+    world.await(world.env.user()::isGone);
+    world.createCluster();
+    world.engine.run(Duration.ofMinutes(2));
+    assertThat(world.ready(restore)).startsWith("ClusterDeleted");
+    assertThat(world.read("key-1")).isEmpty();
+
+    world.force(restore);
+    world.await(restore, BackupPhase.COMPLETED);
+  }
+
+  @Test
+  void retryAfterARefusedJobChecksForRecordsAgain() {
+    BackupFixture world = withBackup();
+    ObjectKey restore = world.restoreNewest("one");
+    world.awaitReason(restore, "BackupFound");
+    world.env.kubernetes().api().add((verb, key) -> Optional.of(ApiFault.forbidden()).filter(_ -> key.kind().equals(Kinds.JOB) && verb == FaultInjectingApi.Verb.CREATE));
+    world.awaitReason(restore, "RetryPending");
+    world.write("key-1", "from a client");
+
+    world.awaitReason(restore, "NamespaceNotEmpty");
+  }
+
+  @Test
+  void restoreIsRepeatedIfANodeRestartsAlthoughTheCountMatches() {
+    BackupFixture world = withRecords();
+    world.addBackup(OLD, "owner.none");
+    ObjectKey restore = world.create(BackupKind.RESTORE, "one", "\"overwrite\":true,\"source\":" + BackupFixture.DESTINATION);
+    world.await(() -> world.ready(restore).contains("step restore") );
+    world.await(() -> world.objects.list(Kinds.JOB_POD).stream().anyMatch(pod -> world.status(pod.key(), "phase").equals("Succeeded")));
+    world.env.kubernetes().crash(world.env.user().pods().getLast().key());
+    world.await(restore, BackupPhase.COMPLETED);
+
+    assertThat(world.status(restore, "attempts")).isEqualTo("3");
+  }
+
+  @Test
+  void emptyBackupsDisplaceNoOtherBackup() {
+    BackupFixture world = withBackup();
+    world.addBackup(OLD, "owner.default.hourly");
+    world.schedule();
+    world.engine.run(Duration.ofMinutes(130));
+    assertThat(world.store.complete()).hasSize(3);
+
+    world.write("key-1", "first record after the loss");
+    world.engine.run(Duration.ofHours(1));
+    assertThat(world.store.complete()).hasSize(2).startsWith(OLD);
+  }
+
+  @Test
+  void jobThatCannotBeDeletedDoesNotStopTheSchedule() {
+    BackupFixture world = withRecords();
+    world.schedule();
+    world.await(() -> !world.objects.list(Kinds.JOB_POD).isEmpty());
+    world.patch(world.objects.list(Kinds.JOB).iterator().next().key(), "{\"metadata\":{\"finalizers\":[\"foregroundDeletion\"]}}");
+    world.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
+    world.engine.run(Duration.ofMinutes(1));
+    world.store.setOutage(Optional.empty());
+    world.engine.run(Duration.ofMinutes(65));
+
+    assertThat(world.store.complete()).singleElement().asString().contains("hourly-202601010200");
   }
 }
