@@ -53,8 +53,10 @@ public final class BackupPlanner {
 
   /** Returns whether the plan may depend on the state of the Aerospike nodes. */
   public static boolean needsNodes(BackupResource resource) {
-    boolean backingUp = resource instanceof BackupResource.Backup && resource.attempts().activeJob().isPresent();
-    return !backingUp && transferStatus(resource).filter(one -> one.phase() != BackupPhase.COMPLETED).isPresent();
+    boolean backingUp =
+        resource instanceof BackupResource.Backup && resource.attempts().activeJob().isPresent();
+    return !backingUp
+        && transferStatus(resource).filter(one -> one.phase() != BackupPhase.COMPLETED).isPresent();
   }
 
   /** Returns the writes and the time of the next reconcile. */

@@ -1,14 +1,11 @@
 package io.acko.domain.backup;
 
-import java.util.Comparator;
-import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.FailureReason;
-import io.acko.domain.status.JobAttempts;
-
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.backup.job.StoredBackup;
 import io.acko.domain.disruption.BackupChecks;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.BackupResource;
@@ -18,6 +15,8 @@ import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupStatus;
 import io.acko.domain.status.BackupSummary;
+import io.acko.domain.status.JobAttempts;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -34,7 +33,8 @@ record BackupPolicy(
   }
 
   private BackupPlan next(ObservedCluster cluster) {
-    return superseded().or(() -> otherTransfer(cluster))
+    return superseded()
+        .or(() -> otherTransfer(cluster))
         .map(this::report)
         .orElseGet(
             () ->
@@ -51,7 +51,9 @@ record BackupPolicy(
    */
   private Optional<JobProgress> superseded() {
     JobAttempts attempts = backup.attempts();
-    if (attempts.count() > 0 || attempts.breaker().openCount() > 0 || !SchedulePolicy.hasScheduledName(backup)) {
+    if (attempts.count() > 0
+        || attempts.breaker().openCount() > 0
+        || !SchedulePolicy.hasScheduledName(backup)) {
       return Optional.empty();
     }
     return observed
@@ -61,7 +63,12 @@ record BackupPolicy(
         .map(other -> other.metadata().name())
         .filter(name -> name.compareTo(backup.metadata().name()) > 0)
         .max(Comparator.naturalOrder())
-        .map(name -> job.failed(new Failure.Rejected(FailureReason.BACKUP_SUPERSEDED, "The schedule already has the later backup " + name)));
+        .map(
+            name ->
+                job.failed(
+                    new Failure.Rejected(
+                        FailureReason.BACKUP_SUPERSEDED,
+                        "The schedule already has the later backup " + name)));
   }
 
   private Reading<StableCluster> stable(ObservedCluster cluster) {

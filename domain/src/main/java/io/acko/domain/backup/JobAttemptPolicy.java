@@ -64,7 +64,12 @@ final class JobAttemptPolicy {
 
   /** After any other error, the API server may have created the Job. */
   private static final Set<FailureReason> REFUSED =
-      Set.of(FailureReason.REJECTED_BY_API_SERVER, FailureReason.FORBIDDEN, FailureReason.QUOTA_EXCEEDED, FailureReason.WEBHOOK_DENIED, FailureReason.WEBHOOK_UNAVAILABLE);
+      Set.of(
+          FailureReason.REJECTED_BY_API_SERVER,
+          FailureReason.FORBIDDEN,
+          FailureReason.QUOTA_EXCEEDED,
+          FailureReason.WEBHOOK_DENIED,
+          FailureReason.WEBHOOK_UNAVAILABLE);
 
   private final BackupObservation observed;
   private final CircuitBreakerConfig config;
@@ -157,8 +162,7 @@ final class JobAttemptPolicy {
       return report.apply(
           waiting(BackupReason.WAITING_FOR_JOB, "Stopping the Job, because the spec has changed"));
     }
-    List<JsonObject> pods =
-        podsOf(job.get());
+    List<JsonObject> pods = podsOf(job.get());
     return JobResults.of(job.get(), pods, observed.now())
         .map(ended)
         .orElseGet(
@@ -177,8 +181,8 @@ final class JobAttemptPolicy {
   }
 
   /**
-   * Returns whether the main container of the active attempt is known never to have started: its Job
-   * was refused, an init container failed, or the pod cannot start.
+   * Returns whether the main container of the active attempt is known never to have started: its
+   * Job was refused, an init container failed, or the pod cannot start.
    */
   boolean hasNotStarted() {
     Optional<Failure> rejection = observed.rejectionOf(BackupWrite.CreateJob.class);
@@ -186,7 +190,9 @@ final class JobAttemptPolicy {
       return REFUSED.contains(rejection.get().reason());
     }
     List<JsonObject> pods = observed.job().job().map(this::podsOf).orElse(List.of());
-    return number() == stored.count() && !pods.isEmpty() && pods.stream().allMatch(JobResults::hasNotStarted);
+    return number() == stored.count()
+        && !pods.isEmpty()
+        && pods.stream().allMatch(JobResults::hasNotStarted);
   }
 
   private List<JsonObject> podsOf(JsonObject job) {
@@ -198,7 +204,16 @@ final class JobAttemptPolicy {
     return observed
         .job()
         .job()
-        .or(() -> observed.rejection().map(BackupObservation.Rejection::write).flatMap(write -> write instanceof BackupWrite.CreateJob(var job) ? Optional.of(job) : Optional.empty()))
+        .or(
+            () ->
+                observed
+                    .rejection()
+                    .map(BackupObservation.Rejection::write)
+                    .flatMap(
+                        write ->
+                            write instanceof BackupWrite.CreateJob(var job)
+                                ? Optional.of(job)
+                                : Optional.empty()))
         .flatMap(job -> job.text("metadata", "annotations", ATTEMPT))
         .flatMap(JsonParser::parse)
         .map(JsonValue::asMap)
@@ -218,7 +233,9 @@ final class JobAttemptPolicy {
     if (remaining.isPresent()) {
       return waiting(
           BackupReason.WAITING_FOR_JOB,
-          "Waiting until " + remaining.get() + " of the former attempt is deleted. If its Kubernetes node is shut down, delete the pod with --force");
+          "Waiting until "
+              + remaining.get()
+              + " of the former attempt is deleted. If its Kubernetes node is shut down, delete the pod with --force");
     }
     int number = stored.count() + 1;
     JsonObject attempt =

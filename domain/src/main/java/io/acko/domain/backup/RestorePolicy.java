@@ -20,7 +20,6 @@ import io.acko.domain.status.BackupStatus;
 import io.acko.domain.status.BackupSummary;
 import java.time.Instant;
 import java.util.Optional;
-
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -77,9 +76,12 @@ record RestorePolicy(
       return job.done().plan(restore, observed);
     }
     // The Job finds the nodes by name, and must not write to a new cluster with the same name.
-    if (restore.status().clusterUid().isPresent() && observed.cluster().filter(cluster -> hasWrittenTo(restore, cluster)).isEmpty()) {
+    if (restore.status().clusterUid().isPresent()
+        && observed.cluster().filter(cluster -> hasWrittenTo(restore, cluster)).isEmpty()) {
       return report(
-          failed(FailureReason.CLUSTER_DELETED, "AerospikeCluster " + restore.clusterName() + " was deleted during the restore"),
+          failed(
+              FailureReason.CLUSTER_DELETED,
+              "AerospikeCluster " + restore.clusterName() + " was deleted during the restore"),
           restore.status().withoutAttempt());
     }
     return job.advance(this::next, this::ended, this::report);
@@ -199,9 +201,13 @@ record RestorePolicy(
       case JobResult.Restored restored ->
           observed
               .cluster()
-              .map(cluster -> whenStable(cluster, this::waitingToCount, stable -> report(count(restored, stable))))
+              .map(
+                  cluster ->
+                      whenStable(
+                          cluster, this::waitingToCount, stable -> report(count(restored, stable))))
               .orElseGet(() -> report(waitingToCount("the cluster does not exist")));
-      case JobResult.Failed _, JobResult.BackedUp _, JobResult.Listed _, JobResult.Deleted _ -> report(job.failed(result));
+      case JobResult.Failed _, JobResult.BackedUp _, JobResult.Listed _, JobResult.Deleted _ ->
+          report(job.failed(result));
     };
   }
 
@@ -236,12 +242,13 @@ record RestorePolicy(
   }
 
   /**
-   * The Job has counted acknowledged writes, which a node failure can lose. Other records could hide
-   * that loss, so any change of the cluster repeats the restore.
+   * The Job has counted acknowledged writes, which a node failure can lose. Other records could
+   * hide that loss, so any change of the cluster repeats the restore.
    */
   private JobProgress count(JobResult.Restored restored, StableCluster cluster) {
     if (!job.notes().text(CLUSTER_KEY).equals(Optional.of(cluster.key()))) {
-      return failed(FailureReason.CLUSTER_CHANGED, "An Aerospike node left or joined during the restore");
+      return failed(
+          FailureReason.CLUSTER_CHANGED, "An Aerospike node left or joined during the restore");
     }
     for (JobResult.RestoredNamespace namespace : restored.namespaces()) {
       long expected = namespace.written() + namespace.existed();
@@ -250,9 +257,9 @@ record RestorePolicy(
         return waitingToCount("a node does not report them");
       }
       boolean explained =
-           cluster
-                  .onNodes(namespace.name())
-                  .anyMatch(one -> one.hasDeletes() || one.hasExpirations());
+          cluster
+              .onNodes(namespace.name())
+              .anyMatch(one -> one.hasDeletes() || one.hasExpirations());
       if (records.get() < expected && !explained) {
         return failed(
             FailureReason.CLUSTER_CHANGED,
@@ -317,9 +324,12 @@ record RestorePolicy(
     return job.failed(new Failure.Rejected(reason, message));
   }
 
-  /** If the only attempt has ended before its first write, the next one checks for records again. */
+  /**
+   * If the only attempt has ended before its first write, the next one checks for records again.
+   */
   private BackupPlan report(JobProgress progress) {
-    boolean ended = restore.attempts().activeJob().isPresent() && progress.attempts().activeJob().isEmpty();
+    boolean ended =
+        restore.attempts().activeJob().isPresent() && progress.attempts().activeJob().isEmpty();
     boolean untouched = ended && job.hasNotStarted() && !job.notes().isTrue(REPEATED);
     return report(progress, untouched ? restore.status().withoutAttempt() : restore.status());
   }

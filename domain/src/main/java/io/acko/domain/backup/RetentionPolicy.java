@@ -26,21 +26,33 @@ final class RetentionPolicy {
    * is deleted while the cluster is empty.
    */
   static Optional<BackupId> newest(BackupResource.Schedule schedule, BackupObservation observed) {
-    return completed(schedule, observed).filter(summary -> summary.records() > 0).map(BackupSummary::id).max(Comparator.naturalOrder());
+    return completed(schedule, observed)
+        .filter(summary -> summary.records() > 0)
+        .map(BackupSummary::id)
+        .max(Comparator.naturalOrder());
   }
 
   /** Treats backups without records like failed attempts, so that they displace no other backup. */
-  static JobResult.Listed withoutEmpty(JobResult.Listed listed, BackupResource.Schedule schedule, BackupObservation observed) {
-    List<BackupId> empty = completed(schedule, observed).filter(summary -> summary.records() == 0).map(BackupSummary::id).toList();
+  static JobResult.Listed withoutEmpty(
+      JobResult.Listed listed, BackupResource.Schedule schedule, BackupObservation observed) {
+    List<BackupId> empty =
+        completed(schedule, observed)
+            .filter(summary -> summary.records() == 0)
+            .map(BackupSummary::id)
+            .toList();
     return new JobResult.Listed(
         listed.completeCount() - empty.size(),
         listed.complete().stream().filter(id -> !empty.contains(id)).toList(),
-        Stream.concat(listed.incomplete().stream(), listed.complete().stream().filter(empty::contains)).toList());
+        Stream.concat(
+                listed.incomplete().stream(), listed.complete().stream().filter(empty::contains))
+            .toList());
   }
 
-  private static Stream<BackupSummary> completed(BackupResource.Schedule schedule, BackupObservation observed) {
+  private static Stream<BackupSummary> completed(
+      BackupResource.Schedule schedule, BackupObservation observed) {
     return SchedulePolicy.backups(schedule, observed)
-        .filter(backup -> backup.spec().destination().equals(schedule.spec().backup().destination()))
+        .filter(
+            backup -> backup.spec().destination().equals(schedule.spec().backup().destination()))
         .flatMap(backup -> backup.status().backup().stream());
   }
 

@@ -1,7 +1,5 @@
 package io.acko.domain.backup;
 
-import io.acko.domain.status.Condition;
-
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.failure.Failure;
@@ -16,6 +14,7 @@ import io.acko.domain.spec.BackupScheduleSpec;
 import io.acko.domain.spec.BackupSpec;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupScheduleStatus;
+import io.acko.domain.status.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -55,7 +54,11 @@ record SchedulePolicy(
 
   /** Returns whether a backup is named after its schedule and a scheduled time. */
   static boolean hasScheduledName(BackupResource.Backup backup) {
-    return backup.scheduleName().filter(schedule -> backup.metadata().name().matches(Pattern.quote(schedule) + "-[0-9]{12}")).isPresent();
+    return backup
+        .scheduleName()
+        .filter(
+            schedule -> backup.metadata().name().matches(Pattern.quote(schedule) + "-[0-9]{12}"))
+        .isPresent();
   }
 
   BackupPlan plan() {
@@ -70,12 +73,15 @@ record SchedulePolicy(
     Optional<String> applied = schedule.status().retentionAppliedFor();
     List<BackupId> pending = RetentionPolicy.withoutRestored(pending(), observed);
     if (!pending.isEmpty()) {
-      return report(start(cluster, new JobTask.Delete(name, pending), JsonObject.EMPTY), applied, pending);
+      return report(
+          start(cluster, new JobTask.Delete(name, pending), JsonObject.EMPTY), applied, pending);
     }
     JobProgress progress =
         RetentionPolicy.trigger(schedule, observed)
             .filter(trigger -> !applied.equals(Optional.of(trigger)))
-            .map(trigger -> start(cluster, new JobTask.ListBackups(name), JsonObject.of(TRIGGER, trigger)))
+            .map(
+                trigger ->
+                    start(cluster, new JobTask.ListBackups(name), JsonObject.of(TRIGGER, trigger)))
             .orElseGet(job::done);
     return report(progress, applied, pending);
   }
@@ -112,7 +118,11 @@ record SchedulePolicy(
         RetentionPolicy.newest(schedule, observed)
             .map(
                 newest ->
-                    RetentionPolicy.select(schedule.spec().retention(), RetentionPolicy.withoutEmpty(listed, schedule, observed), newest, observed.now()))
+                    RetentionPolicy.select(
+                        schedule.spec().retention(),
+                        RetentionPolicy.withoutEmpty(listed, schedule, observed),
+                        newest,
+                        observed.now()))
             .map(all -> RetentionPolicy.withoutRestored(all, observed))
             .orElse(List.of());
     boolean listAgain = !selected.isEmpty() && listed.complete().size() < listed.completeCount();

@@ -113,9 +113,13 @@ public final class CapacityChecks {
     }
     return Optional.of(
         nodes.stream()
-            .allMatch(node -> !node.isFull() && hasRoom(Optional.of(node.storage()),
-                        node.replicationFactor().known().map(factor -> bytes * factor),
-                        nodes.size())));
+            .allMatch(
+                node ->
+                    !node.isFull()
+                        && hasRoom(
+                            Optional.of(node.storage()),
+                            node.replicationFactor().known().map(factor -> bytes * factor),
+                            nodes.size())));
   }
 
   /** Returns the bytes used on all nodes together; empty if any node did not report them. */

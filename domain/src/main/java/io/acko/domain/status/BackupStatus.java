@@ -58,8 +58,6 @@ public record BackupStatus(
     return with(Optional.empty(), Optional.empty(), backup);
   }
 
-  
-
   public BackupStatus withBackup(BackupSummary summary) {
     return with(clusterUid, startTime, Optional.of(summary));
   }

@@ -92,9 +92,12 @@ public final class JobResults {
 
   /** Returns whether a pod has failed or is stuck before its main container. */
   public static boolean hasNotStarted(JsonObject pod) {
-    return pod.map("status").list("containerStatuses").maps().stream().allMatch(container -> container.at("state", "waiting").isPresent())
+    return pod.map("status").list("containerStatuses").maps().stream()
+            .allMatch(container -> container.at("state", "waiting").isPresent())
         && (problem(pod).isPresent()
-            || containers(pod).flatMap(container -> container.text("state", "terminated", "exitCode").stream()).anyMatch(code -> !code.equals("0")));
+            || containers(pod)
+                .flatMap(container -> container.text("state", "terminated", "exitCode").stream())
+                .anyMatch(code -> !code.equals("0")));
   }
 
   /** Returns the name of the running container, which says what the Job is doing. */

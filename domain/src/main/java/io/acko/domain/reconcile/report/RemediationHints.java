@@ -84,7 +84,8 @@ public final class RemediationHints {
       case NAMESPACE_NOT_EMPTY ->
           "Restore into a new cluster, or set spec.overwrite to true to replace the records that are in the backup.";
       case NAMESPACE_TOO_SMALL -> "Add pods or storage to the cluster.";
-      case CLUSTER_DELETED -> "Delete the restore, or retry it if a new cluster of that name should get the records.";
+      case CLUSTER_DELETED ->
+          "Delete the restore, or retry it if a new cluster of that name should get the records.";
       case BACKUP_SUPERSEDED -> "Delete this resource; any files of it stay in the store.";
       case STORE_UNAVAILABLE -> "Check the endpoint, the network policies and the free space.";
       case CLUSTER_CHANGED -> "If this repeats, find out why Aerospike nodes leave the cluster.";

@@ -1,13 +1,10 @@
 package io.acko.adapters.simulation.backup;
 
-import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import java.util.stream.Stream;
-import java.time.ZoneOffset;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.application.port.kubernetes.JobRepository;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonArray;
@@ -20,18 +17,18 @@ import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.BackupPhase;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Injects a fault at every write of a backup, a restore and a retention. */
 class BackupFaultsTest {
-
 
   private static final UnaryOperator<JobRepository> NO_BUG = UnaryOperator.identity();
 
@@ -88,14 +85,21 @@ class BackupFaultsTest {
 
   @Test
   void restoreDoesNotBelieveAJobThatOverstatesItsCount() {
-    BackupFixture fixture = BackupFixture.withBackup(new JobBug(UnaryOperator.identity(), BackupFaultsTest::overstated));
+    BackupFixture fixture =
+        BackupFixture.withBackup(
+            new JobBug(UnaryOperator.identity(), BackupFaultsTest::overstated));
 
-    fixture.awaitReason(fixture.restoreNewest("one"), "RetryPending: Namespace test has only 40 of the 41");
+    fixture.awaitReason(
+        fixture.restoreNewest("one"), "RetryPending: Namespace test has only 40 of the 41");
   }
 
   /** Runs the workload once for each write, until the first run that violates an invariant. */
-  private static List<String> violations(Workload workload, Fault fault, UnaryOperator<JobRepository> bug) {
-    BackupFixture fixture = workload == Workload.RESTORE ? BackupFixture.withBackup(bug) : BackupFixture.withRecords(bug);
+  private static List<String> violations(
+      Workload workload, Fault fault, UnaryOperator<JobRepository> bug) {
+    BackupFixture fixture =
+        workload == Workload.RESTORE
+            ? BackupFixture.withBackup(bug)
+            : BackupFixture.withRecords(bug);
     AtomicInteger remaining = inject(fixture, fault);
     for (int write = 1; ; write++) {
       remaining.set(write);
@@ -104,7 +108,10 @@ class BackupFaultsTest {
         case RESTORE -> restore(fixture);
         case RETENTION -> applyRetention(fixture);
       }
-      fixture.await(() -> fixture.objects.list(Kinds.JOB).isEmpty() && fixture.objects.list(Kinds.JOB_POD).isEmpty());
+      fixture.await(
+          () ->
+              fixture.objects.list(Kinds.JOB).isEmpty()
+                  && fixture.objects.list(Kinds.JOB_POD).isEmpty());
       boolean faultFree = remaining.getAndSet(0) > 0;
       fixture.checkStore();
       if (faultFree || !fixture.violations.isEmpty()) {
@@ -145,7 +152,8 @@ class BackupFaultsTest {
     }
     fixture.objects.listen(
         change -> {
-          if (BackupFixture.KINDS.contains(change.key().kind()) && remaining.decrementAndGet() == 0) {
+          if (BackupFixture.KINDS.contains(change.key().kind())
+              && remaining.decrementAndGet() == 0) {
             switch (fault) {
               case KILL_SERVER -> killServer(fixture);
               case DELETE_JOB -> fixture.deleteAll(Kinds.JOB);

@@ -12,7 +12,6 @@ import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
-import io.acko.adapters.simulation.operator.StoreBackupRepository;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.application.port.kubernetes.JobRepository;
 import io.acko.application.port.runtime.ReconcileListener;
@@ -251,8 +250,7 @@ final class BackupFixture {
               .count();
       require(running == 0, "two Jobs run for one resource");
     }
-    if (change.before().body().text("status", "phase").equals(Optional.of("Completed"))
-        ) {
+    if (change.before().body().text("status", "phase").equals(Optional.of("Completed"))) {
       require(
           change.after().status().equals(change.before().status()),
           "a completed status has changed");

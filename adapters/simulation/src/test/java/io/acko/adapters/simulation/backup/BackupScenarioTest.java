@@ -1,12 +1,9 @@
 package io.acko.adapters.simulation.backup;
 
-import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
-import java.util.List;
-import java.util.stream.Stream;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.kubernetes.ApiFault;
+import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.domain.failure.FailureReason;
@@ -14,10 +11,12 @@ import io.acko.domain.spec.BackupKind;
 import io.acko.domain.status.BackupPhase;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Backups, restores and schedules against the simulated cluster, one behaviour at a time. */
@@ -206,7 +205,7 @@ class BackupScenarioTest {
   @Test
   void backupThatVanishedBeforeTheFirstWriteLeavesNoPartialRestore() {
     BackupFixture world = withBackup();
-    
+
     ObjectKey restore = world.restoreNewest("one");
     world.await(restore, BackupPhase.RUNNING);
     world.store.directories().pollLastEntry();
@@ -349,12 +348,17 @@ class BackupScenarioTest {
     world.awaitReason(world.schedule(), "Forbidden");
   }
 
-
   @Test
   void scheduledBackupsCopiedWithoutStatusDoNotRunAgain() {
     BackupFixture world = withRecords();
-    List<ObjectKey> copies = Stream.of("01", "02", "03").map(day -> world.backup("hourly-202501" + day + "0000")).toList();
-    copies.forEach(copy -> world.patch(copy, "{\"metadata\":{\"labels\":{\"acko.io/backup-schedule\":\"hourly\"}}}"));
+    List<ObjectKey> copies =
+        Stream.of("01", "02", "03")
+            .map(day -> world.backup("hourly-202501" + day + "0000"))
+            .toList();
+    copies.forEach(
+        copy ->
+            world.patch(
+                copy, "{\"metadata\":{\"labels\":{\"acko.io/backup-schedule\":\"hourly\"}}}"));
     world.await(copies.getLast(), BackupPhase.COMPLETED);
     world.engine.run(Duration.ofMinutes(2));
 
@@ -385,7 +389,16 @@ class BackupScenarioTest {
     BackupFixture world = withBackup();
     ObjectKey restore = world.restoreNewest("one");
     world.awaitReason(restore, "BackupFound");
-    world.env.kubernetes().api().add((verb, key) -> Optional.of(ApiFault.forbidden()).filter(_ -> key.kind().equals(Kinds.JOB) && verb == FaultInjectingApi.Verb.CREATE));
+    world
+        .env
+        .kubernetes()
+        .api()
+        .add(
+            (verb, key) ->
+                Optional.of(ApiFault.forbidden())
+                    .filter(
+                        _ ->
+                            key.kind().equals(Kinds.JOB) && verb == FaultInjectingApi.Verb.CREATE));
     world.awaitReason(restore, "RetryPending");
     world.write("key-1", "from a client");
 
@@ -396,9 +409,16 @@ class BackupScenarioTest {
   void restoreIsRepeatedIfANodeRestartsAlthoughTheCountMatches() {
     BackupFixture world = withRecords();
     world.addBackup(OLD, "owner.none");
-    ObjectKey restore = world.create(BackupKind.RESTORE, "one", "\"overwrite\":true,\"source\":" + BackupFixture.DESTINATION);
-    world.await(() -> world.ready(restore).contains("step restore") );
-    world.await(() -> world.objects.list(Kinds.JOB_POD).stream().anyMatch(pod -> world.status(pod.key(), "phase").equals("Succeeded")));
+    ObjectKey restore =
+        world.create(
+            BackupKind.RESTORE,
+            "one",
+            "\"overwrite\":true,\"source\":" + BackupFixture.DESTINATION);
+    world.await(() -> world.ready(restore).contains("step restore"));
+    world.await(
+        () ->
+            world.objects.list(Kinds.JOB_POD).stream()
+                .anyMatch(pod -> world.status(pod.key(), "phase").equals("Succeeded")));
     world.env.kubernetes().crash(world.env.user().pods().getLast().key());
     world.await(restore, BackupPhase.COMPLETED);
 
@@ -423,7 +443,9 @@ class BackupScenarioTest {
     BackupFixture world = withRecords();
     world.schedule();
     world.await(() -> !world.objects.list(Kinds.JOB_POD).isEmpty());
-    world.patch(world.objects.list(Kinds.JOB).iterator().next().key(), "{\"metadata\":{\"finalizers\":[\"foregroundDeletion\"]}}");
+    world.patch(
+        world.objects.list(Kinds.JOB).iterator().next().key(),
+        "{\"metadata\":{\"finalizers\":[\"foregroundDeletion\"]}}");
     world.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
     world.engine.run(Duration.ofMinutes(1));
     world.store.setOutage(Optional.empty());
