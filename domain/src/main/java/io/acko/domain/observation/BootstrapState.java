@@ -76,7 +76,9 @@ public record BootstrapState(Stage stage, String reason, String message) {
         .filter(one -> uid.equals(one.metadata().labels().get(ObjectNames.CLUSTER_UID_LABEL)));
   }
 
-  /** Returns the AerospikeRestore with the name of the bootstrap's, whoever has created it. */
+  /**
+   * Returns the AerospikeRestore with the bootstrap's name, even if this cluster did not create it.
+   */
   public static Optional<BackupResource.Restore> restoreWithItsName(ObservedCluster observed) {
     String name = observed.resource().names().bootstrapRestore().name();
     return observed.kubernetes().backups().stream()
