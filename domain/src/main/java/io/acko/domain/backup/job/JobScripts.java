@@ -145,15 +145,16 @@ final class JobScripts {
   static final String CHECK_CLUSTER =
       COMMON
           + "request() (\nset +eu\n"
-          + ServerProbes.remoteInfo()
+          // In bash, removing the longest prefix takes quadratic time: 80 ms for one namespace.
+          + ServerProbes.remoteInfo().replace("${line##*", "${line#*\"$1\"")
           + """
           info "$3"
           echo "$value"
           )
           ask() {
-            for delay in 0 1 1; do
-              sleep $delay
+            for _ in 1 2 3; do
               answer=$(request "${node##*:}" "${node%:*}" "$1") && return
+              sleep 1
             done
             fail ClusterChanged "Node $node does not respond after the scan, so records may be missing"
           }
