@@ -166,6 +166,26 @@ class BackupJobLifecycleTest {
   }
 
   @Test
+  void aClusterIsReadyOnlyAfterItsBootstrap() {
+    BackupKey restore = new BackupKey(BackupKind.RESTORE, rig.namespace.name(), CLUSTER + "-bootstrap");
+    applyBootstrap("{s3: {bucket: missing}}", JOB);
+    until(() -> resource(restore).get() != null);
+    end(restore, 1, "BucketNotFound The bucket does not exist");
+    rig.awaitStatus(CLUSTER, "a failed bootstrap", _ -> rig.message(CLUSTER, "Bootstrapped").contains("The bucket does not exist"));
+
+    applyBootstrap(STORE, JOB);
+    awaitStatus(restore, status -> status.attempts().activeJob().isPresent());
+    applyBootstrap(STORE, JOB.replace("}}", "}, parallel: 2}"));
+    awaitStatus(restore, status -> status.attempts().count() == 2);
+    rig.awaitStatus(CLUSTER, "two ready pods", _ -> rig.status(CLUSTER, "health").equals("2/2"));
+    assertThat(rig.condition(CLUSTER, "Ready")).startsWith("False/");
+
+    end(restore, 0, "{'result':'NoBackup'}");
+    ClusterUnderLoad.awaitConverged(rig);
+    assertThat(rig.condition(CLUSTER, "Bootstrapped")).startsWith("True/");
+  }
+
+  @Test
   void anInvalidScheduleIsReportedWithoutTheWebhook() {
     apply(BackupKind.SCHEDULE, "destination: " + STORE + ", schedule: 0 0 2 * * *");
 
@@ -193,6 +213,10 @@ class BackupJobLifecycleTest {
   private void createCluster() {
     rig.applyText(ClusterUnderLoad.yaml("  size: 3\n", "  size: 2\n"));
     ClusterUnderLoad.awaitConverged(rig);
+  }
+
+  private void applyBootstrap(String source, String job) {
+    rig.applyText(ClusterUnderLoad.yaml("  size: 3\n", "  size: 2\n  bootstrap: {restoreFrom: " + source + ", " + job + "}\n"));
   }
 
   private BackupKey apply(BackupKind kind, String spec) {

@@ -45,20 +45,23 @@ final class ApiDiscovery {
   boolean discover(ObjectKind kind) {
     try {
       factory.listOne(kind);
-      return update(kind, true);
+      return update(kind, true, "served");
     } catch (KubernetesClientException e) {
-      if (e.getCode() == NOT_FOUND || e.getCode() == FORBIDDEN) {
-        return update(kind, false);
+      if (e.getCode() == NOT_FOUND) {
+        return update(kind, false, "ignored, because their CRD is not installed");
+      }
+      if (e.getCode() == FORBIDDEN) {
+        return update(kind, false, "ignored, because the operator may not list them; apply the roles that acko rbac prints");
       }
       LOG.debug("Cannot determine whether {} are served", kind.plural(), e);
       return false;
     }
   }
 
-  private boolean update(ObjectKind kind, boolean served) {
+  private boolean update(ObjectKind kind, boolean served, String state) {
     Boolean before = servedByKind.put(kind, served);
     if (before == null || before != served) {
-      LOG.info("{} of {} are {}served", kind.plural(), kind.apiVersion(), served ? "" : "not ");
+      LOG.info("{} of {} are {}", kind.plural(), kind.apiVersion(), state);
     }
     return before != null && before != served;
   }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
 /**
- * Changes and reverts every spec field of both CRDs, and checks its documented effect.
+ * Changes and reverts every spec field of clusters and templates, and checks its documented effect.
  *
  * <p>{@code -Dleaf=podSpec} tests only the fields whose path contains that text.
  */
