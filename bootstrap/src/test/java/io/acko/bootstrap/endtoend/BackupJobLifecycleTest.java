@@ -167,11 +167,15 @@ class BackupJobLifecycleTest {
 
   @Test
   void aClusterIsReadyOnlyAfterItsBootstrap() {
-    BackupKey restore = new BackupKey(BackupKind.RESTORE, rig.namespace.name(), CLUSTER + "-bootstrap");
+    BackupKey restore =
+        new BackupKey(BackupKind.RESTORE, rig.namespace.name(), CLUSTER + "-bootstrap");
     applyBootstrap("{s3: {bucket: missing}}", JOB);
     until(() -> resource(restore).get() != null);
     end(restore, 1, "BucketNotFound The bucket does not exist");
-    rig.awaitStatus(CLUSTER, "a failed bootstrap", _ -> rig.message(CLUSTER, "Bootstrapped").contains("The bucket does not exist"));
+    rig.awaitStatus(
+        CLUSTER,
+        "a failed bootstrap",
+        _ -> rig.message(CLUSTER, "Bootstrapped").contains("The bucket does not exist"));
 
     applyBootstrap(STORE, JOB);
     awaitStatus(restore, status -> status.attempts().activeJob().isPresent());
@@ -216,7 +220,9 @@ class BackupJobLifecycleTest {
   }
 
   private void applyBootstrap(String source, String job) {
-    rig.applyText(ClusterUnderLoad.yaml("  size: 3\n", "  size: 2\n  bootstrap: {restoreFrom: " + source + ", " + job + "}\n"));
+    rig.applyText(
+        ClusterUnderLoad.yaml(
+            "  size: 3\n", "  size: 2\n  bootstrap: {restoreFrom: " + source + ", " + job + "}\n"));
   }
 
   private BackupKey apply(BackupKind kind, String spec) {

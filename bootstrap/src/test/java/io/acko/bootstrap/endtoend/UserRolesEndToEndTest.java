@@ -38,11 +38,11 @@ class UserRolesEndToEndTest {
                 () -> {
                   assertThat(may(rig, "ann", "create", "aerospikeclusters")).isTrue();
                   assertThat(may(rig, "bob", "list", "aerospikeclusters")).isTrue();
-assertThat(may(rig, "ann", "create", "aerospikerestores")).isTrue();
-assertThat(may(rig, "bob", "list", "aerospikebackups")).isTrue();
+                  assertThat(may(rig, "ann", "create", "aerospikerestores")).isTrue();
+                  assertThat(may(rig, "bob", "list", "aerospikebackups")).isTrue();
                 });
         assertThat(may(rig, "bob", "create", "aerospikeclusters")).isFalse();
-assertThat(may(rig, "bob", "create", "aerospikerestores")).isFalse();
+        assertThat(may(rig, "bob", "create", "aerospikerestores")).isFalse();
         assertThat(may(rig, "ann", "create", "aerospikeclustertemplates")).isFalse();
       } finally {
         objects.stream()

@@ -161,7 +161,7 @@ class WebhookEndToEndTest {
     try (WebhookFixture rig = running(controlPlane)) {
       Map<String, String> keys = rig.keys();
       List<Integer> trusted = rig.caBundleSizes();
-      assertThat(trusted).hasSize(5).containsOnly(1);
+      assertThat(trusted).hasSize(8).containsOnly(1);
       rig.install();
       assertThat(rig.keys()).isEqualTo(keys);
       assertThat(rig.caBundleSizes()).isEqualTo(trusted);

@@ -142,7 +142,7 @@ final class BackupRules {
               .alsoForBackups(),
           ValidationRule.error(
                   "backup-field-changed",
-                  "spec.*",
+                  "spec.**",
                   "cannot be changed",
                   "create a new {}",
                   BackupRules::changed)
@@ -229,16 +229,27 @@ final class BackupRules {
 
   /** The CRDs have the same rule in CEL, so it also holds without the webhook. */
   private static Stream<RuleMatch> changed(ValidationInput input) {
-    List<String> fields =
-        input.kind() == SCHEDULE
-            ? List.of("clusterName")
-            : List.of("clusterName", "destination", "backupName", "source", "backupId");
     return input.before().stream()
         .flatMap(
             before ->
-                fields.stream()
-                    .filter(name -> !before.spec().at(name).equals(input.spec().at(name))))
-        .map(name -> input.spec().at(name).missing(input.kind().text()));
+                Stream.concat(
+                    fixedFields(input)
+                        .filter(field -> fixedFields(before).noneMatch(field::equals)),
+                    fixedFields(before)
+                        .filter(field -> fixedFields(input).noneMatch(field::equals))))
+        .map(SpecField::path)
+        .distinct()
+        .map(path -> RuleMatch.missing(path, input.kind().text()));
+  }
+
+  /** Returns the fields that say which data is meant. How the store is accessed may change. */
+  private static Stream<SpecField> fixedFields(ValidationInput input) {
+    Stream<SpecField> location =
+        locations(input)
+            .filter(_ -> input.kind() != SCHEDULE)
+            .flatMap(one -> one.select("s3.bucket", "s3.prefix", "pvc.claimName", "pvc.prefix"));
+    return Stream.concat(input.spec().select("clusterName", "backupName", "backupId"), location)
+        .filter(SpecField::isPresent);
   }
 
   private static Stream<RuleMatch> conflicts(ValidationInput input) {

@@ -23,8 +23,8 @@ import java.util.Set;
 /**
  * Generates the CRDs from the model classes during the build.
  *
- * <p>It corrects three limitations of the fabric8 generator: printer columns are sorted by path
- * (scripts rely on ACKO's order), list map keys cannot be declared, and timestamps lack the {@code
+ * <p>It corrects limitations of the fabric8 generator: printer columns are sorted by path (scripts
+ * rely on ACKO's order), list map keys cannot be declared, and timestamps lack the {@code
  * date-time} format.
  */
 final class CrdGenerator {
@@ -101,9 +101,20 @@ final class CrdGenerator {
     private static void correct(CustomResourceDefinitionVersion version) {
       version.getAdditionalPrinterColumns().sort(Comparator.comparingInt(PostProcessor::position));
       JSONSchemaProps schema = version.getSchema().getOpenAPIV3Schema();
+      property(schema, "spec")
+          .ifPresent(
+              spec -> spec.getProperties().values().forEach(PostProcessor::removeRepeatedRules));
       Optional<JSONSchemaProps> status = property(schema, "status");
       status.flatMap(s -> property(s, "conditions")).ifPresent(PostProcessor::keyByType);
       status.ifPresent(PostProcessor::markTimes);
+    }
+
+    /** The generator reads a rule on a record component from both the field and the accessor. */
+    private static void removeRepeatedRules(JSONSchemaProps field) {
+      if (field.getXKubernetesValidations() != null) {
+        field.setXKubernetesValidations(
+            field.getXKubernetesValidations().stream().distinct().toList());
+      }
     }
 
     private static void markTimes(JSONSchemaProps schema) {

@@ -51,7 +51,10 @@ final class ApiDiscovery {
         return update(kind, false, "ignored, because their CRD is not installed");
       }
       if (e.getCode() == FORBIDDEN) {
-        return update(kind, false, "ignored, because the operator may not list them; apply the roles that acko rbac prints");
+        return update(
+            kind,
+            false,
+            "ignored, because the operator may not list them; apply the roles that acko rbac prints");
       }
       LOG.debug("Cannot determine whether {} are served", kind.plural(), e);
       return false;

@@ -216,7 +216,10 @@ class KubernetesBackupRepositoryTest extends BackupRepositoryContract {
       textBlock =
           """
       BACKUP   | {clusterName: other}                 | true
-      BACKUP   | {destination: {pvc: {prefix: a}}}    | true
+      BACKUP   | {destination: {s3: {prefix: a}}}     | true
+      BACKUP   | {destination: {s3: {bucket: c}}}     | true
+      BACKUP   | {destination: {pvc: {claimName: c}}} | true
+      BACKUP   | {destination: {s3: {region: eu}}}    | false
       BACKUP   | {job: {parallel: 2}}                 | false
       RESTORE  | {clusterName: other}                 | true
       RESTORE  | {backupName: null}                   | true
@@ -232,7 +235,7 @@ class KubernetesBackupRepositoryTest extends BackupRepositoryContract {
             kind,
             "clusterName: demo, "
                 + switch (kind) {
-                  case BACKUP -> DESTINATION;
+                  case BACKUP -> "destination: {s3: {bucket: b}}";
                   case RESTORE -> "backupName: b";
                   case SCHEDULE -> "schedule: daily, " + DESTINATION;
                 });

@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = "self.clusterName == oldSelf.clusterName",
     message = "clusterName cannot be changed: create a new AerospikeBackup")
-@ValidationRule(
-    value = "self.destination == oldSelf.destination",
-    message = "destination cannot be changed: create a new AerospikeBackup")
 public record AerospikeBackupSpec(
     @JsonPropertyDescription("Name of the AerospikeCluster to back up, in the same namespace.")
         @Required
@@ -21,5 +18,9 @@ public record AerospikeBackupSpec(
     @JsonPropertyDescription(
             "Where the backup is stored. Deleting the AerospikeBackup deletes nothing " + "there.")
         @Required
+        @ValidationRule(
+            value = BackupLocationSpec.UNCHANGED,
+            message =
+                "bucket, claimName and prefix cannot be changed: create a new AerospikeBackup")
         @Nullable BackupLocationSpec destination,
     @JsonPropertyDescription("Settings of the Jobs.") @Nullable BackupJobSpec job) {}

@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
         "has(self.backupName) == has(oldSelf.backupName) && (!has(self.backupName) || self.backupName == oldSelf.backupName)",
     message = "backupName cannot be changed: create a new AerospikeRestore")
 @ValidationRule(
-    value =
-        "has(self.source) == has(oldSelf.source) && (!has(self.source) || self.source == oldSelf.source)",
+    value = "has(self.source) == has(oldSelf.source)",
     message = "source cannot be changed: create a new AerospikeRestore")
 @ValidationRule(
     value =
@@ -34,6 +33,10 @@ public record AerospikeRestoreSpec(
     @JsonPropertyDescription(
             "The destination to which the backup was written, for when its AerospikeBackup "
                 + "no longer exists.")
+        @ValidationRule(
+            value = BackupLocationSpec.UNCHANGED,
+            message =
+                "bucket, claimName and prefix cannot be changed: create a new AerospikeRestore")
         @Nullable BackupLocationSpec source,
     @JsonPropertyDescription(
             "The directory of one backup at the source, as in status.backup.id. Defaults to"

@@ -9,4 +9,14 @@ import org.jspecify.annotations.Nullable;
 record BackupLocationSpec(
     @JsonPropertyDescription("A bucket of an S3-compatible store. Set either s3 or pvc.")
         @Nullable S3LocationSpec s3,
-    @JsonPropertyDescription("A PVC. Set either s3 or pvc.") @Nullable PvcLocationSpec pvc) {}
+    @JsonPropertyDescription("A PVC. Set either s3 or pvc.") @Nullable PvcLocationSpec pvc) {
+
+  /** A CEL rule: the location is the same. The Secret, the region and the endpoint may change. */
+  static final String UNCHANGED =
+      "has(self.s3) == has(oldSelf.s3) && (!has(self.s3) || (self.s3.bucket == oldSelf.s3.bucket"
+          + " && has(self.s3.prefix) == has(oldSelf.s3.prefix)"
+          + " && (!has(self.s3.prefix) || self.s3.prefix == oldSelf.s3.prefix)))"
+          + " && has(self.pvc) == has(oldSelf.pvc) && (!has(self.pvc) || (self.pvc.claimName == oldSelf.pvc.claimName"
+          + " && has(self.pvc.prefix) == has(oldSelf.pvc.prefix)"
+          + " && (!has(self.pvc.prefix) || self.pvc.prefix == oldSelf.pvc.prefix)))";
+}
