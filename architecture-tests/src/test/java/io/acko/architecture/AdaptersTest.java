@@ -83,6 +83,7 @@ class AdaptersTest {
           "observability",
               Set.of(
                   "ApiRequests",
+                  "BackupCache",
                   "HealthCheck",
                   "WorkQueueStats",
                   "TelemetryEndpoint",
