@@ -216,8 +216,7 @@ public final class ReconcileRun {
     if (backoff.retryAfter().isPresent()) {
       Instant until = backoff.retryAfter().get().until();
       protect(decision, () -> finish(pollUntil(until), "waiting for a Retry-After or a backoff"));
-    } else if (StaleCacheGuard.isTooSlow(
-        Duration.between(requested, answered), decision.plan().steps())) {
+    } else if (StaleCacheGuard.isTooSlow(Duration.between(requested, answered), decision)) {
       discard(decision, "the Aerospike nodes responded too slowly");
     } else {
       verify(decision, other -> plan(other, requested, answered));

@@ -3,6 +3,7 @@ package io.acko.application.reconcile;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
@@ -47,6 +48,9 @@ public record StaleCacheGuard(
    */
   private static final Duration MAX_READ_TIME = ReconcileTimeouts.NODE_REQUEST.plusMillis(100);
 
+  /** An older uptime could make a running node look restarted, which abandons a refill. */
+  private static final Duration MAX_UPTIME_AGE = Duration.ofSeconds(4);
+
   public StaleCacheGuard {
     written = ImmutableSortedMap.copyOf(written);
   }
@@ -80,9 +84,11 @@ public record StaleCacheGuard(
         .findFirst();
   }
 
-  /** Returns whether reading the nodes took too long for these steps to rely on the answers. */
-  static boolean isTooSlow(Duration readTime, List<WriteStep> steps) {
-    return readTime.compareTo(MAX_READ_TIME) > 0 && steps.stream().anyMatch(WriteStep::removesPod);
+  /** Returns whether reading the nodes took too long for the decision to rely on the answers. */
+  static boolean isTooSlow(Duration readTime, ReconcileDecision decision) {
+    return (readTime.compareTo(MAX_READ_TIME) > 0
+            && decision.plan().steps().stream().anyMatch(WriteStep::removesPod))
+        || (readTime.compareTo(MAX_UPTIME_AGE) > 0 && decision.abandonsRefill());
   }
 
   boolean requiresLiveRead(ObservedCluster cluster, List<WriteStep> steps) {

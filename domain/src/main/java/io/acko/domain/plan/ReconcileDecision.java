@@ -44,9 +44,10 @@ public record ReconcileDecision(
   }
 
   /**
-   * A cache that was refilled from a lagging API server can lack the pod that awaits its refill.
+   * Returns whether a refill is abandoned, so that deleted records return. A cache from a lagging
+   * API server or a delayed answer of a node can suggest that wrongly.
    */
-  private boolean abandonsRefill() {
+  public boolean abandonsRefill() {
     return !isAbandoned(observed.resource().status().operatorState()) && isAbandoned(stateAlways);
   }
 
