@@ -50,7 +50,7 @@ record DataRisk(Status status, String reason, String message) {
             + " hours after the loss at "
             + loss.time().truncatedTo(ChronoUnit.SECONDS)
             + "."
-        : " Do not delete a pod until the cluster is stable.";
+        : " Do not delete any other pod until the cluster is stable.";
   }
 
   private static Optional<DataRisk> lostNodes(StatusInput input) {
@@ -71,8 +71,8 @@ record DataRisk(Status status, String reason, String message) {
               Status.TRUE,
               "NodesLost",
               left
-                  + ". Do not delete a pod until the cluster is stable, because it may hold the"
-                  + " last replica of a record."));
+                  + ". Do not delete any other pod until the cluster is stable, because it may hold"
+                  + " the last replica of a record."));
     }
     boolean planned =
         state
