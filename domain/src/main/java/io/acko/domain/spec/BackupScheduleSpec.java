@@ -1,7 +1,7 @@
 package io.acko.domain.spec;
 
-import java.time.Duration;
 import io.acko.domain.json.JsonObject;
+import java.time.Duration;
 import java.util.Optional;
 
 /**

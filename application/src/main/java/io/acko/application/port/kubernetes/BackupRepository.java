@@ -1,15 +1,15 @@
 package io.acko.application.port.kubernetes;
 
-import io.acko.domain.spec.BackupKey;
-import io.acko.domain.observation.BackupMetadata;
-import io.acko.domain.observation.BackupResource;
-import io.acko.domain.spec.BackupSpec;
-import io.acko.domain.plan.ClusterEvent;
-import java.util.List;
-import java.util.Map;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.BackupMetadata;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.BackupKey;
+import io.acko.domain.spec.BackupSpec;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Reads and writes backups, restores and schedules. No method retries or throws. A write returns

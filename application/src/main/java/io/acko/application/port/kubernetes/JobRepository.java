@@ -1,8 +1,8 @@
 package io.acko.application.port.kubernetes;
 
+import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedJob;
-import io.acko.domain.failure.Reading;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.Uid;
 

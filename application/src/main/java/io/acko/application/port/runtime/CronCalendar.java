@@ -1,7 +1,7 @@
 package io.acko.application.port.runtime;
 
-import java.time.Instant;
 import io.acko.domain.failure.Reading;
+import java.time.Instant;
 
 /** Evaluates cron expressions with five fields. */
 public interface CronCalendar {
