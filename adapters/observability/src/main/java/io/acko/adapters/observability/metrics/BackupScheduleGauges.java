@@ -1,6 +1,7 @@
 package io.acko.adapters.observability.metrics;
 
 import io.acko.application.port.runtime.CronCalendar;
+import io.acko.domain.backup.BackupReason;
 import io.acko.domain.observation.BackupResource.Schedule;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.Condition;
@@ -63,7 +64,14 @@ public final class BackupScheduleGauges {
         .flatMap(namespace -> cache.list(namespace).known().orElse(List.of()).stream())
         .filter(Schedule.class::isInstance)
         .map(Schedule.class::cast)
-        .filter(one -> !one.spec().suspend() && clusters.contains(one.cluster()));
+        .filter(one -> !one.spec().suspend())
+        .filter(one -> clusters.contains(one.cluster()) || lacksCluster(one));
+  }
+
+  /** A misspelled {@code clusterName} must raise an alert, because it prevents every backup. */
+  private static boolean lacksCluster(Schedule schedule) {
+    return schedule.status().conditions().stream()
+        .anyMatch(one -> one.reason().equals(BackupReason.CLUSTER_NOT_FOUND.text()));
   }
 
   /** An invalid schedule never runs, so its backup is due at once. */

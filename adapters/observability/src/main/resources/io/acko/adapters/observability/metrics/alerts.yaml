@@ -191,15 +191,15 @@ spec:
           labels: {severity: critical}
           annotations:
             summary: The last backup is too old
-            description: 'Schedule {{ $labels.schedule }} should have completed a backup of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} {{ $value | humanizeDuration }} ago. Run acko status for the cause.'
+            description: 'Schedule {{ $labels.schedule }} should have completed a backup of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} {{ $value | humanizeDuration }} ago. Run kubectl describe aerospikebackupschedule for the cause.'
         - alert: AerospikeBackupScheduleFailing
           expr: |-
             max by (namespace, exported_namespace, name, schedule) (acko_backup_schedule_ready) == 0
           for: 15m
           labels: {severity: warning}
           annotations:
-            summary: A scheduled backup or its retention fails
-            description: 'Schedule {{ $labels.schedule }} of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} is not ready. Run acko status for the cause.'
+            summary: A backup schedule is failing
+            description: 'Schedule {{ $labels.schedule }} of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} is not ready. Run kubectl describe aerospikebackupschedule for the cause.'
         - alert: AerospikeClusterPausedLong
           expr: |-
             time() - max by (namespace, exported_namespace, name) (acko_cluster_paused_timestamp_seconds > 0) > 86400

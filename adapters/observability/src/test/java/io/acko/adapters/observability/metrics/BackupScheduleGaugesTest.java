@@ -38,7 +38,7 @@ class BackupScheduleGaugesTest {
 
   @Test
   void deadlineFollowsTheLastSuccessOrTheCreation() {
-    Schedule old = withStatus(schedule("old", "demo"), Condition.Status.TRUE);
+    Schedule old = withStatus(schedule("old", "demo"), Condition.Status.TRUE, "Scheduled");
     Schedule invalid = withSpec(schedule("invalid", "demo"), "schedule", JsonValue.of("never"));
 
     assertThat(scrape(Metric.BACKUP_DEADLINE, NEW, old, invalid))
@@ -47,10 +47,18 @@ class BackupScheduleGaugesTest {
 
   @Test
   void reportsFailingSchedule() {
-    Schedule failing = withStatus(schedule("failing", "demo"), Condition.Status.FALSE);
+    Schedule failing =
+        withStatus(schedule("failing", "demo"), Condition.Status.FALSE, "BackupFailed");
 
     assertThat(scrape(Metric.BACKUP_SCHEDULE_READY, NEW, failing))
         .isEqualTo(Map.of("new", 1.0, "failing", 0.0));
+  }
+
+  @Test
+  void reportsScheduleWhoseClusterDoesNotExist() {
+    Schedule typo = withStatus(schedule("typo", "dmeo"), Condition.Status.FALSE, "ClusterNotFound");
+
+    assertThat(scrape(Metric.BACKUP_SCHEDULE_READY, typo)).isEqualTo(Map.of("typo", 0.0));
   }
 
   @Test
@@ -82,14 +90,14 @@ class BackupScheduleGaugesTest {
         one.status());
   }
 
-  private static Schedule withStatus(Schedule one, Condition.Status ready) {
+  private static Schedule withStatus(Schedule one, Condition.Status ready, String reason) {
     Instant last = Clusters.NOON.plus(Duration.ofHours(48));
     return new Schedule(
         one.metadata(),
         one.spec(),
         new BackupScheduleStatus(
             1,
-            List.of(new Condition(ConditionType.READY, ready, "", "", 1, last)),
+            List.of(new Condition(ConditionType.READY, ready, reason, "", 1, last)),
             JobAttempts.NONE,
             Optional.empty(),
             Optional.empty(),
