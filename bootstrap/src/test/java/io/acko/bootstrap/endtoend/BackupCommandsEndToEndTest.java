@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +52,7 @@ class BackupCommandsEndToEndTest {
 
   @Test
   void backupUsesTheSettingsOfTheOnlyOrNamedSchedule() {
-    assertResult("backup memory-3", 2, "has no AerospikeBackupSchedule");
+    assertResult("backup memory-3", 2, "has no AerospikeBackupSchedule; name the store with --to");
     schedule("nightly");
 
     assertResult("backup memory-3", 0, "memory-3-20260601-120000 is created");
@@ -59,7 +60,7 @@ class BackupCommandsEndToEndTest {
         "AerospikeBackup",
         "memory-3-20260601-120000",
         "destination: " + STORE,
-        "job: {parallel: 4}");
+        "job: {parallel: 4, recordsPerSecond: 9}");
 
     schedule("weekly");
     assertResult("backup memory-3 --name b", 2, "one of: nightly, weekly");
@@ -151,12 +152,12 @@ class BackupCommandsEndToEndTest {
         apiVersion: acko.io/v1alpha1
         kind: AerospikeBackupSchedule
         metadata: {name: %1$s}
-        spec: {clusterName: memory-3, schedule: 0 2 * * *, destination: {pvc: {claimName: %1$s}}, job: {parallel: 4}}
+        spec: {clusterName: memory-3, schedule: 0 2 * * *, destination: {pvc: {claimName: %1$s}}, job: {parallel: 4, recordsPerSecond: 9}}
         """
             .formatted(name));
   }
 
-  /** Compares the fields of a spec, and within {@code job} only those that are expected. */
+  /** Compares the fields of a spec, except for the defaults in {@code job}. */
   private void assertSpec(String kind, String name, String... fields) {
     Map<String, Object> spec =
         client
@@ -165,7 +166,9 @@ class BackupCommandsEndToEndTest {
             .withName(name)
             .require()
             .get("spec");
-    spec.computeIfPresent("job", (_, job) -> Map.of("parallel", ((Map<?, ?>) job).get("parallel")));
+    if (spec.get("job") instanceof Map<?, ?> job) {
+      job.keySet().retainAll(Set.of("parallel", "recordsPerSecond"));
+    }
     Map<?, ?> expected = Serialization.unmarshal(String.join("\n", fields), Map.class);
     assertThat(spec).containsEntry("clusterName", "memory-3");
     expected.forEach((field, value) -> assertThat(spec).containsEntry(field.toString(), value));

@@ -37,18 +37,19 @@ public record RestoreSpec(
         spec);
   }
 
-  /**
-   * Returns {@code spec.job} with the backup's settings as defaults, because the same identity and
-   * images are needed to read it. The backup's limits would only delay the restore.
-   */
+  /** Returns {@code spec.job} with the backup's settings as defaults. */
   public BackupJobSettings jobFor(BackupSpec backup) {
-    return BackupJobSettings.read(
-        backup
-            .document()
-            .map("job")
-            .without("recordsPerSecond")
-            .without("bandwidthMiBPerSecond")
-            .without("activeDeadlineSeconds")
-            .overlaidBy(document.map("job")));
+    return BackupJobSettings.read(inheritedJob(backup.document()).overlaidBy(document.map("job")));
+  }
+
+  /**
+   * Returns the Job settings that a restore takes from the spec of a backup or schedule. It needs
+   * the same identity and images to read the files, but the limits would only delay it.
+   */
+  public static JsonObject inheritedJob(JsonObject spec) {
+    return spec.map("job")
+        .without("recordsPerSecond")
+        .without("bandwidthMiBPerSecond")
+        .without("activeDeadlineSeconds");
   }
 }

@@ -75,7 +75,7 @@ public final class BackupCommand implements Callable<Integer> {
               BackupRunner runner = new BackupRunner(env, services, key, spec.commandLine());
               return destination.isPresent()
                   ? create(runner, JsonObject.of("destination", destination.get().toJson()))
-                  : runner.withSchedule(schedule, settings -> create(runner, settings));
+                  : runner.withSchedule(schedule, "--to", settings -> create(runner, settings));
             });
   }
 

@@ -1,7 +1,6 @@
 package io.acko.adapters.cli.command;
 
 import io.acko.adapters.cli.command.ResourceWatcher.Result;
-import io.acko.adapters.cli.output.ProgressPrinter;
 import io.acko.adapters.ui.file.UsageException;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
@@ -43,17 +42,18 @@ final class BackupRunner {
    * Passes the spec of a schedule of the cluster to an action, and returns its exit code.
    *
    * @param name empty for the cluster's only schedule
+   * @param urlOption the option that names the store without a schedule
    */
-  int withSchedule(Optional<String> name, Function<JsonObject, Integer> action) {
+  int withSchedule(Optional<String> name, String urlOption, Function<JsonObject, Integer> action) {
     return switch (services.backups().list(BackupKind.SCHEDULE, cluster)) {
       case Reading.Unknown<List<JsonObject>>(String why) ->
           fail(cluster, "may have schedules, but they cannot be read: " + why);
       case Reading.Known<List<JsonObject>>(List<JsonObject> all) ->
-          action.apply(select(all, name).map("spec"));
+          action.apply(select(all, name, urlOption).map("spec"));
     };
   }
 
-  private JsonObject select(List<JsonObject> all, Optional<String> name) {
+  private JsonObject select(List<JsonObject> all, Optional<String> name, String urlOption) {
     List<JsonObject> matching =
         all.stream().filter(one -> name.isEmpty() || name.get().equals(name(one))).toList();
     if (matching.size() == 1) {
@@ -65,7 +65,7 @@ final class BackupRunner {
                 ? " has no AerospikeBackupSchedule" + name.map(text -> " " + text).orElse("")
                 : " has several AerospikeBackupSchedules")
             + (all.isEmpty()
-                ? "; give the URL of the store, such as s3://BUCKET/PREFIX (see --help)"
+                ? "; name the store with " + urlOption + " s3://BUCKET/PREFIX or pvc://CLAIM/PREFIX"
                 : "; set --schedule to one of: "
                     + String.join(", ", all.stream().map(BackupRunner::name).toList())));
   }
@@ -109,7 +109,7 @@ final class BackupRunner {
   private int await(BackupKey key, Optional<Duration> timeout) {
     return print(
         key,
-        new BackupWaiter(key, new ProgressPrinter(line.getOut(), env.isTerminal()))
+        new BackupWaiter(key, line.getOut())
             .await(new ResourceWatcher(() -> services.backups().stored(key), env.time()), timeout));
   }
 

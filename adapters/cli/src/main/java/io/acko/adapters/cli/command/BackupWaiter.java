@@ -7,6 +7,7 @@ import io.acko.adapters.ui.text.RelativeTime;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.BackupKey;
 import io.acko.domain.status.BackupPhase;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -19,9 +20,10 @@ final class BackupWaiter {
   private final ProgressPrinter printer;
   private String state = "it could not be read";
 
-  BackupWaiter(BackupKey key, ProgressPrinter printer) {
+  BackupWaiter(BackupKey key, PrintWriter out) {
     this.key = key;
-    this.printer = printer;
+    // A line that is redrawn would cut off the cause of a failed attempt, and then erase it.
+    this.printer = new ProgressPrinter(out, false);
   }
 
   /** Waits until the phase is {@code Completed} or {@code Failed}. */

@@ -9,6 +9,7 @@ import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupKey;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.RestoreSpec;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -105,12 +106,13 @@ public final class RestoreCommand implements Callable<Integer> {
               }
               return runner.withSchedule(
                   schedule,
+                  "--from",
                   settings ->
                       create(
                           runner,
                           restore
                               .put("source", settings.get("destination"))
-                              .put("job", settings.get("job"))));
+                              .put("job", RestoreSpec.inheritedJob(settings))));
             });
   }
 

@@ -81,7 +81,10 @@ public final class BackupPrinter {
       out.table("", rows);
     }
     if (omitted > 0) {
-      out.line("and " + omitted + " older; list them with: kubectl get " + kind.plural());
+      String namespace = newestFirst.getFirst().text("metadata", "namespace").orElse("");
+      out.line(
+          "and %d older; list them with: kubectl get %s -n %s"
+              .formatted(omitted, kind.plural(), namespace));
     }
   }
 

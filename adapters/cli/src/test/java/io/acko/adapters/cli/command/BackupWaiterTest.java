@@ -3,7 +3,6 @@ package io.acko.adapters.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.cli.command.ResourceWatcher.Result;
-import io.acko.adapters.cli.output.ProgressPrinter;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
@@ -57,9 +56,7 @@ class BackupWaiterTest {
 
   /** Shows one reading per second, and then the last one until the timeout. */
   private Result await(JsonObject... readings) {
-    return new BackupWaiter(
-            new BackupKey(BackupKind.BACKUP, "data", "one"),
-            new ProgressPrinter(new PrintWriter(out), false))
+    return new BackupWaiter(new BackupKey(BackupKind.BACKUP, "data", "one"), new PrintWriter(out))
         .await(
             new ResourceWatcher(
                 () -> new ReadResult.Found<>(readings[Math.min(seconds, readings.length - 1)]),

@@ -41,5 +41,5 @@ metadata: {name: nightly-3, creationTimestamp: "2026-05-31T02:00:00Z"}
 status: {phase: Completed, conditions: [{type: Ready, reason: Completed, message: Backed up 200000 records}]}
 ---
 kind: AerospikeBackup
-metadata: {name: nightly-4, creationTimestamp: "2026-06-01T02:00:00Z"}
+metadata: {name: nightly-4, namespace: data, creationTimestamp: "2026-06-01T02:00:00Z"}
 status: {phase: Failed, conditions: [{type: Ready, reason: StoreAccessDenied, message: The store rejects the credentials}]}
