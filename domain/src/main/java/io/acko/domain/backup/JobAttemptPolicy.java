@@ -166,7 +166,20 @@ final class JobAttemptPolicy {
     return JobResults.of(job.get(), pods, observed.now())
         .map(ended)
         .orElseGet(
-            () -> report.apply(running(BackupReason.JOB_RUNNING, "Job " + name + activity(pods))));
+            () ->
+                report.apply(
+                    running(
+                        BackupReason.JOB_RUNNING,
+                        withLastFailure("Job " + name + activity(pods)))));
+  }
+
+  /**
+   * An attempt that runs into a timeout lasts longer than its backoff, and would hide the cause.
+   */
+  private String withLastFailure(String message) {
+    return permit.breaker().state() instanceof BreakerClosedState closed && closed.failures() > 0
+        ? withoutPeriod(message) + ". The last attempt failed: " + closed.message()
+        : message;
   }
 
   private static String activity(List<JsonObject> pods) {
@@ -227,15 +240,18 @@ final class JobAttemptPolicy {
         Stream.concat(
                 observed.job().pods().stream()
                     .filter(pod -> !hasEnded(pod))
-                    .map(pod -> "pod " + nameOf(pod)),
-                observed.job().job().map(_ -> "Job " + name).stream())
+                    .map(
+                        pod ->
+                            "Waiting until pod %s of the former attempt is deleted. If its Kubernetes node is shut down, delete the pod with --force"
+                                .formatted(nameOf(pod))),
+                observed
+                    .job()
+                    .job()
+                    .map(_ -> "Waiting until Job " + name + " of the former attempt is deleted")
+                    .stream())
             .findFirst();
     if (remaining.isPresent()) {
-      return waiting(
-          BackupReason.WAITING_FOR_JOB,
-          "Waiting until "
-              + remaining.get()
-              + " of the former attempt is deleted. If its Kubernetes node is shut down, delete the pod with --force");
+      return waiting(BackupReason.WAITING_FOR_JOB, remaining.get());
     }
     int number = stored.count() + 1;
     JsonObject attempt =
@@ -260,7 +276,7 @@ final class JobAttemptPolicy {
     return new JobProgress(
         JobProgress.State.RUNNING,
         BackupReason.JOB_RUNNING.text(),
-        message,
+        withLastFailure(message),
         attempts(number, Optional.of(name), permit.breaker()),
         List.of(
             new BackupWrite.CreateJob(manifest),
@@ -397,18 +413,7 @@ final class JobAttemptPolicy {
   private JobProgress stalled(
       CircuitBreaker breaker, BreakerOpenState open, List<BackupWrite> writes) {
     boolean hasTrials = hasTrials(observed.resource(), open);
-    String message =
-        "%s. %s %s, run: kubectl annotate %s %s -n %s %s=true"
-            .formatted(
-                withoutPeriod(open.message()),
-                RemediationHints.forReason(open.reason()),
-                hasTrials
-                    ? "To retry before " + open.nextTrial().truncatedTo(ChronoUnit.SECONDS)
-                    : "To retry",
-                owner.key().kind().kind().toLowerCase(Locale.ROOT),
-                owner.name(),
-                owner.key().namespace(),
-                ForceRetryAnnotation.ANNOTATION);
+    String message = withoutPeriod(open.message()) + ". " + remedy(open, hasTrials);
     return new JobProgress(
         JobProgress.State.FAILED,
         open.reason().text(),
@@ -416,6 +421,24 @@ final class JobAttemptPolicy {
         idle(breaker),
         writes,
         hasTrials ? Requeue.at(open.nextTrial()) : Requeue.ON_CHANGE);
+  }
+
+  private String remedy(BreakerOpenState open, boolean hasTrials) {
+    String kind = owner.key().kind().kind();
+    // A forced retry cannot cure a validation error, and the location of a backup is immutable.
+    if (BackupPlanner.validate(observed).isPresent()) {
+      return "Correct the spec, or create a new " + kind + " if the field cannot be changed";
+    }
+    return "%s %s, run: kubectl annotate %s %s -n %s %s=true"
+        .formatted(
+            RemediationHints.forReason(open.reason()),
+            hasTrials
+                ? "To retry before " + open.nextTrial().truncatedTo(ChronoUnit.SECONDS)
+                : "To retry",
+            kind.toLowerCase(Locale.ROOT),
+            owner.name(),
+            owner.key().namespace(),
+            ForceRetryAnnotation.ANNOTATION);
   }
 
   /** Deletes a Job that could still read or write, although its attempt has failed. */

@@ -94,12 +94,30 @@ class BackupScenarioTest {
   }
 
   @Test
+  void runningRetryStillNamesTheLastFailure() {
+    BackupFixture world = withRecords();
+    world.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
+    ObjectKey backup = world.backup("one");
+    world.awaitReason(backup, "RetryPending");
+    String cause = world.ready(backup).replaceAll("^RetryPending: |\\. Failure 1 .*", "");
+    world.store.setOutage(Optional.empty());
+
+    for (String state : new String[] {"JobRunning: Started", "JobRunning: Job"}) {
+      world.awaitReason(backup, state);
+      assertThat(world.ready(backup)).contains("The last attempt failed: " + cause);
+    }
+  }
+
+  @Test
   void invalidSpecFailsWithoutAJob() {
     BackupFixture world = withBackup();
     ObjectKey backup = world.create(BackupKind.BACKUP, "one", "\"destination\":{}");
     world.await(backup, BackupPhase.FAILED);
 
-    assertThat(world.ready(backup)).startsWith("InvalidSpec: spec.destination");
+    assertThat(world.ready(backup))
+        .startsWith("InvalidSpec: spec.destination")
+        .contains("create a new AerospikeBackup")
+        .doesNotContain("force-reconcile");
     assertThat(world.objects.list(Kinds.JOB)).isEmpty();
   }
 
