@@ -6,7 +6,7 @@ metadata:
   name: nightly
 spec:
   clusterName: memory-3
-  schedule: "0 2 * * *"
+  schedule: "0 4 * * *"   # not 2:00, which daylight saving time skips once a year in this zone
   timeZone: Europe/Berlin
   destination:
     s3: {bucket: backups, prefix: memory-3, region: us-east-1, credentialsSecretName: s3}

@@ -38,6 +38,7 @@ final class CrdGenerator {
           "Ready",
           "Reason",
           "Records",
+          "BackupRecords",
           "Bytes",
           "LastBackup",
           "Age",

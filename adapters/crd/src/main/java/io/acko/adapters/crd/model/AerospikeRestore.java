@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
     priority = 1)
 @AdditionalPrinterColumn(name = "Phase", jsonPath = ".status.phase")
 @AdditionalPrinterColumn(
-    name = "Records",
+    name = "BackupRecords",
     type = AdditionalPrinterColumn.Type.INTEGER,
     jsonPath = ".status.backup.records")
 @AdditionalPrinterColumn(name = "Location", jsonPath = ".status.backup.location", priority = 1)

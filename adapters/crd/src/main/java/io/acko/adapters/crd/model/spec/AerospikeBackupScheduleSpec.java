@@ -22,7 +22,8 @@ public record AerospikeBackupScheduleSpec(
     @JsonPropertyDescription("Cron expression with five fields, for example 0 2 * * *.") @Required
         @Nullable String schedule,
     @JsonPropertyDescription(
-            "IANA time zone of the schedule, for example Europe/Berlin. Defaults to UTC.")
+            "IANA time zone of the schedule, for example Europe/Berlin. Defaults to UTC. A time"
+                + " that daylight saving skips gets no backup that day.")
         @Nullable String timeZone,
     @JsonPropertyDescription("Whether the schedule neither creates nor deletes backups.")
         @Nullable Boolean suspend,
