@@ -251,7 +251,7 @@ final class JobAttemptPolicy {
                     .stream())
             .findFirst();
     if (remaining.isPresent()) {
-      return waiting(BackupReason.WAITING_FOR_JOB, remaining.get());
+      return waiting(BackupReason.WAITING_FOR_JOB, withLastFailure(remaining.get()));
     }
     int number = stored.count() + 1;
     JsonObject attempt =

@@ -102,7 +102,7 @@ class BackupScenarioTest {
     String cause = world.ready(backup).replaceAll("^RetryPending: |\\. Failure 1 .*", "");
     world.store.setOutage(Optional.empty());
 
-    for (String state : new String[] {"JobRunning: Started", "JobRunning: Job"}) {
+    for (String state : new String[] {"WaitingForJob", "JobRunning: Started", "JobRunning: Job"}) {
       world.awaitReason(backup, state);
       assertThat(world.ready(backup)).contains("The last attempt failed: " + cause);
     }
