@@ -17,7 +17,8 @@ final class FieldLocator {
   private static final Set<String> SECTIONS = Set.of("service", "network", "namespaces", "logging");
 
   /** Subtrees that are never suggested. */
-  private static final Set<String> EXCLUDED = Set.of("status", "spec.overrides");
+  private static final Set<String> EXCLUDED =
+      Set.of("status", "spec.overrides", "spec.bootstrap.job");
 
   private final String name;
   private final JsonValue value;
