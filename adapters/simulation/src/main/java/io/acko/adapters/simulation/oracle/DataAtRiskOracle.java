@@ -151,7 +151,14 @@ public final class DataAtRiskOracle implements Oracle {
 
   private void requireLostStorage(PersistedOperatorState before, PersistedOperatorState after) {
     StableClusterSnapshot stable = before.disruption().lastStable().orElseThrow();
-    long intact = members.stream().filter(one -> !hasLostStorage(one)).count();
+    // A pod that is scaled down takes its records out of the cluster, even if its PVC is kept.
+    Set<String> removed =
+        after.disruption().scaleDown().map(one -> one.pods().keySet()).orElse(Set.of());
+    long intact =
+        members.stream()
+            .filter(one -> !hasLostStorage(one))
+            .filter(one -> !(hasStopped(one) && removed.contains(one.pod().key().name())))
+            .count();
     long emptied = stable.pods().size() - intact;
     int replicas = stable.storage().replicas().getOrDefault(NAMESPACE, Integer.MAX_VALUE);
     if (after.possibleDataLoss().orElseThrow().namespaces().contains(NAMESPACE)

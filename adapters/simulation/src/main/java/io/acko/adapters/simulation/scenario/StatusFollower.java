@@ -28,7 +28,7 @@ final class StatusFollower {
 
   private final SimulationEnvironment env;
   private String previous = "";
-  private boolean ignoresPods;
+  private int ignorablePods;
 
   StatusFollower(SimulationEnvironment env) {
     this.env = env;
@@ -57,9 +57,8 @@ final class StatusFollower {
     Optional<String> pvc = find(STALE_PVC, text);
     if (pvc.isPresent()) {
       env.user().delete(Kinds.PVC, pvc.get());
-    } else if (!ignoresPods && find(IGNORABLE, text).isPresent()) {
-      ignoresPods = true;
-      env.user().spec().maxIgnorablePods(1);
+    } else if (ignorablePods < 2 && find(IGNORABLE, text).isPresent()) {
+      env.user().spec().maxIgnorablePods(++ignorablePods);
       env.user().applySpec();
     } else if (NODE.matcher(text).results().anyMatch(match -> isDesired(match.group(1)))) {
       addNode();
