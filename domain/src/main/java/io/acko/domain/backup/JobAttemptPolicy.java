@@ -88,8 +88,8 @@ final class JobAttemptPolicy {
   }
 
   /**
-   * An open breaker has no timed trials, because nobody expects a failed backup or restore to run
-   * hours later. The exception is a bootstrap, for which a whole cluster waits. The operator
+   * An open breaker has no timed trials, because users do not expect a failed backup or restore to
+   * run hours later. The exception is a bootstrap, for which a whole cluster waits. The operator
    * version is not an input for the same reason. Each new backup gives a schedule's retention
    * another try.
    */
