@@ -243,7 +243,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: manager
-          image: "acko:0.1.0-SNAPSHOT"
+          image: "acko:0.1.0"
           imagePullPolicy: IfNotPresent
           args: [run]
           env:

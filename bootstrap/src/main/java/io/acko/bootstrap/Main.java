@@ -24,7 +24,7 @@ import picocli.CommandLine;
     name = "acko",
     description = "A Kubernetes operator for Aerospike Community Edition.",
     mixinStandardHelpOptions = true,
-    version = "acko 0.1.0-SNAPSHOT",
+    version = "acko 0.1.0",
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
       "0:success",
