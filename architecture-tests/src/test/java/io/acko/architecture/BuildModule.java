@@ -69,13 +69,6 @@ enum BuildModule {
     return Arrays.stream(values()).filter(module -> !module.adapter().isEmpty()).toList();
   }
 
-  static BuildModule of(Path file) {
-    return Arrays.stream(values())
-        .filter(module -> file.startsWith(module.directory()))
-        .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException(file + " is in no module"));
-  }
-
   /** Returns the files with the given suffix below a directory, which need not exist. */
   static List<Path> files(Path directory, String ending) {
     if (!Files.isDirectory(directory)) {

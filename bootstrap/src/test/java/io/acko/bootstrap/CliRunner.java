@@ -45,11 +45,6 @@ public final class CliRunner {
     return new Result(code, out.toString(), err.toString());
   }
 
-  /** Parses arguments without running the command, and throws if they are invalid. */
-  void parse(String... words) {
-    Main.commandLine(module()).parseArgs(words);
-  }
-
   private CommandLineModule module() {
     return new CommandLineModule(
         environment, new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), time);

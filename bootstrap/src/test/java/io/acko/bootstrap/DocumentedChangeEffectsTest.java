@@ -81,17 +81,17 @@ class DocumentedChangeEffectsTest {
 
   /** Returns the values that determine the pod revision, or empty if the spec is invalid. */
   private Optional<List<String>> pods(JsonObject spec) {
-    RenderedManifests blueprint =
+    RenderedManifests manifests =
         RenderedManifests.of(
             reconciliation,
             new ClusterKey("n", "c"),
             ClusterSpec.read(spec),
             _ -> new ReadResult.NotFound<>(),
             Instant.EPOCH);
-    return blueprint.rejection().isPresent()
+    return manifests.rejection().isPresent()
         ? Optional.empty()
         : Optional.of(
-            blueprint.objects().stream()
+            manifests.objects().stream()
                 .filter(object -> object.ref().kind() == ObjectKind.STATEFUL_SET)
                 .map(Manifest::body)
                 .map(body -> body.map("spec").map("template").map("metadata").map("annotations"))

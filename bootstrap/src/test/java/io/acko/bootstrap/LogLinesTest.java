@@ -51,9 +51,9 @@ class LogLinesTest {
   private final ByteArrayOutputStream written = new ByteArrayOutputStream();
   private final Logger logger = (Logger) LoggerFactory.getLogger("io.acko.reconcile");
   private final OutputStreamAppender<ILoggingEvent> appender = new OutputStreamAppender<>();
-  private final ReconcileListener journal = journal();
+  private final ReconcileListener listener = listener();
 
-  private static ReconcileListener journal() {
+  private static ReconcileListener listener() {
     return Guice.createInjector(
             new ObservabilityModule(0, "1.0"),
             new AbstractModule() {
@@ -158,7 +158,7 @@ class LogLinesTest {
     StepOutcome rejected =
         new StepOutcome.Failed(new Failure.Rejected(FailureReason.FORBIDDEN, "no\nno"));
     written.reset();
-    journal.onReconciled(
+    listener.onReconciled(
         new ReconcileReport(
             Clusters.KEY,
             Optional.of(decision),

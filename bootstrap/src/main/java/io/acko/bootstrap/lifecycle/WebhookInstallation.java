@@ -44,11 +44,11 @@ public final class WebhookInstallation implements AutoCloseable {
     installer
         .otherConfigurations()
         .forEach(
-            rival ->
+            competing ->
                 notes.add(
                     "another webhook configuration covers the same resources; once its operator "
                         + "is gone, run: kubectl delete "
-                        + rival));
+                        + competing));
     return new Installer.Result(errors, notes);
   }
 

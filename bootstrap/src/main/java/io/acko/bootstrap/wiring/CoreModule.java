@@ -42,7 +42,7 @@ final class CoreModule extends AbstractModule {
       ClusterObserver observer,
       Predicate<ClusterKey> shard,
       LiveVersionReader latest,
-      UnwatchedResourceReader surveyor,
+      UnwatchedResourceReader unwatchedReader,
       TemplateRepository templates,
       AerospikeInfoReader probe,
       AerospikeCommander control,
@@ -56,7 +56,7 @@ final class CoreModule extends AbstractModule {
         new UnwatchedResourceObserver(
             new TemplateResolvingObserver(
                 new ShardFilteringObserver(observer, shard), templates, time),
-            surveyor),
+            unwatchedReader),
         latest,
         probe,
         control,

@@ -146,13 +146,13 @@ public final class OperatorModule extends AbstractModule {
       ReconcileCluster reconcile,
       VirtualThreadReconcileExecutor execution,
       TimeSource time,
-      ReconcileListener journal) {
-    return new ReconcileLoop(reconcile, execution, time, journal, settings.delays());
+      ReconcileListener listener) {
+    return new ReconcileLoop(reconcile, execution, time, listener, settings.delays());
   }
 
   @Provides
   @Singleton
-  static LeaderGatedQueue intake(ReconcileLoop loop, ClusterWatch watch) {
+  static LeaderGatedQueue leaderGatedQueue(ReconcileLoop loop, ClusterWatch watch) {
     return new LeaderGatedQueue(loop, watch::isSelected);
   }
 
@@ -240,15 +240,24 @@ public final class OperatorModule extends AbstractModule {
   static Operator operator(
       ReconcileLoop loop,
       VirtualThreadReconcileExecutor execution,
-      LeaderGatedQueue intake,
+      LeaderGatedQueue leaderGatedQueue,
       BackupController backups,
       ClusterWatch watch,
-      LeaderElection campaign,
+      LeaderElection election,
       TelemetryEndpoint endpoint,
       StatusPageServer statusPage,
       WebhookServer webhook,
       KubernetesSession session) {
     return new Operator(
-        loop, execution, intake, backups, watch, campaign, endpoint, statusPage, webhook, session);
+        loop,
+        execution,
+        leaderGatedQueue,
+        backups,
+        watch,
+        election,
+        endpoint,
+        statusPage,
+        webhook,
+        session);
   }
 }

@@ -23,7 +23,7 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
   private final ClusterKey key;
   private final PlanSimulation simulation;
   private final Optional<ClusterSpec> before;
-  private final Optional<String> trouble;
+  private final Optional<String> problem;
 
   /**
    * @param templates the template specs by name
@@ -36,7 +36,7 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
     simulation = new PlanSimulation(key, SEED, SimulatorModule::wire);
     templates.forEach(simulation::template);
     before.ifPresent(spec -> simulation.create(document(spec)));
-    trouble =
+    problem =
         before.isEmpty() || simulation.isComplete()
             ? Optional.empty()
             : Optional.of(
@@ -46,13 +46,13 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
 
   @Override
   public Optional<String> problem() {
-    return trouble;
+    return problem;
   }
 
   @Override
   public PreviewResult plan(ClusterSpec desired) {
-    if (trouble.isPresent()) {
-      return new PreviewResult.Unavailable(trouble.get());
+    if (problem.isPresent()) {
+      return new PreviewResult.Unavailable(problem.get());
     }
     OperatorProcess ports = simulation.readOnlyPorts();
     return new PlanCluster(

@@ -50,9 +50,8 @@ public class CoreBenchmark {
     ObservedCluster running =
         Clusters.withPods(Clusters.after(desired, firstReconcile().plan().steps()), nodes, nodes);
     ReconcileDecision decision = reconciliation.plan(running, Clusters.NOON);
-    ReconcileResult settlement = reconciliation.complete(decision, List.of(), Clusters.NOON);
-    settled =
-        running.withResource(running.resource().withStatus(settlement.status().orElseThrow()));
+    ReconcileResult completed = reconciliation.complete(decision, List.of(), Clusters.NOON);
+    settled = running.withResource(running.resource().withStatus(completed.status().orElseThrow()));
     JsonObject before = object(nodes);
     edit =
         AdmissionRequest.of(

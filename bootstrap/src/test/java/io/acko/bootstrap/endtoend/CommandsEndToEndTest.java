@@ -132,13 +132,13 @@ class CommandsEndToEndTest {
         assertThat(result.err()).as(command).contains(rig.namespace.name() + "/missing");
         assertThat(result.out()).as(command).isEmpty();
       }
-      Path stranger = controlPlane.kubeconfigFor("stranger", "strangers");
+      Path unauthorized = controlPlane.kubeconfigFor("stranger", "strangers");
       for (String command : List.of("status", "pause")) {
-        CliRunner.Result result = reading(rig, stranger, command, "missing");
+        CliRunner.Result result = reading(rig, unauthorized, command, "missing");
         assertThat(result.code()).as(command).isEqualTo(1);
         assertThat(result.err()).as(command).contains("forbidden").contains("stranger");
       }
-      CliRunner.Result plan = reading(rig, stranger, "plan", "-f", SAMPLE.toString());
+      CliRunner.Result plan = reading(rig, unauthorized, "plan", "-f", SAMPLE.toString());
       assertThat(plan.code()).isEqualTo(1);
       assertThat(plan.err()).contains("cannot be read").contains("forbidden");
     }

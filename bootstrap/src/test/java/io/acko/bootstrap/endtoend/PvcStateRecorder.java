@@ -26,7 +26,7 @@ final class PvcStateRecorder implements AutoCloseable {
                   @Override
                   public void eventReceived(Action action, PersistentVolumeClaim claim) {
                     if (action != Action.DELETED) {
-                      heard(claim);
+                      record(claim);
                     }
                   }
 
@@ -35,7 +35,7 @@ final class PvcStateRecorder implements AutoCloseable {
                 });
   }
 
-  private synchronized void heard(PersistentVolumeClaim claim) {
+  private synchronized void record(PersistentVolumeClaim claim) {
     Map<String, String> annotations = claim.getMetadata().getAnnotations();
     String state = annotations == null ? "" : annotations.getOrDefault(STATE, "");
     String word = state.replaceAll(" .*", "");

@@ -53,7 +53,7 @@ final class WriteStream implements AutoCloseable {
   private synchronized void write() {
     String key = key();
     String value = "value-" + number;
-    long now = rig.machines.fabric().with(mesh -> mesh.time().now());
+    long now = rig.machines.model().with(mesh -> mesh.time().now());
     Write outcome =
         anywhere(path -> path.write(key, value, now))
             .orElseGet(() -> new Write.Rejected(Write.UNAVAILABLE));

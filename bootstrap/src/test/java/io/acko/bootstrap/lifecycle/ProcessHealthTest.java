@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -76,11 +75,6 @@ class ProcessHealthTest {
   private record Webhook() implements WebhookServer {
     @Override
     public void start() {}
-
-    @Override
-    public OptionalInt port() {
-      return OptionalInt.empty();
-    }
 
     @Override
     public Optional<String> notReadyReason() {

@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
  * @param form which variant of the body
  * @param held the precondition
  * @param dryRun whether it is a dry run
- * @param isSpoiled whether the responses differed, which invalidates later comparisons
+ * @param hasDiverged whether the responses differed, which invalidates later comparisons
  */
 record ApiCall(
     SampleObject kind,
@@ -21,7 +21,7 @@ record ApiCall(
     String manager,
     boolean force,
     boolean dryRun,
-    boolean isSpoiled) {
+    boolean hasDiverged) {
   static final int FORMS = 4;
   private static final int SLOTS = 2;
   private static final List<String> MANAGERS = List.of("acko", "other-manager");
@@ -53,18 +53,18 @@ record ApiCall(
     NO_OBJECT
   }
 
-  static ApiCall draw(RandomGenerator chance) {
-    SampleObject kind = one(chance, SampleObject.values());
-    Verb verb = one(chance, Verb.values());
+  static ApiCall draw(RandomGenerator random) {
+    SampleObject kind = one(random, SampleObject.values());
+    Verb verb = one(random, Verb.values());
     return new ApiCall(
         kind,
-        chance.nextInt(SLOTS),
+        random.nextInt(SLOTS),
         fits(kind, verb) ? verb : Verb.APPLY,
-        chance.nextInt(FORMS),
-        one(chance, Precondition.values()),
-        MANAGERS.get(chance.nextInt(MANAGERS.size())),
-        chance.nextBoolean(),
-        chance.nextInt(8) == 0,
+        random.nextInt(FORMS),
+        one(random, Precondition.values()),
+        MANAGERS.get(random.nextInt(MANAGERS.size())),
+        random.nextBoolean(),
+        random.nextInt(8) == 0,
         false);
   }
 
@@ -78,11 +78,11 @@ record ApiCall(
     };
   }
 
-  private static <T> T one(RandomGenerator chance, T[] all) {
-    return all[chance.nextInt(all.length)];
+  private static <T> T one(RandomGenerator random, T[] all) {
+    return all[random.nextInt(all.length)];
   }
 
-  ApiCall spoiled() {
+  ApiCall diverged() {
     return new ApiCall(kind, slot, verb, form, held, manager, force, dryRun, true);
   }
 
@@ -108,7 +108,7 @@ record ApiCall(
   }
 
   /** Returns whether both requests target the same object. */
-  boolean isBeside(ApiCall other) {
+  boolean hasSameTarget(ApiCall other) {
     return kind == other.kind && slot == other.slot;
   }
 }

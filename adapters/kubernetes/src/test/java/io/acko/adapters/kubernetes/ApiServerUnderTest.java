@@ -226,14 +226,14 @@ final class ApiServerUnderTest {
       var _ = api.patch(path(call), RestClient.ContentType.MERGE_PATCH, JsonObject.EMPTY);
     }
     Optional<JsonObject> now = find(path(call));
-    for (int i = 0; i < 400 && now.filter(one -> isUnrested(call, one)).isPresent(); i++) {
+    for (int i = 0; i < 400 && now.filter(one -> isStillChanging(call, one)).isPresent(); i++) {
       pause();
       now = find(path(call));
     }
     return now;
   }
 
-  private static boolean isUnrested(ApiCall call, JsonObject object) {
+  private static boolean isStillChanging(ApiCall call, JsonObject object) {
     boolean controlled =
         call.kind() == SampleObject.STATEFUL_SET || call.kind() == SampleObject.BUDGET;
     return controlled
@@ -258,7 +258,7 @@ final class ApiServerUnderTest {
   }
 
   private JsonObject plain(JsonObject object) {
-    return Likeness.plain(object, owner);
+    return ComparableObjects.plain(object, owner);
   }
 
   private String text(ApiResponse answer) {

@@ -62,17 +62,18 @@ class ForbiddenNamespaceTest {
 
   @Test
   void notSyncedIfAllForbiddenOrListFails() {
-    try (ClusterWatch blind = watching("gone");
+    try (ClusterWatch forbidden = watching("gone");
         ClusterWatch early = watching("a", "broken")) {
-      await().during(Duration.ofSeconds(2)).until(() -> !blind.synced() && !early.synced());
+      await().during(Duration.ofSeconds(2)).until(() -> !forbidden.synced() && !early.synced());
     }
   }
 
   @Test
   void missingCrdAndMissingPermissionAreNamed() {
-    try (ClusterWatch blind = watching("gone");
+    try (ClusterWatch forbidden = watching("gone");
         ClusterWatch bare = watching("bare")) {
-      awaitError(blind, "may not list and watch aerospikeclusters.acko.io in the namespace gone");
+      awaitError(
+          forbidden, "may not list and watch aerospikeclusters.acko.io in the namespace gone");
       awaitError(bare, "The CRD aerospikeclusters.acko.io is not installed");
     }
   }

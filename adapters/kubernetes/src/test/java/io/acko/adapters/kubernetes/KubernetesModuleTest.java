@@ -42,7 +42,7 @@ class KubernetesModuleTest {
   void bindsAllPortsWithDefaultSettings() {
     Injector injector = injector();
     try (KubernetesSession _ = injector.getInstance(KubernetesSession.class);
-        ApiContractEnvironment world = new ApiContractEnvironment(controlPlane)) {
+        ApiContractEnvironment environment = new ApiContractEnvironment(controlPlane)) {
       List.of(
               ClusterObserver.class,
               ResourceWriter.class,
@@ -54,14 +54,14 @@ class KubernetesModuleTest {
       assertThat(injector.getInstance(LeaderStatus.class))
           .isSameAs(injector.getInstance(LeaderElection.class));
 
-      ClusterResource cluster = world.createCluster();
+      ClusterResource cluster = environment.createCluster();
       StepOutcome outcome =
           injector
               .getInstance(ForceRetryRequester.class)
               .annotate(
                   cluster.key(), new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true"));
 
-      ClusterResource now = world.cluster(cluster.key()).orElseThrow();
+      ClusterResource now = environment.cluster(cluster.key()).orElseThrow();
       assertThat(outcome).isEqualTo(new StepOutcome.Done(now.version()));
       assertThat(now.retryToken())
           .contains(new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true"));

@@ -23,36 +23,36 @@ final class RandomTransportFaults implements TransportFaults {
   /** Throttling, server errors, a dead proxy, revoked RBAC and a removed CRD. */
   private static final List<Integer> CODES = List.of(429, 500, 503, 504, 403, 404);
 
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final WatchStreams streams;
-  private final RandomStream chance;
+  private final RandomStream random;
   private final double rate;
   private final Instant end;
 
-  RandomTransportFaults(SimulationEngine world, WatchStreams streams) {
-    this.world = world;
+  RandomTransportFaults(SimulationEngine engine, WatchStreams streams) {
+    this.engine = engine;
     this.streams = streams;
-    this.chance = world.seed().stream("wire-weather");
-    this.rate = chance.logUniform(0.01, 0.2);
-    this.end = world.now().plus(LENGTH);
-    streams.delayUpTo(chance.between(Duration.ofMillis(20), Duration.ofMillis(1500)));
-    world.at(end, () -> streams.delayUpTo(Duration.ofMillis(80)));
+    this.random = engine.seed().stream("wire-weather");
+    this.rate = random.logUniform(0.01, 0.2);
+    this.end = engine.now().plus(LENGTH);
+    streams.delayUpTo(random.between(Duration.ofMillis(20), Duration.ofMillis(1500)));
+    engine.at(end, () -> streams.delayUpTo(Duration.ofMillis(80)));
     breakStreams();
   }
 
   /** Closes one or all watches, sometimes after a compaction that drops the missed events. */
   private void breakStreams() {
-    world.after(
-        chance.between(Duration.ofSeconds(1), BETWEEN_DROPS),
+    engine.after(
+        random.between(Duration.ofSeconds(1), BETWEEN_DROPS),
         () -> {
-          if (world.now().isBefore(end)) {
-            if (chance.happens(0.4)) {
+          if (engine.now().isBefore(end)) {
+            if (random.happens(0.4)) {
               streams.compact();
             }
-            if (chance.happens(0.3)) {
+            if (random.happens(0.3)) {
               streams.drop();
             } else {
-              streams.dropOne(chance.nextInt(16));
+              streams.dropOne(random.nextInt(16));
             }
             breakStreams();
           }
@@ -61,13 +61,13 @@ final class RandomTransportFaults implements TransportFaults {
 
   @Override
   public Optional<Fault> faultFor(Request request) {
-    if (!request.method().equals("GET") || !world.now().isBefore(end) || !chance.happens(rate)) {
+    if (!request.method().equals("GET") || !engine.now().isBefore(end) || !random.happens(rate)) {
       return Optional.empty();
     }
-    if (chance.happens(0.3)) {
+    if (random.happens(0.3)) {
       return Optional.of(new Fault.Loss("Connection reset"));
     }
-    int code = CODES.get(chance.nextInt(CODES.size()));
+    int code = CODES.get(random.nextInt(CODES.size()));
     JsonObject status =
         JsonObject.build()
             .put("apiVersion", "v1")

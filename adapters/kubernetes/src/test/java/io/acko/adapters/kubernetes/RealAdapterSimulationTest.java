@@ -57,32 +57,31 @@ class RealAdapterSimulationTest {
     assertThat(wire.violations()).as(wire.text()).isEmpty();
   }
 
-  private static void fairly(SimulationEnvironment stage) {
-    connect(stage, streamsOf(stage), false);
+  private static void fairly(SimulationEnvironment env) {
+    connect(env, streamsOf(env), false);
   }
 
-  private static void roughly(SimulationEnvironment stage) {
-    connect(stage, streamsOf(stage), true);
+  private static void roughly(SimulationEnvironment env) {
+    connect(env, streamsOf(env), true);
   }
 
-  private static WatchStreams streamsOf(SimulationEnvironment stage) {
-    return new WatchStreams(stage.engine(), stage.kubernetes().store());
+  private static WatchStreams streamsOf(SimulationEnvironment env) {
+    return new WatchStreams(env.engine(), env.kubernetes().store());
   }
 
-  private static void connect(SimulationEnvironment stage, WatchStreams streams, boolean rough) {
-    QueuedExecutor strand = new QueuedExecutor();
+  private static void connect(SimulationEnvironment env, WatchStreams streams, boolean rough) {
+    QueuedExecutor executor = new QueuedExecutor();
     ApiRequestHandler handler =
         new ApiRequestHandler(
-            stage.kubernetes().store(), StoreWriter.OPERATOR, stage.kubernetes().api()::write);
-    SimulatedHttp way = new SimulatedHttp(handler, streams, strand);
+            env.kubernetes().store(), StoreWriter.OPERATOR, env.kubernetes().api()::write);
+    SimulatedHttp http = new SimulatedHttp(handler, streams, executor);
     if (rough) {
-      way.setFaults(new RandomTransportFaults(stage.engine(), streams));
+      http.setFaults(new RandomTransportFaults(env.engine(), streams));
     }
-    stage.engine().afterEachEvent(way::settle);
-    stage
-        .operator()
+    env.engine().afterEachEvent(http::settle);
+    env.operator()
         .setConnector(
-            onChange -> new WirePorts(way, stage.kubernetes(), stage.engine().clock(), onChange));
+            onChange -> new WirePorts(http, env.kubernetes(), env.engine().clock(), onChange));
   }
 
   /** Removes UIDs, which differ between runs, and empty fields, which are not sent. */

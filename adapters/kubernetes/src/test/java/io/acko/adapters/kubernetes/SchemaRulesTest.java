@@ -26,17 +26,17 @@ class SchemaRulesTest {
   private static final String SIZED = "size: 1, image: aerospike";
 
   /** Shared, because every request is a dry run. */
-  private static ApiContractEnvironment world;
+  private static ApiContractEnvironment environment;
 
   @BeforeAll
   static void begin(ControlPlane controlPlane) {
-    world = new ApiContractEnvironment(controlPlane);
+    environment = new ApiContractEnvironment(controlPlane);
   }
 
   @AfterAll
   static void end() {
-    if (world != null) {
-      world.close();
+    if (environment != null) {
+      environment.close();
     }
   }
 
@@ -139,7 +139,7 @@ class SchemaRulesTest {
   }
 
   private GenericKubernetesResource tryOut(String spec) {
-    KubernetesClient client = world.client();
+    KubernetesClient client = environment.client();
     String yaml =
         """
         apiVersion: %s
@@ -153,6 +153,6 @@ class SchemaRulesTest {
                 spec);
     GenericKubernetesResource cluster =
         client.getKubernetesSerialization().unmarshal(yaml, GenericKubernetesResource.class);
-    return client.resource(cluster).inNamespace(world.namespace()).dryRun().create();
+    return client.resource(cluster).inNamespace(environment.namespace()).dryRun().create();
   }
 }

@@ -43,16 +43,16 @@ final class StatefulSetTrace {
     this.reconcileRun = reconcileRun;
   }
 
-  List<String> runScenario(StatefulSetScenario story) {
+  List<String> runScenario(StatefulSetScenario scenario) {
     JsonObject set =
         JsonObject.build()
             .put("apiVersion", "apps/v1")
             .put("kind", "StatefulSet")
             .put("metadata", JsonObject.build().put("name", "set").build())
-            .put("spec", story.spec(template("1"), LABELS))
+            .put("spec", scenario.spec(template("1"), LABELS))
             .build();
     accepted(api.create(SampleObject.STATEFUL_SET.collection(namespace), set));
-    for (String step : story.steps()) {
+    for (String step : scenario.steps()) {
       reported.add(step);
       begin(step.substring(0, step.indexOf(' ')), step.substring(step.indexOf(' ') + 1));
       rest();

@@ -27,20 +27,20 @@ import org.junit.jupiter.params.provider.EnumSource;
 class StatefulSetTraceTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  @AutoClose private final ApiContractEnvironment world;
+  @AutoClose private final ApiContractEnvironment environment;
 
   StatefulSetTraceTest(ControlPlane controlPlane) {
-    world = new ApiContractEnvironment(controlPlane);
-    world.createNode();
+    environment = new ApiContractEnvironment(controlPlane);
+    environment.createNode();
   }
 
   @ParameterizedTest
   @EnumSource
-  void podOrderMatchesRealController(StatefulSetScenario story) {
+  void podOrderMatchesRealController(StatefulSetScenario scenario) {
     List<String> real =
-        new StatefulSetTrace(world.api(), world.namespace(), StatefulSetTraceTest::wait)
-            .runScenario(story);
-    assertThat(simulated(story)).isEqualTo(real);
+        new StatefulSetTrace(environment.api(), environment.namespace(), StatefulSetTraceTest::wait)
+            .runScenario(scenario);
+    assertThat(simulated(scenario)).isEqualTo(real);
   }
 
   private static void wait(Duration time) {
@@ -52,7 +52,7 @@ class StatefulSetTraceTest {
     }
   }
 
-  private List<String> simulated(StatefulSetScenario story) {
+  private List<String> simulated(StatefulSetScenario scenario) {
     SimulationEngine virtual = new SimulationEngine(new Seed(7));
     SimulatedKubernetes kubernetes = SimulatedKubernetes.withoutNodes(virtual);
     KubernetesClient client =
@@ -63,6 +63,6 @@ class StatefulSetTraceTest {
                 new QueuedExecutor())
             .client();
     RestClient api = new RestClient(client, TIMEOUT);
-    return new StatefulSetTrace(api, world.namespace(), virtual::run).runScenario(story);
+    return new StatefulSetTrace(api, environment.namespace(), virtual::run).runScenario(scenario);
   }
 }

@@ -30,11 +30,11 @@ class StoreConformanceTest {
   private static final int CALLS = Integer.getInteger("conformance.calls", 150);
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  @AutoClose private final ApiContractEnvironment world;
+  @AutoClose private final ApiContractEnvironment engine;
 
   StoreConformanceTest(ControlPlane controlPlane) {
-    world = new ApiContractEnvironment(controlPlane);
-    world.createNode();
+    engine = new ApiContractEnvironment(controlPlane);
+    engine.createNode();
   }
 
   static List<Long> seeds() {
@@ -44,18 +44,18 @@ class StoreConformanceTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void responsesMatchRealApiServer(long seed) {
-    ApiServerUnderTest real = new ApiServerUnderTest(world.api(), world.namespace());
-    ApiServerUnderTest simulated = simulated(world.namespace());
-    SplittableRandom chance = new SplittableRandom(seed);
+    ApiServerUnderTest real = new ApiServerUnderTest(engine.api(), engine.namespace());
+    ApiServerUnderTest simulated = simulated(engine.namespace());
+    SplittableRandom random = new SplittableRandom(seed);
     List<ApiCall> asked = new ArrayList<>();
     List<String> differences = new ArrayList<>();
     for (int drawn = 0; drawn < CALLS; drawn++) {
-      ApiCall call = ApiCall.draw(chance);
-      if (asked.stream().noneMatch(other -> other.isSpoiled() && other.isBeside(call))) {
+      ApiCall call = ApiCall.draw(random);
+      if (asked.stream().noneMatch(other -> other.hasDiverged() && other.hasSameTarget(call))) {
         ApiServerUnderTest.Result desired = real.ask(call);
         ApiServerUnderTest.Result found = simulated.ask(call);
         boolean same = desired.equals(found);
-        asked.add(same ? call : call.spoiled());
+        asked.add(same ? call : call.diverged());
         if (!same) {
           differences.add(reported(asked, desired, found));
         }
@@ -68,7 +68,7 @@ class StoreConformanceTest {
   private static String reported(
       List<ApiCall> asked, ApiServerUnderTest.Result desired, ApiServerUnderTest.Result found) {
     return asked.stream()
-            .filter(call -> call.isBeside(asked.getLast()))
+            .filter(call -> call.hasSameTarget(asked.getLast()))
             .map(ApiCall::toString)
             .collect(Collectors.joining("\n"))
         + "\nreal:      "
@@ -78,13 +78,13 @@ class StoreConformanceTest {
   }
 
   private static ApiServerUnderTest simulated(String namespace) {
-    SimulationEngine world = new SimulationEngine(new Seed(7));
-    SimulatedKubernetes kubernetes = SimulatedKubernetes.withoutControllers(world);
+    SimulationEngine engine = new SimulationEngine(new Seed(7));
+    SimulatedKubernetes kubernetes = SimulatedKubernetes.withoutControllers(engine);
     KubernetesClient client =
         new SimulatedHttp(
                 new ApiRequestHandler(
                     kubernetes.store(), StoreWriter.USER, ApiRequestHandler.WriteInterceptor.OPEN),
-                new WatchStreams(world, kubernetes.store()),
+                new WatchStreams(engine, kubernetes.store()),
                 new QueuedExecutor())
             .client();
     RestClient api = new RestClient(client, TIMEOUT);

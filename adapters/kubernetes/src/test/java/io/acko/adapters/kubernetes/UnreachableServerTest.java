@@ -56,7 +56,7 @@ class UnreachableServerTest {
   private final ControlPlane controlPlane;
   private final KubernetesFailureMapper mapper = new KubernetesFailureMapper();
   private final BlockingQueue<ClusterKey> dirty = new LinkedBlockingQueue<>();
-  private ApiContractEnvironment world;
+  private ApiContractEnvironment environment;
   private KubernetesClient client;
   private RestClient api;
   private InformerClusterWatch watch;
@@ -68,7 +68,7 @@ class UnreachableServerTest {
 
   @BeforeEach
   void begin() {
-    world = new ApiContractEnvironment(controlPlane);
+    environment = new ApiContractEnvironment(controlPlane);
     client =
         KubernetesClients.create(
             Optional.of(controlPlane.kubeconfig()), "test", TIMEOUT, new RequestMetrics());
@@ -87,12 +87,12 @@ class UnreachableServerTest {
     controlPlane.restore();
     watch.close();
     client.close();
-    world.close();
+    environment.close();
   }
 
   @Test
   void unresponsiveServerTimesOutOnce() {
-    ClusterResource owner = world.createCluster();
+    ClusterResource owner = environment.createCluster();
     controlPlane.pauseApiServer();
 
     long start = System.nanoTime();
@@ -104,7 +104,7 @@ class UnreachableServerTest {
 
   @Test
   void closedPortIsUnreachable() {
-    ClusterResource owner = world.createCluster();
+    ClusterResource owner = environment.createCluster();
     controlPlane.stopApiServer();
 
     Failure failure = failure(write(owner));
@@ -135,7 +135,7 @@ class UnreachableServerTest {
             KubernetesSettings.WebhookObjects.of(
                 "default", KubernetesSettings.WebhookObjects.NAME));
 
-    List<String> troubles =
+    List<String> problems =
         installer.apply(
             """
             apiVersion: v1
@@ -145,7 +145,7 @@ class UnreachableServerTest {
               namespace: default
             """);
 
-    assertThat(troubles)
+    assertThat(problems)
         .singleElement(STRING)
         .startsWith("ConfigMap one: ")
         .containsIgnoringCase("connect");
@@ -153,7 +153,7 @@ class UnreachableServerTest {
 
   @Test
   void failedEventDoesNotThrow() {
-    ClusterResource cluster = world.createCluster();
+    ClusterResource cluster = environment.createCluster();
     controlPlane.stopApiServer();
 
     new KubernetesEventRecorder(api, mapper, Instant::now, "operator-1")
@@ -162,12 +162,12 @@ class UnreachableServerTest {
             new ClusterEvent(ClusterEvent.Severity.NORMAL, "Tested", "unheard", "unheard-1"));
 
     controlPlane.restore();
-    assertThat(world.events(cluster.key())).isEmpty();
+    assertThat(environment.events(cluster.key())).isEmpty();
   }
 
   @Test
   void informerRecoversFromOutageAtStartup() {
-    ClusterResource cluster = world.createCluster();
+    ClusterResource cluster = environment.createCluster();
     controlPlane.stopApiServer();
     watch.start(dirty::add);
     assertThat(observer.observe(cluster.key())).isInstanceOf(ReadResult.Unknown.class);
@@ -185,8 +185,8 @@ class UnreachableServerTest {
   @Test
   @Tag("B140")
   void informerCatchesUpAfterDisconnect() {
-    ClusterResource kept = world.createCluster();
-    ClusterResource removed = world.createCluster();
+    ClusterResource kept = environment.createCluster();
+    ClusterResource removed = environment.createCluster();
     watch.start(dirty::add);
     await()
         .atMost(MAX_WAIT)
@@ -194,8 +194,8 @@ class UnreachableServerTest {
     controlPlane.stopApiServer();
     controlPlane.startApiServer();
 
-    world.touch(kept.key());
-    world.deleteCluster(removed.key());
+    environment.touch(kept.key());
+    environment.deleteCluster(removed.key());
 
     await()
         .atMost(MAX_WAIT)

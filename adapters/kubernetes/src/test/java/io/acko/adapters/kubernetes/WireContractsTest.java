@@ -47,21 +47,21 @@ class WireContractsTest {
 
   /** Returns a simulated API server whose clock advances with each request. */
   private static ApiContractEnvironment simulated() {
-    SimulationEngine world = new SimulationEngine(new Seed(11));
-    SimulatedKubernetes kubernetes = SimulatedKubernetes.withoutNodes(world);
+    SimulationEngine engine = new SimulationEngine(new Seed(11));
+    SimulatedKubernetes kubernetes = SimulatedKubernetes.withoutNodes(engine);
     kubernetes.store().admit((_, key, next) -> oddKeyOfData(key, next));
-    SimulatedHttp way =
+    SimulatedHttp http =
         new SimulatedHttp(
             new ApiRequestHandler(
                 kubernetes.store(), StoreWriter.USER, ApiRequestHandler.WriteInterceptor.OPEN),
-            new WatchStreams(world, kubernetes.store()),
+            new WatchStreams(engine, kubernetes.store()),
             new QueuedExecutor());
-    way.setFaults(
+    http.setFaults(
         _ -> {
-          world.run(Duration.ofMillis(50));
+          engine.run(Duration.ofMillis(50));
           return Optional.empty();
         });
-    return new ApiContractEnvironment(way.client());
+    return new ApiContractEnvironment(http.client());
   }
 
   private static Optional<WriteResponse.Rejected> oddKeyOfData(ObjectKey key, JsonObject next) {
@@ -74,118 +74,118 @@ class WireContractsTest {
         .findFirst();
   }
 
-  private static EventRecorder eventRecorder(ApiContractEnvironment world) {
-    return new KubernetesEventRecorder(world.api(), MAPPER, Instant::now, "operator-1");
+  private static EventRecorder eventRecorder(ApiContractEnvironment environment) {
+    return new KubernetesEventRecorder(environment.api(), MAPPER, Instant::now, "operator-1");
   }
 
   @Nested
   class Reader extends ClusterReaderContract {
-    @AutoClose private final ApiContractEnvironment world = simulated();
+    @AutoClose private final ApiContractEnvironment environment = simulated();
 
     @Override
-    protected ContractEnvironment world() {
-      return world;
+    protected ContractEnvironment environment() {
+      return environment;
     }
 
     @Override
     protected ClusterReader records() {
-      return new KubernetesClusterReader(new UncachedReader(world.api(), MAPPER));
+      return new KubernetesClusterReader(new UncachedReader(environment.api(), MAPPER));
     }
 
     @Override
-    protected EventRecorder board() {
-      return eventRecorder(world);
+    protected EventRecorder recorder() {
+      return eventRecorder(environment);
     }
   }
 
   @Nested
   class Writer extends ResourceWriterContract {
-    @AutoClose private final ApiContractEnvironment world = simulated();
+    @AutoClose private final ApiContractEnvironment environment = simulated();
 
     @Override
-    protected ContractEnvironment world() {
-      return world;
+    protected ContractEnvironment environment() {
+      return environment;
     }
 
     @Override
     protected ResourceWriter writer() {
-      return new KubernetesResourceWriter(world.api(), MAPPER, "acko");
+      return new KubernetesResourceWriter(environment.api(), MAPPER, "acko");
     }
   }
 
   @Nested
   class Status extends StatusWriterContract {
-    @AutoClose private final ApiContractEnvironment world = simulated();
+    @AutoClose private final ApiContractEnvironment environment = simulated();
 
     @Override
-    protected ContractEnvironment world() {
-      return world;
+    protected ContractEnvironment environment() {
+      return environment;
     }
 
     @Override
     protected StatusWriter writer() {
-      return new KubernetesStatusWriter(world.api(), MAPPER, "acko");
+      return new KubernetesStatusWriter(environment.api(), MAPPER, "acko");
     }
   }
 
   @Nested
   class Editor extends ClusterEditorContract {
-    @AutoClose private final ApiContractEnvironment world = simulated();
+    @AutoClose private final ApiContractEnvironment environment = simulated();
 
     @Override
-    protected ContractEnvironment world() {
-      return world;
+    protected ContractEnvironment environment() {
+      return environment;
     }
 
     @Override
     protected ClusterEditor editor() {
-      return new KubernetesClusterEditor(world.api(), MAPPER);
+      return new KubernetesClusterEditor(environment.api(), MAPPER);
     }
   }
 
   @Nested
   class Annotator extends ForceRetryRequesterContract {
-    @AutoClose private final ApiContractEnvironment world = simulated();
+    @AutoClose private final ApiContractEnvironment environment = simulated();
 
     @Override
-    protected ContractEnvironment world() {
-      return world;
+    protected ContractEnvironment environment() {
+      return environment;
     }
 
     @Override
     protected ForceRetryRequester annotator() {
-      return new KubernetesForceRetryRequester(world.api(), MAPPER);
+      return new KubernetesForceRetryRequester(environment.api(), MAPPER);
     }
   }
 
   @Nested
   class Events extends EventRecorderContract {
-    @AutoClose private final ApiContractEnvironment world = simulated();
+    @AutoClose private final ApiContractEnvironment environment = simulated();
 
     @Override
-    protected ContractEnvironment world() {
-      return world;
+    protected ContractEnvironment environment() {
+      return environment;
     }
 
     @Override
-    protected EventRecorder board() {
-      return eventRecorder(world);
+    protected EventRecorder recorder() {
+      return eventRecorder(environment);
     }
   }
 
   @Nested
   class Unwatched extends UnwatchedResourceReaderContract {
-    @AutoClose private final ApiContractEnvironment world = simulated();
+    @AutoClose private final ApiContractEnvironment environment = simulated();
 
     @Override
-    protected ContractEnvironment world() {
-      return world;
+    protected ContractEnvironment environment() {
+      return environment;
     }
 
     @Override
-    protected UnwatchedResourceReader surveyor() {
+    protected UnwatchedResourceReader reader() {
       return new KubernetesUnwatchedResourceReader(
-          world.api(), new UncachedReader(world.api(), MAPPER));
+          environment.api(), new UncachedReader(environment.api(), MAPPER));
     }
   }
 }

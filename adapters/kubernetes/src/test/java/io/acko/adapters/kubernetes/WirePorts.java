@@ -43,7 +43,7 @@ final class WirePorts implements KubernetesPorts {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final KubernetesFailureMapper mapper = new KubernetesFailureMapper();
-  private final SimulatedHttp way;
+  private final SimulatedHttp http;
   private final SimulatedKubernetes kubernetes;
   private final TimeSource time;
   private final KubernetesClient client;
@@ -53,14 +53,14 @@ final class WirePorts implements KubernetesPorts {
   private final ClusterObserver observer;
 
   WirePorts(
-      SimulatedHttp way,
+      SimulatedHttp http,
       SimulatedKubernetes kubernetes,
       TimeSource time,
       Consumer<ClusterKey> onChange) {
-    this.way = way;
+    this.http = http;
     this.kubernetes = kubernetes;
     this.time = time;
-    client = way.client();
+    client = http.client();
     api = new RestClient(client, TIMEOUT);
     ConversionCache conversions = new ConversionCache();
     InformerClusterWatch clusters =
@@ -136,6 +136,6 @@ final class WirePorts implements KubernetesPorts {
   public void close() {
     watch.close();
     client.close();
-    way.forget();
+    http.forget();
   }
 }

@@ -6,7 +6,7 @@ import com.google.inject.Guice;
 import com.google.inject.Injector;
 import com.google.inject.Stage;
 import io.acko.adapters.simulation.aerospike.InProcessAerospikeNodes;
-import io.acko.adapters.simulation.operator.StoreContractWorld;
+import io.acko.adapters.simulation.operator.StoreContractEnvironment;
 import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ class SimulationModuleTest {
       Guice.createInjector(
           Stage.PRODUCTION,
           binder -> binder.requireExplicitBindings(),
-          new SimulationModule(new StoreContractWorld().process()));
+          new SimulationModule(new StoreContractEnvironment().process()));
 
   @Test
   void bindsInfoReaderAndCommanderToSameNodes() {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link BackupClient} implementation. */
 public abstract class BackupClientContract {
-  protected abstract ContractEnvironment world();
+  protected abstract ContractEnvironment environment();
 
   protected abstract BackupClient client();
 
@@ -39,8 +39,8 @@ public abstract class BackupClientContract {
     client().create(key("one"), spec("demo"));
     client().create(key("two"), spec("other"));
 
-    assertThat(names(BackupKind.BACKUP, world().namespace())).containsExactly("one");
-    assertThat(names(BackupKind.RESTORE, world().namespace())).isEmpty();
+    assertThat(names(BackupKind.BACKUP, environment().namespace())).containsExactly("one");
+    assertThat(names(BackupKind.RESTORE, environment().namespace())).isEmpty();
     assertThat(names(BackupKind.BACKUP, "elsewhere")).isEmpty();
   }
 
@@ -52,7 +52,7 @@ public abstract class BackupClientContract {
   }
 
   private BackupKey key(String name) {
-    return new BackupKey(BackupKind.BACKUP, world().namespace(), name);
+    return new BackupKey(BackupKind.BACKUP, environment().namespace(), name);
   }
 
   private static JsonObject spec(String cluster) {

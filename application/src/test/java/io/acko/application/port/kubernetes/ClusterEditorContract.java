@@ -16,17 +16,17 @@ import org.junit.jupiter.api.Test;
 /** The contract of every {@link ClusterEditor} implementation. */
 public abstract class ClusterEditorContract {
 
-  protected abstract ContractEnvironment world();
+  protected abstract ContractEnvironment environment();
 
   protected abstract ClusterEditor editor();
 
   @Test
   void replacesSpecAndIncrementsGeneration() {
-    ClusterResource cluster = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
 
     StepOutcome outcome = editor().edit(cluster.key(), seen(cluster), paused(cluster));
 
-    ClusterResource now = world().cluster(cluster.key()).orElseThrow();
+    ClusterResource now = environment().cluster(cluster.key()).orElseThrow();
     assertThat(outcome).isEqualTo(new StepOutcome.Done(now.version()));
     assertThat(now.spec().paused()).isTrue();
     assertThat(now.spec().size()).isEqualTo(1);
@@ -35,19 +35,19 @@ public abstract class ClusterEditorContract {
 
   @Test
   void keepsConcurrentlyModifiedResource() {
-    ClusterResource cluster = world().createCluster();
-    world().touch(cluster.key());
+    ClusterResource cluster = environment().createCluster();
+    environment().touch(cluster.key());
 
     assertThat(editor().edit(cluster.key(), seen(cluster), paused(cluster)))
         .isInstanceOf(StepOutcome.Conflict.class);
 
-    assertThat(world().cluster(cluster.key()).orElseThrow().spec().paused()).isFalse();
+    assertThat(environment().cluster(cluster.key()).orElseThrow().spec().paused()).isFalse();
   }
 
   @Test
   void keepsRecreatedResource() {
-    ClusterResource cluster = world().createCluster();
-    ClusterResource other = world().recreate(cluster.key());
+    ClusterResource cluster = environment().createCluster();
+    ClusterResource other = environment().recreate(cluster.key());
 
     StepOutcome outcome =
         editor()
@@ -57,12 +57,12 @@ public abstract class ClusterEditorContract {
                 paused(cluster));
 
     assertThat(outcome).isInstanceOf(StepOutcome.Conflict.class);
-    assertThat(world().cluster(cluster.key()).orElseThrow().spec().paused()).isFalse();
+    assertThat(environment().cluster(cluster.key()).orElseThrow().spec().paused()).isFalse();
   }
 
   @Test
   void missingResourceIsTransientFailure() {
-    ClusterResource cluster = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
     ClusterKey none = new ClusterKey(cluster.key().namespace(), "missing");
 
     assertThat(editor().edit(none, seen(cluster), paused(cluster)))

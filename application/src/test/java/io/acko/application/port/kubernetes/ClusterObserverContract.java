@@ -30,44 +30,44 @@ import org.junit.jupiter.params.provider.CsvSource;
 public abstract class ClusterObserverContract {
   private static final int TIMEOUT = 300;
 
-  protected abstract ContractEnvironment world();
+  protected abstract ContractEnvironment environment();
 
   protected abstract ClusterObserver observer();
 
   @Test
   void observesResource() {
-    ClusterResource cluster = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
 
     assertThat(sees(cluster, _ -> true).resource()).isEqualTo(cluster);
   }
 
   @Test
   void reportsMissingResourceAsNotFound() {
-    ClusterResource cluster = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
     sees(cluster, _ -> true);
     ClusterKey missing = new ClusterKey(cluster.key().namespace(), "missing");
 
     assertThat(observer().observe(missing)).isInstanceOf(ReadResult.NotFound.class);
-    world().deleteCluster(cluster.key());
+    environment().deleteCluster(cluster.key());
 
     eventually(cluster, ReadResult.NotFound.class::isInstance);
   }
 
   @Test
   void observesResourceUpdate() {
-    ClusterResource cluster = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
     sees(cluster, _ -> true);
 
-    world().touch(cluster.key());
+    environment().touch(cluster.key());
 
     sees(cluster, view -> view.resource().annotations().containsKey(ContractEnvironment.TOUCHED));
   }
 
   @Test
   void observesOwnedObject() {
-    ClusterResource cluster = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
     ObservedObject written =
-        world().create(cluster.key(), Fixtures.configMap(cluster, Map.of("a", "b")));
+        environment().create(cluster.key(), Fixtures.configMap(cluster, Map.of("a", "b")));
 
     ObservedObject seen =
         sees(cluster, view -> view.object(written.ref()).isPresent())
@@ -84,10 +84,10 @@ public abstract class ClusterObserverContract {
 
   @Test
   void ignoresObjectWithAnotherOwner() {
-    ClusterResource cluster = world().createCluster();
-    ClusterResource other = world().createCluster();
-    world().create(cluster.key(), Fixtures.unownedConfigMap(cluster));
-    ObservedObject others = world().create(other.key(), Fixtures.configMap(other, Map.of()));
+    ClusterResource cluster = environment().createCluster();
+    ClusterResource other = environment().createCluster();
+    environment().create(cluster.key(), Fixtures.unownedConfigMap(cluster));
+    ObservedObject others = environment().create(other.key(), Fixtures.configMap(other, Map.of()));
 
     // Once the later object is visible, the cache has also received the earlier one.
     sees(other, view -> view.object(others.ref()).isPresent());
@@ -98,14 +98,14 @@ public abstract class ClusterObserverContract {
   @Test
   @Tag("B198")
   void observesOwnerlessStatefulSetAndItsPods() {
-    ClusterResource cluster = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
     Manifest owned = Fixtures.statefulSet(cluster);
     JsonObject metadata = owned.body().map("metadata").without("ownerReferences");
     ObservedObject set =
-        world()
+        environment()
             .create(
                 cluster.key(), new Manifest(owned.ref(), owned.body().with("metadata", metadata)));
-    world().createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
+    environment().createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
 
     ObservedCluster view = sees(cluster, seen -> seen.pods().size() == 1);
 
@@ -114,12 +114,12 @@ public abstract class ClusterObserverContract {
 
   @Test
   void observesPodThroughItsStatefulSet() {
-    ClusterResource cluster = world().createCluster();
-    ObservedObject set = world().create(cluster.key(), Fixtures.statefulSet(cluster));
+    ClusterResource cluster = environment().createCluster();
+    ObservedObject set = environment().create(cluster.key(), Fixtures.statefulSet(cluster));
     WritePrecondition second =
-        world().createPod(cluster.key(), cluster.names().pod(0, 1), set.ref(), set.uid());
+        environment().createPod(cluster.key(), cluster.names().pod(0, 1), set.ref(), set.uid());
     WritePrecondition first =
-        world().createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
+        environment().createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
 
     ObservedCluster view =
         sees(cluster, seen -> seen.pods().stream().filter(ObservedPod::ready).count() == 2);
@@ -133,10 +133,10 @@ public abstract class ClusterObserverContract {
 
   @Test
   void observesPvcByLabel() {
-    ClusterResource cluster = world().createCluster();
-    ClusterResource other = world().createCluster();
-    ObservedObject claim = world().create(cluster.key(), Fixtures.pvc(cluster));
-    ObservedObject others = world().create(other.key(), Fixtures.pvc(other));
+    ClusterResource cluster = environment().createCluster();
+    ClusterResource other = environment().createCluster();
+    ObservedObject claim = environment().create(cluster.key(), Fixtures.pvc(cluster));
+    ObservedObject others = environment().create(other.key(), Fixtures.pvc(other));
 
     ObservedObject seen =
         sees(cluster, view -> view.object(claim.ref()).isPresent())
@@ -152,14 +152,14 @@ public abstract class ClusterObserverContract {
   @ParameterizedTest
   @CsvSource({"BACKUP, destination", "RESTORE, source"})
   void observesBackupResourceByClusterName(BackupKind kind, String locationField) {
-    ClusterResource cluster = world().createCluster();
-    ClusterResource other = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
+    ClusterResource other = environment().createCluster();
     String name = cluster.key().name();
     JsonObject spec =
         JsonObject.of("clusterName", name)
             .with(locationField, new BackupDestination.Pvc("backups", "").toJson());
     ObjectRef ref = new ObjectRef(ObjectKind.of(kind), name);
-    world()
+    environment()
         .create(
             cluster.key(),
             Manifest.owned(cluster, ref, Map.of(), JsonObject.EMPTY, JsonObject.of("spec", spec)));
@@ -172,8 +172,9 @@ public abstract class ClusterObserverContract {
 
   @Test
   void reportsSyncedVersionOfEveryKind() {
-    ClusterResource cluster = world().createCluster();
-    ObservedObject written = world().create(cluster.key(), Fixtures.configMap(cluster, Map.of()));
+    ClusterResource cluster = environment().createCluster();
+    ObservedObject written =
+        environment().create(cluster.key(), Fixtures.configMap(cluster, Map.of()));
 
     ObservedCluster view = sees(cluster, seen -> seen.object(written.ref()).isPresent());
 
@@ -196,7 +197,7 @@ public abstract class ClusterObserverContract {
       ClusterResource cluster, Predicate<ReadResult<ObservedCluster>> what) {
     ReadResult<ObservedCluster> sighting = observer().observe(cluster.key());
     for (int i = 0; i < TIMEOUT && !what.test(sighting); i++) {
-      world().letTimePass();
+      environment().letTimePass();
       sighting = observer().observe(cluster.key());
     }
     assertThat(sighting).matches(what);

@@ -23,16 +23,16 @@ public abstract class ClusterReaderContract {
   private static final ClusterStatus RECONCILED =
       ClusterStatus.NONE.withLastReconcileTime(Optional.of(Instant.parse("2026-01-02T03:04:05Z")));
 
-  protected abstract ContractEnvironment world();
+  protected abstract ContractEnvironment environment();
 
   protected abstract ClusterReader records();
 
-  protected abstract EventRecorder board();
+  protected abstract EventRecorder recorder();
 
   @Test
   void readsCompleteCluster() {
-    ClusterResource cluster = world().createCluster(Map.of("mine", "kept"), Set.of());
-    world().writeStatus(cluster.key(), RECONCILED);
+    ClusterResource cluster = environment().createCluster(Map.of("mine", "kept"), Set.of());
+    environment().writeStatus(cluster.key(), RECONCILED);
 
     JsonObject object = stored(cluster.key()).orElseThrow();
 
@@ -40,7 +40,7 @@ public abstract class ClusterReaderContract {
     assertThat(object.text("metadata", "name")).contains(cluster.key().name());
     assertThat(object.text("metadata", "uid")).contains(cluster.uid().text());
     assertThat(object.text("metadata", "resourceVersion"))
-        .contains(world().cluster(cluster.key()).orElseThrow().version().text());
+        .contains(environment().cluster(cluster.key()).orElseThrow().version().text());
     assertThat(object.text("metadata", "annotations", "mine")).contains("kept");
     assertThat(object.text("spec", "size")).contains("1");
     assertThat(object.text("status", "lastReconcileTime")).contains("2026-01-02T03:04:05Z");
@@ -48,19 +48,19 @@ public abstract class ClusterReaderContract {
 
   @Test
   void reportsMissingClusterAsNotFound() {
-    String namespace = world().createCluster().key().namespace();
+    String namespace = environment().createCluster().key().namespace();
 
     assertThat(stored(new ClusterKey(namespace, "missing"))).isEmpty();
   }
 
   @Test
   void readsOnlyEventsOfGivenCluster() {
-    ClusterResource one = world().createCluster();
-    ClusterResource other = world().createCluster();
-    board()
+    ClusterResource one = environment().createCluster();
+    ClusterResource other = environment().createCluster();
+    recorder()
         .record(
             one, new ClusterEvent(ClusterEvent.Severity.WARNING, "Opened", "stopped", "opened-1"));
-    board()
+    recorder()
         .record(
             other, new ClusterEvent(ClusterEvent.Severity.NORMAL, "Created", "made", "created-1"));
 
@@ -76,7 +76,7 @@ public abstract class ClusterReaderContract {
 
   @Test
   void newClusterHasNoEvents() {
-    List<Event> none = known(records().events(world().createCluster().key()));
+    List<Event> none = known(records().events(environment().createCluster().key()));
 
     assertThat(none).isEmpty();
   }

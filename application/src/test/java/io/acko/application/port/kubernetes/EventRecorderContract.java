@@ -14,66 +14,66 @@ public abstract class EventRecorderContract {
   private static final ClusterEvent OPENED =
       new ClusterEvent(Severity.WARNING, "PermanentError", "retries are suspended", "opened-1");
 
-  protected abstract ContractEnvironment world();
+  protected abstract ContractEnvironment environment();
 
-  protected abstract EventRecorder board();
+  protected abstract EventRecorder recorder();
 
   @Test
   void recordsEvent() {
-    ClusterResource cluster = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
 
-    board().record(cluster, OPENED);
+    recorder().record(cluster, OPENED);
 
-    assertThat(world().events(cluster.key()))
+    assertThat(environment().events(cluster.key()))
         .containsExactly(
             new RecordedEvent(Severity.WARNING, "PermanentError", "retries are suspended"));
   }
 
   @Test
   void deduplicatesEventsWithSameKey() {
-    ClusterResource cluster = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
 
-    board().record(cluster, OPENED);
-    board()
+    recorder().record(cluster, OPENED);
+    recorder()
         .record(
             cluster, new ClusterEvent(Severity.WARNING, "PermanentError", "in words", "opened-1"));
 
-    assertThat(world().events(cluster.key())).hasSize(1);
+    assertThat(environment().events(cluster.key())).hasSize(1);
   }
 
   @Test
   void recordsEventsWithDifferentKeys() {
-    ClusterResource cluster = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
 
-    board().record(cluster, OPENED);
-    board()
+    recorder().record(cluster, OPENED);
+    recorder()
         .record(cluster, new ClusterEvent(Severity.NORMAL, "Recovered", "it works", "recovered-1"));
 
-    assertThat(world().events(cluster.key()))
+    assertThat(environment().events(cluster.key()))
         .extracting(RecordedEvent::reason)
         .containsExactlyInAnyOrder("PermanentError", "Recovered");
   }
 
   @Test
   void deduplicatesPerCluster() {
-    ClusterResource one = world().createCluster();
-    ClusterResource other = world().createCluster();
+    ClusterResource one = environment().createCluster();
+    ClusterResource other = environment().createCluster();
 
-    board().record(one, OPENED);
-    board().record(other, OPENED);
+    recorder().record(one, OPENED);
+    recorder().record(other, OPENED);
 
-    assertThat(world().events(one.key())).hasSize(1);
-    assertThat(world().events(other.key())).hasSize(1);
+    assertThat(environment().events(one.key())).hasSize(1);
+    assertThat(environment().events(other.key())).hasSize(1);
   }
 
   @Test
   void truncatesLongMessage() {
-    ClusterResource cluster = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
 
-    board()
+    recorder()
         .record(cluster, new ClusterEvent(Severity.NORMAL, "Long", "ä€".repeat(2_000), "long-1"));
 
-    assertThat(world().events(cluster.key()))
+    assertThat(environment().events(cluster.key()))
         .singleElement()
         .satisfies(reported -> assertThat(reported.message()).startsWith("ä€ä€"));
   }

@@ -17,29 +17,29 @@ public abstract class ForceRetryRequesterContract {
   private static final ForceRetryAnnotation FORCE =
       new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true");
 
-  protected abstract ContractEnvironment world();
+  protected abstract ContractEnvironment environment();
 
   protected abstract ForceRetryRequester annotator();
 
   @Test
   void addsAnnotationAndKeepsOthers() {
-    ClusterResource cluster = world().createCluster(Map.of("mine", "kept"), Set.of());
+    ClusterResource cluster = environment().createCluster(Map.of("mine", "kept"), Set.of());
 
     assertThat(annotator().annotate(cluster.key(), FORCE)).isInstanceOf(StepOutcome.Done.class);
 
-    assertThat(world().cluster(cluster.key()).orElseThrow().annotations())
+    assertThat(environment().cluster(cluster.key()).orElseThrow().annotations())
         .containsEntry(ForceRetryAnnotation.ANNOTATION, "true")
         .containsEntry("mine", "kept");
-    assertThat(world().cluster(cluster.key()).orElseThrow().retryToken()).contains(FORCE);
+    assertThat(environment().cluster(cluster.key()).orElseThrow().retryToken()).contains(FORCE);
   }
 
   @Test
   void doesNotChangeSpec() {
-    ClusterResource cluster = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
 
     annotator().annotate(cluster.key(), FORCE);
 
-    assertThat(world().cluster(cluster.key()).orElseThrow().generation())
+    assertThat(environment().cluster(cluster.key()).orElseThrow().generation())
         .isEqualTo(cluster.generation());
   }
 
@@ -47,7 +47,8 @@ public abstract class ForceRetryRequesterContract {
   void missingClusterIsTransientFailure() {
     StepOutcome outcome =
         annotator()
-            .annotate(new ClusterKey(world().createCluster().key().namespace(), "missing"), FORCE);
+            .annotate(
+                new ClusterKey(environment().createCluster().key().namespace(), "missing"), FORCE);
 
     assertThat(outcome)
         .isInstanceOfSatisfying(

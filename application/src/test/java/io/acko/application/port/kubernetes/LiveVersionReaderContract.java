@@ -17,73 +17,73 @@ import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link LiveVersionReader} implementation. */
 public abstract class LiveVersionReaderContract {
-  protected abstract ContractEnvironment world();
+  protected abstract ContractEnvironment environment();
 
   protected abstract LiveVersionReader latest();
 
   @Test
   void readsVersionsOfClusterStatefulSetsAndPods() {
-    ClusterResource cluster = world().createCluster();
-    ObservedObject set = world().create(cluster.key(), Fixtures.statefulSet(cluster));
+    ClusterResource cluster = environment().createCluster();
+    ObservedObject set = environment().create(cluster.key(), Fixtures.statefulSet(cluster));
     String pod = cluster.names().pod(0, 0);
-    world().createPod(cluster.key(), pod, set.ref(), set.uid());
+    environment().createPod(cluster.key(), pod, set.ref(), set.uid());
 
     assertThat(read(cluster).all())
         .containsEntry(cluster.names().self(), cluster.version())
-        .containsEntry(set.ref(), world().object(cluster.key(), set.ref()).get().version())
+        .containsEntry(set.ref(), environment().object(cluster.key(), set.ref()).get().version())
         .containsKey(new ObjectRef(ObjectKind.POD, pod))
         .hasSize(3);
   }
 
   @Test
   void seesChangeImmediately() {
-    ClusterResource cluster = world().createCluster();
-    ObservedObject set = world().create(cluster.key(), Fixtures.statefulSet(cluster));
+    ClusterResource cluster = environment().createCluster();
+    ObservedObject set = environment().create(cluster.key(), Fixtures.statefulSet(cluster));
     ObservedResourceVersions before = read(cluster);
 
-    world().touch(cluster.key());
+    environment().touch(cluster.key());
     assertThat(before.firstDifference(read(cluster))).contains(cluster.names().self());
 
     ObservedResourceVersions between = read(cluster);
-    world().touch(cluster.key(), set.ref());
+    environment().touch(cluster.key(), set.ref());
     assertThat(between.firstDifference(read(cluster))).contains(set.ref());
   }
 
   @Test
   void ignoresOtherClusters() {
-    ClusterResource cluster = world().createCluster();
-    ClusterResource other = world().createCluster();
-    ObservedObject set = world().create(other.key(), Fixtures.statefulSet(other));
-    world().createPod(other.key(), other.names().pod(0, 0), set.ref(), set.uid());
+    ClusterResource cluster = environment().createCluster();
+    ClusterResource other = environment().createCluster();
+    ObservedObject set = environment().create(other.key(), Fixtures.statefulSet(other));
+    environment().createPod(other.key(), other.names().pod(0, 0), set.ref(), set.uid());
 
     assertThat(read(cluster).all()).containsOnlyKeys(cluster.names().self());
   }
 
   @Test
   void ignoresOtherKinds() {
-    ClusterResource cluster = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
     ObservedResourceVersions before = read(cluster);
 
-    world().create(cluster.key(), Fixtures.configMap(cluster, Map.of("a", "b")));
+    environment().create(cluster.key(), Fixtures.configMap(cluster, Map.of("a", "b")));
 
     assertThat(before.firstDifference(read(cluster))).isEmpty();
   }
 
   @Test
   void missingClusterHasNoVersions() {
-    ClusterResource cluster = world().createCluster();
-    world().deleteCluster(cluster.key());
+    ClusterResource cluster = environment().createCluster();
+    environment().deleteCluster(cluster.key());
 
     assertThat(read(cluster)).isEqualTo(ObservedResourceVersions.NONE);
   }
 
   @Test
   void includesPvcsAlsoDuringDeletion() {
-    ClusterResource cluster = world().createCluster(Map.of(), Set.of(ObjectNames.FINALIZER));
-    ObservedObject claim = world().create(cluster.key(), Fixtures.pvc(cluster));
+    ClusterResource cluster = environment().createCluster(Map.of(), Set.of(ObjectNames.FINALIZER));
+    ObservedObject claim = environment().create(cluster.key(), Fixtures.pvc(cluster));
     assertThat(read(cluster).all()).containsKey(claim.ref());
 
-    world().deleteCluster(cluster.key());
+    environment().deleteCluster(cluster.key());
 
     assertThat(read(cluster).all()).containsKey(claim.ref());
   }

@@ -35,13 +35,13 @@ public abstract class ResourceWriterContract {
   private static final Uid NONE = new Uid("00000000-0000-4000-8000-000000000000");
   private static final Map<String, String> DATA = Map.of("aerospike.conf", "namespace test {}");
 
-  protected abstract ContractEnvironment world();
+  protected abstract ContractEnvironment environment();
 
   protected abstract ResourceWriter writer();
 
   @Test
   void createsMissingObject() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
 
     ResourceVersion version = done(create(owner, Fixtures.configMap(owner, DATA)));
 
@@ -53,11 +53,11 @@ public abstract class ResourceWriterContract {
 
   @Test
   void dryRunChangesNothing() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     Manifest manifest = Fixtures.configMap(owner, DATA);
 
     assertThat(writer().dryRun(owner, new WriteStep.Apply(manifest, Optional.empty()))).isEmpty();
-    assertThat(world().object(owner.key(), Fixtures.settings(owner))).isEmpty();
+    assertThat(environment().object(owner.key(), Fixtures.settings(owner))).isEmpty();
 
     ResourceVersion version = done(create(owner, manifest));
     Manifest changed = Fixtures.configMap(owner, Map.of("aerospike.conf", "other"));
@@ -68,7 +68,7 @@ public abstract class ResourceWriterContract {
 
   @Test
   void dryRunReportsRejection() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     Manifest impossible = Fixtures.configMap(owner, Map.of("a key", "with a space"));
 
     Optional<Failure> reported =
@@ -80,7 +80,7 @@ public abstract class ResourceWriterContract {
 
   @Test
   void dryRunIgnoresConflict() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     Manifest manifest = Fixtures.configMap(owner, DATA);
     done(create(owner, manifest));
 
@@ -91,7 +91,7 @@ public abstract class ResourceWriterContract {
   /** For example, the StatefulSet of a deleted cluster that awaits garbage collection. */
   @Test
   void nameCollisionIsNeverPermanent() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     Manifest former = Fixtures.statefulSet(owner);
     done(create(owner, former));
     JsonObject spec =
@@ -104,7 +104,7 @@ public abstract class ResourceWriterContract {
 
   @Test
   void repeatedApplyChangesNothing() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     Manifest manifest = Fixtures.configMap(owner, DATA);
     ResourceVersion version = done(create(owner, manifest));
 
@@ -117,9 +117,9 @@ public abstract class ResourceWriterContract {
   @Test
   @Tag("B130")
   void applyRemovesOmittedFieldAndKeepsForeignFields() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     done(create(owner, Fixtures.configMap(owner, Map.of("kept", "1", "dropped", "1"))));
-    world().touch(owner.key(), Fixtures.settings(owner));
+    environment().touch(owner.key(), Fixtures.settings(owner));
 
     Manifest changed = Fixtures.configMap(owner, Map.of("kept", "2"));
     done(change(owner, changed, object(owner).uid()));
@@ -133,9 +133,10 @@ public abstract class ResourceWriterContract {
   @Tag("B123")
   @Tag("F151")
   void applyRevertsDrift() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     ObservedObject theirs =
-        world().create(owner.key(), Fixtures.configMap(owner, Map.of("aerospike.conf", "edited")));
+        environment()
+            .create(owner.key(), Fixtures.configMap(owner, Map.of("aerospike.conf", "edited")));
 
     done(change(owner, Fixtures.configMap(owner, DATA), theirs.uid()));
 
@@ -144,7 +145,7 @@ public abstract class ResourceWriterContract {
 
   @Test
   void applyKeepsObjectWithOtherUid() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     ResourceVersion version = done(create(owner, Fixtures.configMap(owner, DATA)));
 
     superseded(change(owner, Fixtures.configMap(owner, Map.of()), NONE));
@@ -154,7 +155,7 @@ public abstract class ResourceWriterContract {
 
   @Test
   void versionedApplyKeepsNewerObject() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     Manifest first = Fixtures.configMap(owner, DATA);
     Optional<ResourceVersion> seen = Optional.of(done(create(owner, first)));
     Optional<Uid> uid = Optional.of(object(owner).uid());
@@ -168,17 +169,17 @@ public abstract class ResourceWriterContract {
 
   @Test
   void applyDoesNotRecreateDeletedObject() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
 
     superseded(change(owner, Fixtures.configMap(owner, DATA), NONE));
 
-    assertThat(world().object(owner.key(), Fixtures.settings(owner))).isEmpty();
+    assertThat(environment().object(owner.key(), Fixtures.settings(owner))).isEmpty();
   }
 
   @Test
   void unownedObjectIsKeptAndReportedAsFailure() {
-    ClusterResource owner = world().createCluster();
-    ObservedObject stranger = world().create(owner.key(), Fixtures.unownedConfigMap(owner));
+    ClusterResource owner = environment().createCluster();
+    ObservedObject stranger = environment().create(owner.key(), Fixtures.unownedConfigMap(owner));
 
     StepOutcome outcome = create(owner, Fixtures.configMap(owner, DATA));
 
@@ -192,8 +193,8 @@ public abstract class ResourceWriterContract {
 
   @Test
   void objectOfDeletedNamesakeIsAwaited() {
-    ClusterResource former = world().createCluster();
-    world().create(former.key(), Fixtures.configMap(former, DATA));
+    ClusterResource former = environment().createCluster();
+    environment().create(former.key(), Fixtures.configMap(former, DATA));
     ClusterResource owner =
         new ClusterResource(
             former.key(),
@@ -216,7 +217,7 @@ public abstract class ResourceWriterContract {
 
   @Test
   void creatingExistingOwnObjectIsConflict() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     ResourceVersion version = done(create(owner, Fixtures.configMap(owner, DATA)));
 
     superseded(create(owner, Fixtures.configMap(owner, Map.of())));
@@ -226,7 +227,7 @@ public abstract class ResourceWriterContract {
 
   @Test
   void addsFinalizerOnceAndRemovesIt() {
-    ClusterResource bare = world().createCluster();
+    ClusterResource bare = environment().createCluster();
 
     ResourceVersion added = done(amend(bare, new MetadataPatch.AddFinalizer(FINALIZER)));
     ClusterResource guarded = reload(bare);
@@ -243,7 +244,7 @@ public abstract class ResourceWriterContract {
 
   @Test
   void keepsOtherFinalizers() {
-    ClusterResource owner = world().createCluster(Map.of(), Set.of("example.com/theirs"));
+    ClusterResource owner = environment().createCluster(Map.of(), Set.of("example.com/theirs"));
 
     done(amend(owner, new MetadataPatch.AddFinalizer(FINALIZER)));
     assertThat(reload(owner).finalizers()).containsExactly(FINALIZER, "example.com/theirs");
@@ -255,8 +256,8 @@ public abstract class ResourceWriterContract {
   @Test
   @Tag("B153")
   void finalizerPatchRequiresSameVersion() {
-    ClusterResource owner = world().createCluster(Map.of(), Set.of(FINALIZER));
-    world().touch(owner.key());
+    ClusterResource owner = environment().createCluster(Map.of(), Set.of(FINALIZER));
+    environment().touch(owner.key());
 
     superseded(amend(owner, new MetadataPatch.RemoveFinalizer(FINALIZER)));
     superseded(amend(owner, new MetadataPatch.AddFinalizer("example.com/other")));
@@ -266,18 +267,18 @@ public abstract class ResourceWriterContract {
 
   @Test
   void removingLastFinalizerCompletesDeletion() {
-    ClusterResource owner = world().createCluster(Map.of(), Set.of(FINALIZER));
-    world().deleteCluster(owner.key());
+    ClusterResource owner = environment().createCluster(Map.of(), Set.of(FINALIZER));
+    environment().deleteCluster(owner.key());
 
     done(amend(reload(owner), new MetadataPatch.RemoveFinalizer(FINALIZER)));
 
-    assertThat(world().cluster(owner.key())).isEmpty();
+    assertThat(environment().cluster(owner.key())).isEmpty();
   }
 
   @Test
   void removesAnnotationDespiteConcurrentUpdate() {
-    ClusterResource owner = world().createCluster(Map.of(ANNOTATION, "true"), Set.of());
-    world().touch(owner.key());
+    ClusterResource owner = environment().createCluster(Map.of(ANNOTATION, "true"), Set.of());
+    environment().touch(owner.key());
 
     done(amend(owner, new MetadataPatch.RemoveAnnotation(ANNOTATION, "true")));
 
@@ -288,7 +289,7 @@ public abstract class ResourceWriterContract {
 
   @Test
   void keepsAnnotationWithDifferentValue() {
-    ClusterResource owner = world().createCluster(Map.of(ANNOTATION, "again"), Set.of());
+    ClusterResource owner = environment().createCluster(Map.of(ANNOTATION, "again"), Set.of());
 
     superseded(amend(owner, new MetadataPatch.RemoveAnnotation(ANNOTATION, "true")));
 
@@ -298,8 +299,8 @@ public abstract class ResourceWriterContract {
   @Test
   @Tag("B153")
   void patchingDeletedResourceIsConflict() {
-    ClusterResource owner = world().createCluster(Map.of(ANNOTATION, "true"), Set.of());
-    world().deleteCluster(owner.key());
+    ClusterResource owner = environment().createCluster(Map.of(ANNOTATION, "true"), Set.of());
+    environment().deleteCluster(owner.key());
 
     superseded(amend(owner, new MetadataPatch.RemoveAnnotation(ANNOTATION, "true")));
     superseded(amend(owner, new MetadataPatch.AddFinalizer(FINALIZER)));
@@ -307,23 +308,23 @@ public abstract class ResourceWriterContract {
 
   @Test
   void deletesObjectOnce() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     done(create(owner, Fixtures.configMap(owner, DATA)));
     WriteStep.Delete step =
         new WriteStep.Delete(Fixtures.settings(owner), precondition(object(owner)), "tested");
 
     assertThat(writer().write(owner, step)).isInstanceOf(StepOutcome.Done.class);
 
-    assertThat(world().object(owner.key(), Fixtures.settings(owner))).isEmpty();
+    assertThat(environment().object(owner.key(), Fixtures.settings(owner))).isEmpty();
     assertThat(writer().write(owner, step)).isEqualTo(new StepOutcome.Unchanged());
   }
 
   @Test
   void deleteRequiresSameVersion() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     done(create(owner, Fixtures.configMap(owner, DATA)));
     ObservedObject before = object(owner);
-    world().touch(owner.key(), Fixtures.settings(owner));
+    environment().touch(owner.key(), Fixtures.settings(owner));
 
     superseded(
         writer()
@@ -344,7 +345,7 @@ public abstract class ResourceWriterContract {
 
   @Test
   void evictsPod() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     String pod = owner.names().pod(0, 0);
     WritePrecondition seen = pod(owner, pod);
 
@@ -354,12 +355,12 @@ public abstract class ResourceWriterContract {
                 owner,
                 new WriteStep.RestartPod(pod, seen, "restart", WriteStep.RemovalMethod.EVICT)));
 
-    assertThat(world().isPodPresent(owner.key(), pod)).isFalse();
+    assertThat(environment().isPodPresent(owner.key(), pod)).isFalse();
   }
 
   @Test
   void evictionRequiresSamePod() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     String pod = owner.names().pod(0, 0);
     WritePrecondition seen = pod(owner, pod);
 
@@ -382,12 +383,12 @@ public abstract class ResourceWriterContract {
                     "restart",
                     WriteStep.RemovalMethod.EVICT)));
 
-    assertThat(world().isPodPresent(owner.key(), pod)).isTrue();
+    assertThat(environment().isPodPresent(owner.key(), pod)).isTrue();
   }
 
   @Test
   void evictingMissingPodIsConflict() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
 
     superseded(
         writer()
@@ -403,10 +404,10 @@ public abstract class ResourceWriterContract {
   /** The operator's PDB blocks evictions while the operator itself restarts a pod. */
   @Test
   void deletesPodDespitePdb() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     String pod = owner.names().pod(0, 0);
     WritePrecondition seen = pod(owner, pod);
-    world().forbidEvictions(owner.key());
+    environment().forbidEvictions(owner.key());
 
     done(
         writer()
@@ -414,25 +415,25 @@ public abstract class ResourceWriterContract {
                 owner,
                 new WriteStep.RestartPod(pod, seen, "restart", WriteStep.RemovalMethod.DELETE)));
 
-    assertThat(world().isPodPresent(owner.key(), pod)).isFalse();
+    assertThat(environment().isPodPresent(owner.key(), pod)).isFalse();
   }
 
   @Test
   @Tag("B135")
   void podDeletionRequiresSamePod() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     String pod = owner.names().pod(0, 0);
     WritePrecondition seen = pod(owner, pod);
 
     superseded(deleted(owner, pod, new WritePrecondition(NONE, seen.version())));
     superseded(deleted(owner, pod, new WritePrecondition(seen.uid(), new ResourceVersion("1"))));
 
-    assertThat(world().isPodPresent(owner.key(), pod)).isTrue();
+    assertThat(environment().isPodPresent(owner.key(), pod)).isTrue();
   }
 
   @Test
   void deletingMissingPodIsConflict() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     WritePrecondition none = new WritePrecondition(NONE, new ResourceVersion("1"));
 
     superseded(deleted(owner, owner.names().pod(0, 0), none));
@@ -447,23 +448,23 @@ public abstract class ResourceWriterContract {
   /** No kubelet confirms a deletion here, as on an unreachable Kubernetes node. */
   @Test
   void onlyForceDeletionRemovesPodWithoutItsKubelet() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     String pod = owner.names().pod(0, 0);
     ObjectRef ref = new ObjectRef(ObjectKind.POD, pod);
     done(deleted(owner, pod, pod(owner, pod)));
-    ObservedObject stuck = world().object(owner.key(), ref).orElseThrow();
+    ObservedObject stuck = environment().object(owner.key(), ref).orElseThrow();
     assertThat(stuck.terminating()).isTrue();
 
     done(forced(owner, pod, new WritePrecondition(stuck.uid(), stuck.version())));
 
     // The StatefulSet may already have created a pod with the same name.
-    assertThat(world().object(owner.key(), ref).map(ObservedObject::uid))
+    assertThat(environment().object(owner.key(), ref).map(ObservedObject::uid))
         .isNotEqualTo(Optional.of(stuck.uid()));
   }
 
   @Test
   void forceDeletionRequiresSamePod() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     String pod = owner.names().pod(0, 0);
     WritePrecondition seen = pod(owner, pod);
 
@@ -471,7 +472,7 @@ public abstract class ResourceWriterContract {
     superseded(forced(owner, pod, new WritePrecondition(seen.uid(), new ResourceVersion("1"))));
     superseded(forced(owner, owner.names().pod(0, 7), seen));
 
-    assertThat(world().isPodPresent(owner.key(), pod)).isTrue();
+    assertThat(environment().isPodPresent(owner.key(), pod)).isTrue();
   }
 
   private StepOutcome forced(ClusterResource owner, String pod, WritePrecondition seen) {
@@ -481,10 +482,10 @@ public abstract class ResourceWriterContract {
 
   @Test
   void evictionBlockedByPdbIsDeferred() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     String pod = owner.names().pod(0, 0);
     WritePrecondition seen = pod(owner, pod);
-    world().forbidEvictions(owner.key());
+    environment().forbidEvictions(owner.key());
 
     assertThat(
             writer()
@@ -493,15 +494,15 @@ public abstract class ResourceWriterContract {
                     new WriteStep.RestartPod(pod, seen, "restart", WriteStep.RemovalMethod.EVICT)))
         .isInstanceOf(StepOutcome.Deferred.class);
 
-    assertThat(world().isPodPresent(owner.key(), pod)).isTrue();
+    assertThat(environment().isPodPresent(owner.key(), pod)).isTrue();
   }
 
   @Test
   void deletesUnreadyPodDespitePdb() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     String pod = owner.names().pod(0, 0);
     WritePrecondition seen = pod(owner, pod);
-    world().forbidEvictions(owner.key());
+    environment().forbidEvictions(owner.key());
 
     done(
         writer()
@@ -509,12 +510,12 @@ public abstract class ResourceWriterContract {
                 owner,
                 new WriteStep.Delete(new ObjectRef(ObjectKind.POD, pod), seen, "does not serve")));
 
-    assertThat(world().isPodPresent(owner.key(), pod)).isFalse();
+    assertThat(environment().isPodPresent(owner.key(), pod)).isFalse();
   }
 
   @Test
   void recordsConfigHashOnPod() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     String pod = owner.names().pod(0, 0);
 
     done(
@@ -531,27 +532,27 @@ public abstract class ResourceWriterContract {
   @Test
   @Tag("F116")
   void setsAndClearsReadinessGate() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     String pod = owner.names().pod(0, 0);
     Uid uid = pod(owner, pod).uid();
     for (boolean holds : List.of(true, false, true)) {
       done(writer().write(owner, vouch(pod, holds, uid)));
-      assertThat(world().isReadinessGateTrue(owner.key(), pod)).isEqualTo(holds);
+      assertThat(environment().isReadinessGateTrue(owner.key(), pod)).isEqualTo(holds);
     }
   }
 
   /** The kubelet updates the status constantly, so only the UID is checked. */
   @Test
   void readinessGateRequiresSameUid() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     String pod = owner.names().pod(0, 0);
     pod(owner, pod);
-    boolean before = world().isReadinessGateTrue(owner.key(), pod);
+    boolean before = environment().isReadinessGateTrue(owner.key(), pod);
 
     superseded(writer().write(owner, vouch(pod, !before, NONE)));
     superseded(writer().write(owner, vouch("demo-9-9", true, NONE)));
 
-    assertThat(world().isReadinessGateTrue(owner.key(), pod)).isEqualTo(before);
+    assertThat(environment().isReadinessGateTrue(owner.key(), pod)).isEqualTo(before);
   }
 
   private static WriteStep.SetReadinessGate vouch(String pod, boolean holds, Uid uid) {
@@ -561,7 +562,7 @@ public abstract class ResourceWriterContract {
 
   @Test
   void configHashRequiresSamePod() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     String pod = owner.names().pod(0, 0);
     WritePrecondition seen = pod(owner, pod);
     WritePrecondition another = new WritePrecondition(NONE, seen.version());
@@ -577,7 +578,7 @@ public abstract class ResourceWriterContract {
 
   @Test
   void annotatesPodConditionallyAndKeepsOtherAnnotations() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     String pod = owner.names().pod(0, 0);
     ObjectRef ref = new ObjectRef(ObjectKind.POD, pod);
     WritePrecondition seen = pod(owner, pod);
@@ -601,7 +602,7 @@ public abstract class ResourceWriterContract {
   }
 
   private Map<String, String> annotations(ClusterResource owner, String pod) {
-    return world()
+    return environment()
         .object(owner.key(), new ObjectRef(ObjectKind.POD, pod))
         .orElseThrow()
         .body()
@@ -612,12 +613,12 @@ public abstract class ResourceWriterContract {
 
   @Test
   void scaleChangesOnlyReplicas() {
-    ClusterResource owner = world().createCluster();
-    ObservedObject before = world().create(owner.key(), Fixtures.statefulSet(owner));
+    ClusterResource owner = environment().createCluster();
+    ObservedObject before = environment().create(owner.key(), Fixtures.statefulSet(owner));
 
     done(scaleWithRetries(owner, before.ref()));
 
-    ObservedObject after = world().object(owner.key(), before.ref()).orElseThrow();
+    ObservedObject after = environment().object(owner.key(), before.ref()).orElseThrow();
     assertThat(after.uid()).isEqualTo(before.uid());
     assertThat(after.body().at("spec", "replicas").flatMap(JsonValue::asInteger)).contains(1);
     assertThat(Fixtures.statefulSet(owner).digest())
@@ -627,21 +628,21 @@ public abstract class ResourceWriterContract {
 
   @Test
   void scaleRequiresSameVersion() {
-    ClusterResource owner = world().createCluster();
-    ObservedObject before = world().create(owner.key(), Fixtures.statefulSet(owner));
+    ClusterResource owner = environment().createCluster();
+    ObservedObject before = environment().create(owner.key(), Fixtures.statefulSet(owner));
     WritePrecondition stale = new WritePrecondition(before.uid(), new ResourceVersion("1"));
 
     superseded(writer().write(owner, rescale(before, stale)));
     superseded(
         writer().write(owner, rescale(before, new WritePrecondition(NONE, before.version()))));
 
-    ObservedObject after = world().object(owner.key(), before.ref()).orElseThrow();
+    ObservedObject after = environment().object(owner.key(), before.ref()).orElseThrow();
     assertThat(after.body().at("spec", "replicas").flatMap(JsonValue::asInteger)).contains(0);
   }
 
   @Test
   void doesNotScaleMissingStatefulSet() {
-    ClusterResource owner = world().createCluster();
+    ClusterResource owner = environment().createCluster();
     ObjectRef gone = owner.names().statefulSet(0);
 
     superseded(
@@ -660,15 +661,15 @@ public abstract class ResourceWriterContract {
   private StepOutcome scaleWithRetries(ClusterResource owner, ObjectRef set) {
     StepOutcome outcome = new StepOutcome.Conflict("not tried");
     for (int i = 0; i < 20 && outcome instanceof StepOutcome.Conflict; i++) {
-      ObservedObject now = world().object(owner.key(), set).orElseThrow();
+      ObservedObject now = environment().object(owner.key(), set).orElseThrow();
       outcome = writer().write(owner, rescale(now, precondition(now)));
     }
     return outcome;
   }
 
   private WritePrecondition pod(ClusterResource owner, String name) {
-    ObservedObject set = world().create(owner.key(), Fixtures.statefulSet(owner));
-    return world().createPod(owner.key(), name, set.ref(), set.uid());
+    ObservedObject set = environment().create(owner.key(), Fixtures.statefulSet(owner));
+    return environment().createPod(owner.key(), name, set.ref(), set.uid());
   }
 
   private StepOutcome create(ClusterResource owner, Manifest manifest) {
@@ -686,11 +687,11 @@ public abstract class ResourceWriterContract {
   }
 
   private ObservedObject object(ClusterResource owner) {
-    return world().object(owner.key(), Fixtures.settings(owner)).orElseThrow();
+    return environment().object(owner.key(), Fixtures.settings(owner)).orElseThrow();
   }
 
   private ClusterResource reload(ClusterResource owner) {
-    return world().cluster(owner.key()).orElseThrow();
+    return environment().cluster(owner.key()).orElseThrow();
   }
 
   private static WritePrecondition precondition(ObservedObject object) {

@@ -22,13 +22,13 @@ public abstract class StatusWriterContract {
   private static final ClusterStatus PROGRESSING = status(ClusterPhase.IN_PROGRESS, 0);
   private static final ClusterStatus COMPLETED = status(ClusterPhase.COMPLETED, 1);
 
-  protected abstract ContractEnvironment world();
+  protected abstract ContractEnvironment environment();
 
   protected abstract StatusWriter writer();
 
   @Test
   void writesStatus() {
-    ClusterResource cluster = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
 
     ResourceVersion version = done(writer().update(cluster, cluster.version(), COMPLETED));
 
@@ -41,7 +41,7 @@ public abstract class StatusWriterContract {
 
   @Test
   void replacesWholeStatus() {
-    ClusterResource cluster = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
     ResourceVersion first = done(writer().update(cluster, cluster.version(), COMPLETED));
 
     done(writer().update(cluster, first, ClusterStatus.NONE));
@@ -51,8 +51,8 @@ public abstract class StatusWriterContract {
 
   @Test
   void removesFieldsOfEarlierOperator() {
-    ClusterResource cluster = world().createCluster();
-    world().writeStatus(cluster.key(), COMPLETED);
+    ClusterResource cluster = environment().createCluster();
+    environment().writeStatus(cluster.key(), COMPLETED);
 
     done(writer().update(cluster, reload(cluster).version(), ClusterStatus.NONE));
 
@@ -61,7 +61,7 @@ public abstract class StatusWriterContract {
 
   @Test
   void equalStatusChangesNothing() {
-    ClusterResource cluster = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
     ResourceVersion first = done(writer().update(cluster, cluster.version(), COMPLETED));
 
     StepOutcome again = writer().update(cluster, first, COMPLETED);
@@ -73,8 +73,8 @@ public abstract class StatusWriterContract {
   @Test
   @Tag("F007")
   void staleVersionIsConflict() {
-    ClusterResource cluster = world().createCluster();
-    world().touch(cluster.key());
+    ClusterResource cluster = environment().createCluster();
+    environment().touch(cluster.key());
     ResourceVersion now = reload(cluster).version();
     done(writer().update(cluster, now, COMPLETED));
 
@@ -86,8 +86,8 @@ public abstract class StatusWriterContract {
 
   @Test
   void recreatedResourceIsConflict() {
-    ClusterResource cluster = world().createCluster();
-    world().recreate(cluster.key());
+    ClusterResource cluster = environment().createCluster();
+    environment().recreate(cluster.key());
 
     assertThat(writer().update(cluster, cluster.version(), COMPLETED))
         .isInstanceOf(StepOutcome.Conflict.class);
@@ -97,17 +97,17 @@ public abstract class StatusWriterContract {
 
   @Test
   void deletedResourceIsConflict() {
-    ClusterResource cluster = world().createCluster();
-    world().deleteCluster(cluster.key());
+    ClusterResource cluster = environment().createCluster();
+    environment().deleteCluster(cluster.key());
 
     assertThat(writer().update(cluster, cluster.version(), COMPLETED))
         .isInstanceOf(StepOutcome.Conflict.class);
 
-    assertThat(world().cluster(cluster.key())).isEmpty();
+    assertThat(environment().cluster(cluster.key())).isEmpty();
   }
 
   private ClusterResource reload(ClusterResource cluster) {
-    return world().cluster(cluster.key()).orElseThrow();
+    return environment().cluster(cluster.key()).orElseThrow();
   }
 
   private static ClusterStatus status(ClusterPhase phase, int size) {

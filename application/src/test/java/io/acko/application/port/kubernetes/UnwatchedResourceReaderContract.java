@@ -24,12 +24,12 @@ import org.junit.jupiter.api.Test;
 /** The contract of every {@link UnwatchedResourceReader} implementation. */
 public abstract class UnwatchedResourceReaderContract {
 
-  protected abstract ContractEnvironment world();
+  protected abstract ContractEnvironment environment();
 
-  protected abstract UnwatchedResourceReader surveyor();
+  protected abstract UnwatchedResourceReader reader();
 
   private ObjectLookup lookup(ClusterResource cluster, ObjectRef ref) {
-    return surveyor()
+    return reader()
         .read(
             cluster.key(),
             new UnwatchedResourceQuery(new TreeSet<>(List.of(ref)), false, new TreeSet<>()))
@@ -52,23 +52,23 @@ public abstract class UnwatchedResourceReaderContract {
 
   @Test
   void readsHealthOfRequestedNodesOnly() {
-    String ready = world().createReadyNode();
-    String lost = world().createReadyNode();
-    Instant since = world().markUnreachable(lost);
+    String ready = environment().createReadyNode();
+    String lost = environment().createReadyNode();
+    Instant since = environment().markUnreachable(lost);
 
-    Map<String, Reading<KubernetesNodeHealth>> health = health(surveyor(), ready, lost);
+    Map<String, Reading<KubernetesNodeHealth>> health = health(reader(), ready, lost);
 
     assertThat(health.get(ready).known().map(KubernetesNodeHealth::state)).contains(State.READY);
     assertThat(health.get(lost).known())
         .contains(new KubernetesNodeHealth(lost, State.UNREACHABLE, Optional.of(since), false));
-    assertThat(health(surveyor(), ready)).containsOnlyKeys(ready);
+    assertThat(health(reader(), ready)).containsOnlyKeys(ready);
   }
 
   @Test
   void readsCurrentObject() {
-    ClusterResource cluster = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
     ObservedObject written =
-        world().create(cluster.key(), Fixtures.configMap(cluster, Map.of("a", "b")));
+        environment().create(cluster.key(), Fixtures.configMap(cluster, Map.of("a", "b")));
 
     assertThat(lookup(cluster, written.ref()))
         .isInstanceOfSatisfying(
@@ -84,7 +84,7 @@ public abstract class UnwatchedResourceReaderContract {
 
   @Test
   void reportsMissingObjectAsAbsent() {
-    ClusterResource cluster = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
 
     assertThat(lookup(cluster, Fixtures.configMap(cluster, Map.of()).ref()))
         .isEqualTo(new ObjectLookup.Absent());
@@ -92,13 +92,13 @@ public abstract class UnwatchedResourceReaderContract {
 
   @Test
   void listsNodesOnlyOnRequest() {
-    ClusterResource cluster = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
     UnwatchedResources unasked =
-        surveyor()
+        reader()
             .read(
                 cluster.key(), new UnwatchedResourceQuery(new TreeSet<>(), false, new TreeSet<>()));
     UnwatchedResources asked =
-        surveyor()
+        reader()
             .read(
                 cluster.key(), new UnwatchedResourceQuery(new TreeSet<>(), true, new TreeSet<>()));
 
@@ -108,12 +108,12 @@ public abstract class UnwatchedResourceReaderContract {
 
   @Test
   void readsNodeAddressesOnlyOnRequest() {
-    ClusterResource cluster = world().createCluster();
+    ClusterResource cluster = environment().createCluster();
     for (boolean requested : List.of(false, true)) {
       UnwatchedResourceQuery query =
           new UnwatchedResourceQuery(new TreeSet<>(), false, new TreeSet<>(), List.of(), requested);
 
-      assertThat(surveyor().read(cluster.key(), query).nodeAddresses().known().isPresent())
+      assertThat(reader().read(cluster.key(), query).nodeAddresses().known().isPresent())
           .isEqualTo(requested);
     }
   }

@@ -21,11 +21,11 @@ class InfoFrameTest {
   /** Returns bytes in small chunks, as a socket does. */
   private static final class InPieces extends InputStream {
     private final ByteBuffer bytes;
-    private final Random chance;
+    private final Random random;
 
     InPieces(byte[] bytes, long seed) {
       this.bytes = ByteBuffer.wrap(bytes);
-      this.chance = new Random(seed);
+      this.random = new Random(seed);
     }
 
     @Override
@@ -38,7 +38,7 @@ class InfoFrameTest {
       if (length == 0 || !bytes.hasRemaining()) {
         return length == 0 ? 0 : -1;
       }
-      int piece = 1 + chance.nextInt(Math.min(length, bytes.remaining()));
+      int piece = 1 + random.nextInt(Math.min(length, bytes.remaining()));
       bytes.get(into, offset, piece);
       return piece;
     }
@@ -63,9 +63,9 @@ class InfoFrameTest {
   @Test
   void decodesArbitrarilySplitFrames() throws IOException {
     for (int seed = 0; seed < 2_000; seed++) {
-      Random chance = new Random(seed);
-      String first = body(chance);
-      String second = body(chance);
+      Random random = new Random(seed);
+      String first = body(random);
+      String second = body(random);
       byte[] both = frames(first, second);
       InputStream pieces = new InPieces(both, seed);
       assertThat(InfoFrame.read(pieces)).as("seed %d", seed).isEqualTo(first);
@@ -80,9 +80,9 @@ class InfoFrameTest {
     return ByteBuffer.allocate(one.length + two.length).put(one).put(two).array();
   }
 
-  private static String body(Random chance) {
-    return chance
-        .ints(chance.nextInt(400), 1, 0x2000)
+  private static String body(Random random) {
+    return random
+        .ints(random.nextInt(400), 1, 0x2000)
         .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
         .toString();
   }

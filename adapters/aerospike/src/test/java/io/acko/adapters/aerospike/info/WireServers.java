@@ -30,7 +30,7 @@ final class WireServers implements ThreeNodeCluster {
       ServerConf.unchecked(
           "service {\n cluster-name lab\n}\nlogging {\n console {\n }\n}\nnamespace test {\n}\n");
 
-  private final SharedClusterModel fabric =
+  private final SharedClusterModel model =
       new SharedClusterModel(ClusterTiming.immediate(), InstantSource.system(), 1);
   private final Map<String, SimulatedServer> servers = new LinkedHashMap<>();
   private final Map<String, InfoResponder> answers = new LinkedHashMap<>();
@@ -56,7 +56,7 @@ final class WireServers implements ThreeNodeCluster {
         new ServerLaunchSettings(
             nodeId, ServerLaunchSettings.MEASURED_BUILD, address, "mesh", CONF);
     ConnectionCounters traffic = new ConnectionCounters();
-    handles.put(nodeId, fabric.join(profile));
+    handles.put(nodeId, model.join(profile));
     answers.put(nodeId, new ModelInfoResponder(handles.get(nodeId), traffic));
     servers.put(nodeId, SimulatedServer.start(address, answers.get(nodeId), traffic));
     addresses.add(

@@ -72,8 +72,8 @@ final class ParameterPrinter {
     writer.entry("  ", "default", COLUMN, fallback(parameter));
     writer.entry("  ", "on change", COLUMN, change(parameter));
     parameter.since().ifPresent(since -> writer.entry("  ", "since", COLUMN, since.text()));
-    for (String remark : remarks(parameter)) {
-      writer.entry("  ", "note", COLUMN, remark);
+    for (String note : notes(parameter)) {
+      writer.entry("  ", "note", COLUMN, note);
     }
   }
 
@@ -118,26 +118,26 @@ final class ParameterPrinter {
         + "; without spec.enableDynamicConfigUpdate: true it causes a rolling restart";
   }
 
-  private static List<String> remarks(ConfigParameter parameter) {
-    List<String> remarks = new ArrayList<>();
+  private static List<String> notes(ConfigParameter parameter) {
+    List<String> notes = new ArrayList<>();
     if (parameter.isEnterpriseOnly()) {
-      remarks.add("Enterprise-only: Community Edition does not start with it");
+      notes.add("Enterprise-only: Community Edition does not start with it");
     }
     if (parameter.is(ParameterFlag.REQUIRED)) {
-      remarks.add("required");
+      notes.add("required");
     }
     if (parameter.is(ParameterFlag.DEPRECATED)) {
-      remarks.add("deprecated");
+      notes.add("deprecated");
     }
     if (parameter.is(ParameterFlag.NOT_ANY)) {
-      remarks.add("'any' is not a valid value");
+      notes.add("'any' is not a valid value");
     }
     if (parameter.mutability() == ParameterMutability.DYNAMIC_UNCHECKED) {
-      remarks.add("set-config does not check the range, so the operator does");
+      notes.add("set-config does not check the range, so the operator does");
     }
     if (parameter.isRepeatable()) {
-      remarks.add("repeatable");
+      notes.add("repeatable");
     }
-    return remarks;
+    return notes;
   }
 }

@@ -74,7 +74,7 @@ public final class PlanPrinter {
               decision(writer, then);
             });
     new PodImpactPrinter(preview).print(writer);
-    dangers(writer);
+    risks(writer);
     lastBackup(writer);
   }
 
@@ -275,17 +275,17 @@ public final class PlanPrinter {
         + (paths.size() > PATHS ? " and " + (paths.size() - PATHS) + " more" : "");
   }
 
-  private void dangers(TextWriter writer) {
-    dangers(writer, ChangeRisk.Type.DOWNTIME, "CAUSES DOWNTIME");
-    dangers(writer, ChangeRisk.Type.DELETED_RECORDS, "COULD BRING DELETED RECORDS BACK");
-    if (!dangers(writer, ChangeRisk.Type.DATA_LOSS, "COULD LOSE DATA")) {
+  private void risks(TextWriter writer) {
+    risks(writer, ChangeRisk.Type.DOWNTIME, "CAUSES DOWNTIME");
+    risks(writer, ChangeRisk.Type.DELETED_RECORDS, "COULD BRING DELETED RECORDS BACK");
+    if (!risks(writer, ChangeRisk.Type.DATA_LOSS, "COULD LOSE DATA")) {
       writer.blank();
       writer.line("no risk of data loss found");
     }
   }
 
-  private boolean dangers(TextWriter writer, ChangeRisk.Type harm, String heading) {
-    List<ChangeRisk> found = preview.risks().stream().filter(risk -> risk.type() == harm).toList();
+  private boolean risks(TextWriter writer, ChangeRisk.Type type, String heading) {
+    List<ChangeRisk> found = preview.risks().stream().filter(risk -> risk.type() == type).toList();
     if (!found.isEmpty()) {
       writer.blank();
       writer.line(heading);

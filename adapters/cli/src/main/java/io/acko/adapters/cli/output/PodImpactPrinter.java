@@ -101,8 +101,8 @@ final class PodImpactPrinter {
     };
   }
 
-  private static String label(PodImpact.Action fate) {
-    return switch (fate) {
+  private static String label(PodImpact.Action action) {
+    return switch (action) {
       case UNCHANGED -> "unchanged";
       case CREATE -> "create";
       case RECONFIGURE -> "reconfigure";

@@ -180,7 +180,7 @@ class SupportBundleTest {
     PlanSimulation simulation = new PlanSimulation(KEY, 1);
     simulation.create(spec.document());
     OperatorProcess ports = simulation.readOnlyPorts();
-    PreviewResult outlook =
+    PreviewResult preview =
         new PlanCluster(
                 new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT),
                 ports.observer(),
@@ -191,7 +191,7 @@ class SupportBundleTest {
             .plan(KEY, spec);
     Map<String, String> files =
         new SupportBundle(
-                "1.2.3", KEY, NOON, object, new Reading.Unknown<>("not asked"), NO_BACKUPS, outlook)
+                "1.2.3", KEY, NOON, object, new Reading.Unknown<>("not asked"), NO_BACKUPS, preview)
             .files();
     assertThat(files.get("pods.json")).contains("\"memory-3-0-2\"", "\"ready\"");
     assertThat(files.get("servers.json")).contains("\"memory-3-0-0\"", "\"membership\"");

@@ -54,14 +54,4 @@ public final class AerospikeBackup
   public @Nullable AerospikeBackupSpec getSpec() {
     return super.getSpec();
   }
-
-  @Override
-  protected @Nullable AerospikeBackupSpec initSpec() {
-    return null;
-  }
-
-  @Override
-  protected @Nullable AerospikeBackupStatus initStatus() {
-    return null;
-  }
 }

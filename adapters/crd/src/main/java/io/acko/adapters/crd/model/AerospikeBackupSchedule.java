@@ -52,14 +52,4 @@ public final class AerospikeBackupSchedule
   public @Nullable AerospikeBackupScheduleSpec getSpec() {
     return super.getSpec();
   }
-
-  @Override
-  protected @Nullable AerospikeBackupScheduleSpec initSpec() {
-    return null;
-  }
-
-  @Override
-  protected @Nullable AerospikeBackupScheduleStatus initStatus() {
-    return null;
-  }
 }

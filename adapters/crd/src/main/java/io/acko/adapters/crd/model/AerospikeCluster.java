@@ -54,16 +54,6 @@ public final class AerospikeCluster
   private static final long serialVersionUID = 1L;
 
   @Override
-  protected @Nullable AerospikeClusterSpec initSpec() {
-    return null;
-  }
-
-  @Override
-  protected @Nullable AerospikeClusterStatus initStatus() {
-    return null;
-  }
-
-  @Override
   @Required
   public @Nullable AerospikeClusterSpec getSpec() {
     return super.getSpec();

@@ -36,16 +36,6 @@ public final class AerospikeClusterTemplate
   private static final long serialVersionUID = 1L;
 
   @Override
-  protected @Nullable AerospikeClusterTemplateSpec initSpec() {
-    return null;
-  }
-
-  @Override
-  protected @Nullable AerospikeClusterTemplateStatus initStatus() {
-    return null;
-  }
-
-  @Override
   public @Nullable AerospikeClusterTemplateSpec getSpec() {
     return super.getSpec();
   }

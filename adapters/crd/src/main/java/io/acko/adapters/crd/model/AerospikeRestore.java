@@ -50,14 +50,4 @@ public final class AerospikeRestore
   public @Nullable AerospikeRestoreSpec getSpec() {
     return super.getSpec();
   }
-
-  @Override
-  protected @Nullable AerospikeRestoreSpec initSpec() {
-    return null;
-  }
-
-  @Override
-  protected @Nullable AerospikeBackupStatus initStatus() {
-    return null;
-  }
 }

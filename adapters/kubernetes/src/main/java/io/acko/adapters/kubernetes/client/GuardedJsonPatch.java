@@ -23,7 +23,7 @@ public final class GuardedJsonPatch {
     return ofObject(seen).test("/metadata/resourceVersion", JsonValue.of(seen.version().text()));
   }
 
-  public GuardedJsonPatch test(String path, JsonValue value) {
+  private GuardedJsonPatch test(String path, JsonValue value) {
     return operation("test", path, value);
   }
 
@@ -32,7 +32,7 @@ public final class GuardedJsonPatch {
     return operation("add", path, value);
   }
 
-  public GuardedJsonPatch remove(String path) {
+  private GuardedJsonPatch remove(String path) {
     operations.add(JsonObject.build().put("op", "remove").put("path", path).build());
     return this;
   }
@@ -48,7 +48,7 @@ public final class GuardedJsonPatch {
   }
 
   /** Escapes a key for use in a JSON Pointer. */
-  public static String escaped(String key) {
+  private static String escaped(String key) {
     return key.replace("~", "~0").replace("/", "~1");
   }
 

@@ -197,7 +197,7 @@ public final class InformerClusterWatch implements ClusterWatch {
   }
 
   /** Returns the informers for the cluster's namespace, or empty if it is not watched. */
-  public Optional<NamespaceInformers> of(ClusterKey key) {
+  private Optional<NamespaceInformers> of(ClusterKey key) {
     return in(key.namespace());
   }
 

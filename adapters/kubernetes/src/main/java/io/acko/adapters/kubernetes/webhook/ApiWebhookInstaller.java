@@ -98,17 +98,17 @@ public final class ApiWebhookInstaller implements WebhookInstaller {
 
   @Override
   public List<String> otherConfigurations() {
-    List<String> rivals = new ArrayList<>();
+    List<String> competing = new ArrayList<>();
     for (String plural : PLURALS) {
       if (api.get(new ApiPath(REGISTRATION + plural)) instanceof Accepted(JsonObject body)) {
         body.list("items").maps().stream()
             .filter(ApiWebhookInstaller::matchesAckoGroup)
             .map(configuration -> configuration.text("metadata", "name").orElse(""))
             .filter(name -> !names.configurations().contains(name))
-            .forEach(name -> rivals.add(plural + " " + name));
+            .forEach(name -> competing.add(plural + " " + name));
       }
     }
-    return List.copyOf(rivals);
+    return List.copyOf(competing);
   }
 
   private static boolean matchesAckoGroup(JsonObject configuration) {

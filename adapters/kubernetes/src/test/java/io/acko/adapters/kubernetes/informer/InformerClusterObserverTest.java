@@ -41,7 +41,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
 
   private final ControlPlane controlPlane;
   private final BlockingQueue<ClusterKey> dirty = new LinkedBlockingQueue<>();
-  private ApiContractEnvironment world;
+  private ApiContractEnvironment environment;
   private KubernetesClient client;
   private InformerClusterWatch watch;
   private ClusterObserver observer;
@@ -52,9 +52,9 @@ class InformerClusterObserverTest extends ClusterObserverContract {
 
   @BeforeEach
   void begin() {
-    world = new ApiContractEnvironment(controlPlane);
-    world.install(CustomResourceDefinitions.BACKUPS, CustomResourceDefinitions.RESTORES);
-    follow(Set.of(world.namespace()));
+    environment = new ApiContractEnvironment(controlPlane);
+    environment.install(CustomResourceDefinitions.BACKUPS, CustomResourceDefinitions.RESTORES);
+    follow(Set.of(environment.namespace()));
     watch.start(dirty::add);
   }
 
@@ -83,12 +83,12 @@ class InformerClusterObserverTest extends ClusterObserverContract {
   void end() {
     watch.close();
     client.close();
-    world.close();
+    environment.close();
   }
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override
@@ -102,7 +102,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
     InformerClusterWatch running = watch;
     follow(Set.of());
 
-    assertThat(observer.observe(new ClusterKey(world.namespace(), "any")))
+    assertThat(observer.observe(new ClusterKey(environment.namespace(), "any")))
         .isInstanceOf(ReadResult.Unknown.class);
     assertThat(watch.synced()).isFalse();
 
@@ -123,14 +123,15 @@ class InformerClusterObserverTest extends ClusterObserverContract {
   void observesUnselectedClusterAndSelectsItByLabel() {
     KubernetesClient started = client;
     InformerClusterWatch running = watch;
-    follow(Set.of(world.namespace()), ManagedClusterSelector.parse("shard=east").orElseThrow());
+    follow(
+        Set.of(environment.namespace()), ManagedClusterSelector.parse("shard=east").orElseThrow());
     watch.start(dirty::add);
-    ClusterKey key = world.createCluster().key();
+    ClusterKey key = environment.createCluster().key();
 
     await().atMost(TIMEOUT).until(() -> observer.observe(key) instanceof ReadResult.Found);
     assertThat(watch.isSelected(key)).isFalse();
 
-    world
+    environment
         .client()
         .genericKubernetesResources("acko.io/v1alpha1", "AerospikeCluster")
         .inNamespace(key.namespace())
@@ -149,42 +150,42 @@ class InformerClusterObserverTest extends ClusterObserverContract {
   @Test
   @Tag("F151")
   void ownedObjectChangeEnqueuesCluster() {
-    ClusterResource cluster = world.createCluster();
+    ClusterResource cluster = environment.createCluster();
     marks(cluster);
-    var set = world.create(cluster.key(), StatefulSets.of(cluster));
+    var set = environment.create(cluster.key(), StatefulSets.of(cluster));
     marks(cluster);
-    world.touch(cluster.key(), set.ref());
+    environment.touch(cluster.key(), set.ref());
     marks(cluster);
-    world.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
+    environment.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
     marks(cluster);
-    world.deleteCluster(cluster.key());
+    environment.deleteCluster(cluster.key());
     marks(cluster);
   }
 
   @Test
   @Tag("B198")
   void ownerlessObjectWithTheLabelsEnqueuesCluster() {
-    ClusterResource cluster = world.createCluster();
+    ClusterResource cluster = environment.createCluster();
     marks(cluster);
     var ownerless =
         new ConfigMapBuilder()
             .withNewMetadata()
             .withName(cluster.names().configMap(0).name())
-            .withNamespace(world.namespace())
+            .withNamespace(environment.namespace())
             .withLabels(cluster.names().labels())
             .endMetadata()
             .withData(Map.of("a", "b"))
             .build();
 
-    world.client().resource(ownerless).create();
+    environment.client().resource(ownerless).create();
 
     marks(cluster);
   }
 
   @Test
   void cachedObjectsCarryNoManagedFields() {
-    ClusterResource cluster = world.createCluster();
-    var set = world.create(cluster.key(), StatefulSets.of(cluster));
+    ClusterResource cluster = environment.createCluster();
+    var set = environment.create(cluster.key(), StatefulSets.of(cluster));
 
     await()
         .atMost(TIMEOUT)
@@ -206,8 +207,8 @@ class InformerClusterObserverTest extends ClusterObserverContract {
         .until(
             () -> {
               dirty.clear();
-              world.letTimePass();
-              world.letTimePass();
+              environment.letTimePass();
+              environment.letTimePass();
               return dirty.isEmpty();
             });
   }

@@ -27,7 +27,7 @@ class SilentWatchTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final ControlPlane controlPlane;
-  private ApiContractEnvironment world;
+  private ApiContractEnvironment environment;
   private KubernetesClient client;
   private NamespaceInformers caches;
   private Instant now = Instant.now();
@@ -38,7 +38,7 @@ class SilentWatchTest {
 
   @BeforeEach
   void begin() {
-    world = new ApiContractEnvironment(controlPlane);
+    environment = new ApiContractEnvironment(controlPlane);
   }
 
   private void startCaches(Duration requestTimeout) {
@@ -46,7 +46,8 @@ class SilentWatchTest {
         KubernetesClients.create(
             Optional.of(controlPlane.kubeconfig()), "test", requestTimeout, new RequestMetrics());
     caches =
-        new NamespaceInformers(new InformerFactory(client, Optional.of(world.namespace())), now);
+        new NamespaceInformers(
+            new InformerFactory(client, Optional.of(environment.namespace())), now);
     ConversionCache conversions = new ConversionCache();
     caches.start(new EnqueueOwnerHandler(caches, conversions, _ -> {}));
     await().atMost(TIMEOUT.multipliedBy(2)).until(() -> caches.unsynced().isEmpty());
@@ -57,13 +58,13 @@ class SilentWatchTest {
     controlPlane.restore();
     caches.stop();
     client.close();
-    world.close();
+    environment.close();
   }
 
   @Test
   void listVerifiesIdleWatch() {
     startCaches(TIMEOUT);
-    ClusterResource cluster = world.createCluster();
+    ClusterResource cluster = environment.createCluster();
     await().atMost(TIMEOUT).until(() -> caches.cluster(cluster.key()).isPresent());
     caches.check(now);
 
@@ -86,7 +87,7 @@ class SilentWatchTest {
     startCaches(TIMEOUT);
     caches.check(now);
     caches.stop();
-    ClusterResource missed = world.createCluster();
+    ClusterResource missed = environment.createCluster();
 
     now = now.plus(CacheStalenessDetector.MAX_IDLE);
     caches.check(now);

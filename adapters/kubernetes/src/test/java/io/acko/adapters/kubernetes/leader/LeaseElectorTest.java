@@ -210,22 +210,22 @@ class LeaseElectorTest {
   @ValueSource(longs = {1, 2, 3, 5, 8, 13, 21, 34})
   @Tag("B135")
   void neverTwoLeadersUnderRandomFaults(long seed) {
-    Random chance = new Random(seed);
+    Random random = new Random(seed);
     LeaseElector[] electors = {elector("a"), elector("b"), elector("c")};
     int terms = 0;
     for (int i = 0; i < 5_000; i++) {
-      store.silent = chance.nextInt(4) == 0;
-      store.deaf = chance.nextInt(6) == 0;
-      store.answerTakes = Duration.ofMillis(chance.nextInt(1_500));
-      int who = chance.nextInt(electors.length);
+      store.silent = random.nextInt(4) == 0;
+      store.deaf = random.nextInt(6) == 0;
+      store.answerTakes = Duration.ofMillis(random.nextInt(1_500));
+      int who = random.nextInt(electors.length);
       ElectionState standing = electors[who].attempt();
-      if (standing instanceof ElectionState.Lost || chance.nextInt(400) == 0) {
+      if (standing instanceof ElectionState.Lost || random.nextInt(400) == 0) {
         electors[who].release();
         electors[who] = elector("process-" + i);
         terms++;
       }
       // Occasional long network outages.
-      reconcileRun(Duration.ofMillis(chance.nextInt(40) == 0 ? 20_000 : chance.nextInt(800)));
+      reconcileRun(Duration.ofMillis(random.nextInt(40) == 0 ? 20_000 : random.nextInt(800)));
       int leaders = 0;
       for (LeaseElector elector : electors) {
         leaders += elector.isLeader() ? 1 : 0;

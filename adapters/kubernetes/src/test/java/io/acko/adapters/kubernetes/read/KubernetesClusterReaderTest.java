@@ -31,33 +31,33 @@ import org.junit.jupiter.api.Test;
 
 @WithControlPlane
 class KubernetesClusterReaderTest extends ClusterReaderContract {
-  @AutoClose private final ApiContractEnvironment world;
+  @AutoClose private final ApiContractEnvironment environment;
 
   KubernetesClusterReaderTest(ControlPlane controlPlane) {
-    world = new ApiContractEnvironment(controlPlane);
+    environment = new ApiContractEnvironment(controlPlane);
   }
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override
   protected ClusterReader records() {
     return new KubernetesClusterReader(
-        new UncachedReader(world.api(), new KubernetesFailureMapper()));
+        new UncachedReader(environment.api(), new KubernetesFailureMapper()));
   }
 
   @Override
-  protected EventRecorder board() {
+  protected EventRecorder recorder() {
     return new KubernetesEventRecorder(
-        world.api(), new KubernetesFailureMapper(), Instant::now, "operator-1");
+        environment.api(), new KubernetesFailureMapper(), Instant::now, "operator-1");
   }
 
   @Test
   void eventHasTimestamp() {
-    ClusterResource cluster = world.createCluster();
-    board()
+    ClusterResource cluster = environment.createCluster();
+    recorder()
         .record(
             cluster, new ClusterEvent(ClusterEvent.Severity.NORMAL, "Tested", "it is", "tested-1"));
 
@@ -80,7 +80,7 @@ class KubernetesClusterReaderTest extends ClusterReaderContract {
               new UncachedReader(
                   new RestClient(client, Duration.ofMillis(200)), new KubernetesFailureMapper()));
 
-      assertThat(records.stored(new ClusterKey(world.namespace(), "any")))
+      assertThat(records.stored(new ClusterKey(environment.namespace(), "any")))
           .isInstanceOfSatisfying(
               ReadResult.Unknown.class,
               unknown -> assertThat(unknown.reason()).contains("unreachable"));

@@ -40,30 +40,30 @@ import org.junit.jupiter.api.Test;
 class KubernetesLiveVersionReaderTest extends LiveVersionReaderContract {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  @AutoClose private final ApiContractEnvironment world;
+  @AutoClose private final ApiContractEnvironment environment;
 
   KubernetesLiveVersionReaderTest(ControlPlane controlPlane) {
-    world = new ApiContractEnvironment(controlPlane);
+    environment = new ApiContractEnvironment(controlPlane);
   }
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override
   protected LiveVersionReader latest() {
-    return latest(world.client());
+    return latest(environment.client());
   }
 
   @Test
   void matchesObservedVersions() {
-    ClusterResource cluster = world.createCluster();
-    var set = world.create(cluster.key(), StatefulSets.of(cluster));
-    world.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
+    ClusterResource cluster = environment.createCluster();
+    var set = environment.create(cluster.key(), StatefulSets.of(cluster));
+    environment.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
     ListingClusterObserver observer =
         new ListingClusterObserver(
-            new UncachedReader(api(world.client()), new KubernetesFailureMapper()));
+            new UncachedReader(api(environment.client()), new KubernetesFailureMapper()));
 
     ObservedResourceVersions latest =
         ((LiveVersionReader.Read) latest().read(cluster.key(), ObservedResourceVersions.NONE))
@@ -76,9 +76,9 @@ class KubernetesLiveVersionReaderTest extends LiveVersionReaderContract {
   /** Namespace-wide lists took gigabytes with 200 clusters after an operator upgrade. */
   @Test
   void doesNotListOtherClusters() {
-    ClusterResource cluster = world.createCluster();
-    var set = world.create(cluster.key(), StatefulSets.of(cluster));
-    world.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
+    ClusterResource cluster = environment.createCluster();
+    var set = environment.create(cluster.key(), StatefulSets.of(cluster));
+    environment.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
     List<String> queries = new CopyOnWriteArrayList<>();
     Interceptor noting =
         new Interceptor() {
@@ -90,7 +90,7 @@ class KubernetesLiveVersionReaderTest extends LiveVersionReaderContract {
 
     try (KubernetesClient noted =
         new KubernetesClientBuilder()
-            .withConfig(world.client().getConfiguration())
+            .withConfig(environment.client().getConfiguration())
             .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("noting", noting))
             .build()) {
       assertThat(latest(noted).read(cluster.key(), ObservedResourceVersions.NONE))
@@ -104,14 +104,14 @@ class KubernetesLiveVersionReaderTest extends LiveVersionReaderContract {
 
   @Test
   void readsRelabeledStatefulSet() {
-    ClusterResource cluster = world.createCluster();
-    var set = world.create(cluster.key(), StatefulSets.of(cluster));
-    world.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
+    ClusterResource cluster = environment.createCluster();
+    var set = environment.create(cluster.key(), StatefulSets.of(cluster));
+    environment.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
     JsonObject labels = JsonObject.ofTexts(Map.of(ObjectNames.INSTANCE_LABEL, "other"));
     JsonObject patch = JsonObject.EMPTY.with("metadata", JsonObject.EMPTY.with("labels", labels));
 
     assertThat(
-            api(world.client())
+            api(environment.client())
                 .patch(
                     ApiPath.of(cluster.key(), set.ref()),
                     RestClient.ContentType.MERGE_PATCH,
@@ -130,14 +130,16 @@ class KubernetesLiveVersionReaderTest extends LiveVersionReaderContract {
     try (KubernetesClient none =
         new KubernetesClientBuilder()
             .withConfig(
-                new ConfigBuilder(world.client().getConfiguration())
+                new ConfigBuilder(environment.client().getConfiguration())
                     .withMasterUrl("https://127.0.0.1:1")
                     .withRequestRetryBackoffLimit(0)
                     .build())
             .build()) {
       assertThat(
               latest(none)
-                  .read(new ClusterKey(world.namespace(), "demo"), ObservedResourceVersions.NONE))
+                  .read(
+                      new ClusterKey(environment.namespace(), "demo"),
+                      ObservedResourceVersions.NONE))
           .isInstanceOfSatisfying(
               Failed.class,
               unread -> assertThat(unread.why().kind()).isEqualTo(FailureKind.TRANSIENT));

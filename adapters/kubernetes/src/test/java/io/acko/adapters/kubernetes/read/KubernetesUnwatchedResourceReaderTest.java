@@ -21,33 +21,33 @@ import org.junit.jupiter.api.Test;
 
 @WithControlPlane
 class KubernetesUnwatchedResourceReaderTest extends UnwatchedResourceReaderContract {
-  @AutoClose private final ApiContractEnvironment world;
+  @AutoClose private final ApiContractEnvironment environment;
 
   KubernetesUnwatchedResourceReaderTest(ControlPlane controlPlane) {
-    world = new ApiContractEnvironment(controlPlane);
+    environment = new ApiContractEnvironment(controlPlane);
   }
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override
-  protected UnwatchedResourceReader surveyor() {
+  protected UnwatchedResourceReader reader() {
     return new KubernetesUnwatchedResourceReader(
-        world.api(), new UncachedReader(world.api(), new KubernetesFailureMapper()));
+        environment.api(), new UncachedReader(environment.api(), new KubernetesFailureMapper()));
   }
 
   /** A cached outage could permit the replacement of a pod whose node is back. */
   @Test
   void neverCachesAnUnreachableNode() {
-    UnwatchedResourceReader reader = surveyor();
-    String node = world.createReadyNode();
-    world.markUnreachable(node);
+    UnwatchedResourceReader reader = reader();
+    String node = environment.createReadyNode();
+    environment.markUnreachable(node);
     assertThat(health(reader, node).get(node).map(KubernetesNodeHealth::isLost).known())
         .contains(true);
 
-    world.setReady(node, "True");
+    environment.setReady(node, "True");
 
     assertThat(health(reader, node).get(node).map(KubernetesNodeHealth::isLost).known())
         .contains(false);
@@ -55,17 +55,17 @@ class KubernetesUnwatchedResourceReaderTest extends UnwatchedResourceReaderContr
 
   @Test
   void reportsMissingNodeAsDeleted() {
-    assertThat(health(surveyor(), "missing").get("missing").known())
+    assertThat(health(reader(), "missing").get("missing").known())
         .contains(KubernetesNodeHealth.deleted("missing"));
   }
 
   @Test
   void reportsMissingCrdAsUnknownKind() {
-    ClusterResource cluster = world.createCluster();
+    ClusterResource cluster = environment.createCluster();
     var ref = cluster.names().serviceMonitor();
 
     assertThat(
-            surveyor()
+            reader()
                 .read(
                     cluster.key(),
                     new UnwatchedResourceQuery(new TreeSet<>(List.of(ref)), false, new TreeSet<>()))

@@ -39,29 +39,29 @@ class ListingClusterObserverTest extends ClusterObserverContract {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final ControlPlane controlPlane;
-  @AutoClose private final ApiContractEnvironment world;
+  @AutoClose private final ApiContractEnvironment environment;
 
   ListingClusterObserverTest(ControlPlane controlPlane) {
     this.controlPlane = controlPlane;
-    world = new ApiContractEnvironment(controlPlane);
-    world.install(CustomResourceDefinitions.BACKUPS, CustomResourceDefinitions.RESTORES);
+    environment = new ApiContractEnvironment(controlPlane);
+    environment.install(CustomResourceDefinitions.BACKUPS, CustomResourceDefinitions.RESTORES);
   }
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override
   protected ClusterObserver observer() {
-    return observer(world.client());
+    return observer(environment.client());
   }
 
   @Test
   void matchesInformerObserver() {
-    ClusterResource cluster = world.createCluster();
-    var set = world.create(cluster.key(), StatefulSets.of(cluster));
-    world.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
+    ClusterResource cluster = environment.createCluster();
+    var set = environment.create(cluster.key(), StatefulSets.of(cluster));
+    environment.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
     try (KubernetesClient client =
         KubernetesClients.create(
             Optional.of(controlPlane.kubeconfig()), "test", TIMEOUT, new RequestMetrics())) {
@@ -69,7 +69,7 @@ class ListingClusterObserverTest extends ClusterObserverContract {
       InformerClusterWatch watch =
           new InformerClusterWatch(
               client,
-              Set.of(world.namespace()),
+              Set.of(environment.namespace()),
               ManagedClusterSelector.ALL,
               conversions,
               Instant::now);
@@ -93,14 +93,14 @@ class ListingClusterObserverTest extends ClusterObserverContract {
 
   @Test
   void neverWrites() {
-    ClusterResource cluster = world.createCluster();
+    ClusterResource cluster = environment.createCluster();
     var log = controlPlane.auditLog();
     var mark = log.mark();
 
     observer().observe(cluster.key());
 
     assertThat(log.entriesAfter(mark))
-        .filteredOn(entry -> entry.namespace().equals(world.namespace()))
+        .filteredOn(entry -> entry.namespace().equals(environment.namespace()))
         // The controller manager writes to the new namespace as the same user.
         .filteredOn(entry -> entry.userAgent().startsWith("fabric8-kubernetes-client"))
         .isNotEmpty()
@@ -111,7 +111,7 @@ class ListingClusterObserverTest extends ClusterObserverContract {
   void reportsForbiddenImmediately() {
     Path none = controlPlane.kubeconfigFor("unprivileged", "unprivileged-users");
     try (KubernetesClient client = controlPlane.newClient(none)) {
-      assertThat(observer(client).observe(new ClusterKey(world.namespace(), "any")))
+      assertThat(observer(client).observe(new ClusterKey(environment.namespace(), "any")))
           .isInstanceOfSatisfying(
               ReadResult.Unknown.class,
               unknown ->
@@ -120,8 +120,8 @@ class ListingClusterObserverTest extends ClusterObserverContract {
     }
   }
 
-  private static ObservedCluster withoutVersions(ReadResult<ObservedCluster> sighting) {
-    ObservedCluster view = sighting.found().orElseThrow();
+  private static ObservedCluster withoutVersions(ReadResult<ObservedCluster> observed) {
+    ObservedCluster view = observed.found().orElseThrow();
     return ObservedCluster.of(view.resource(), view.objects(), view.pods(), java.util.Map.of())
         .withNodes(view.aerospike().nodes());
   }

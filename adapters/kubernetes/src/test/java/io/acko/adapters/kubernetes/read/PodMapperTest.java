@@ -276,11 +276,11 @@ class PodMapperTest {
           {terminated: {exitCode: 137, reason: OOMKilled}} | OOMKilled: s, exit code 137
           {terminated: {exitCode: 1}} | CrashLoopBackOff: s, exit code 1
           """)
-  void classifiesContainerProblems(String state, String trouble) {
+  void classifiesContainerProblems(String state, String expected) {
     assertThat(
             read("status: {containerStatuses: [{name: s, image: 'i:1', state: " + state + "}]}")
                 .problem())
-        .isEqualTo(Optional.ofNullable(trouble));
+        .isEqualTo(Optional.ofNullable(expected));
   }
 
   @Test

@@ -14,24 +14,24 @@ import org.junit.jupiter.api.AutoClose;
 
 @WithControlPlane
 class KubernetesBackupClientTest extends BackupClientContract {
-  @AutoClose private final ApiContractEnvironment world;
+  @AutoClose private final ApiContractEnvironment environment;
 
   KubernetesBackupClientTest(ControlPlane controlPlane) {
-    world = new ApiContractEnvironment(controlPlane);
-    world.install(CustomResourceDefinitions.BACKUPS, CustomResourceDefinitions.RESTORES);
+    environment = new ApiContractEnvironment(controlPlane);
+    environment.install(CustomResourceDefinitions.BACKUPS, CustomResourceDefinitions.RESTORES);
     // The first list of a new CRD is answered with 429, which this client retries.
     for (BackupKind kind : List.of(BackupKind.BACKUP, BackupKind.RESTORE)) {
-      world.client().genericKubernetesResources(BackupKind.API_VERSION, kind.kind()).list();
+      environment.client().genericKubernetesResources(BackupKind.API_VERSION, kind.kind()).list();
     }
   }
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override
   protected BackupClient client() {
-    return new KubernetesBackupClient(world.api(), new KubernetesFailureMapper());
+    return new KubernetesBackupClient(environment.api(), new KubernetesFailureMapper());
   }
 }

@@ -50,20 +50,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 class KubernetesBackupRepositoryTest extends BackupRepositoryContract {
   private static final String DESTINATION = "destination: {pvc: {claimName: c}}";
 
-  @AutoClose private final ApiContractEnvironment world;
+  @AutoClose private final ApiContractEnvironment environment;
   private final InformerClusterWatch watch;
   private final Queue<BackupKey> changed = new ConcurrentLinkedQueue<>();
   private final Queue<ClusterKey> changedClusters = new ConcurrentLinkedQueue<>();
 
   KubernetesBackupRepositoryTest(ControlPlane controlPlane) {
-    world = new ApiContractEnvironment(controlPlane);
-    world.install(
+    environment = new ApiContractEnvironment(controlPlane);
+    environment.install(
         CustomResourceDefinitions.BACKUPS,
         CustomResourceDefinitions.RESTORES,
         CustomResourceDefinitions.SCHEDULES);
     watch =
         new InformerClusterWatch(
-            world.client(),
+            environment.client(),
             Set.of(namespace()),
             ManagedClusterSelector.parse("shard=east").orElseThrow(),
             new ConversionCache(),
@@ -87,9 +87,9 @@ class KubernetesBackupRepositoryTest extends BackupRepositoryContract {
     KubernetesFailureMapper mapper = new KubernetesFailureMapper();
     return new KubernetesBackupRepository(
         watch,
-        world.api(),
+        environment.api(),
         mapper,
-        new KubernetesEventRecorder(world.api(), mapper, Instant::now, "operator-1"),
+        new KubernetesEventRecorder(environment.api(), mapper, Instant::now, "operator-1"),
         "acko");
   }
 
@@ -102,7 +102,7 @@ class KubernetesBackupRepositoryTest extends BackupRepositoryContract {
 
   @Override
   protected List<String> eventReasons(BackupKey key) {
-    return world
+    return environment
         .client()
         .v1()
         .events()
@@ -118,7 +118,7 @@ class KubernetesBackupRepositoryTest extends BackupRepositoryContract {
 
   @Override
   protected String namespace() {
-    return world.namespace();
+    return environment.namespace();
   }
 
   @Override
@@ -128,12 +128,12 @@ class KubernetesBackupRepositoryTest extends BackupRepositoryContract {
 
   private JsonObject yaml(String text) {
     return JsonConverter.read(
-            world.client().getKubernetesSerialization().unmarshal("---\n" + text, Map.class))
+            environment.client().getKubernetesSerialization().unmarshal("---\n" + text, Map.class))
         .asMap();
   }
 
   private ApiResponse patch(ApiPath path, JsonObject change) {
-    return world.api().patch(path, RestClient.ContentType.MERGE_PATCH, change);
+    return environment.api().patch(path, RestClient.ContentType.MERGE_PATCH, change);
   }
 
   private BackupKey create(BackupKind kind, String spec) {
@@ -142,7 +142,7 @@ class KubernetesBackupRepositoryTest extends BackupRepositoryContract {
             "{apiVersion: acko.io/v1alpha1, kind: %s, metadata: {name: a}, spec: {%s}}"
                 .formatted(kind.kind(), spec));
     assertThat(
-            world
+            environment
                 .api()
                 .create(
                     ApiPath.collection(namespace(), BackupKind.API_VERSION, kind.plural()),
@@ -162,7 +162,7 @@ class KubernetesBackupRepositoryTest extends BackupRepositoryContract {
 
   @Test
   void aBackupFollowsItsClusterIntoTheShard() {
-    ClusterKey cluster = world.createCluster().key();
+    ClusterKey cluster = environment.createCluster().key();
     BackupKey key =
         create(BackupKind.BACKUP, "clusterName: " + cluster.name() + ", " + DESTINATION);
     eventually(() -> repository().read(key) instanceof ReadResult.NotFound);

@@ -11,19 +11,19 @@ import org.junit.jupiter.api.AutoClose;
 
 @WithControlPlane
 class KubernetesClusterEditorTest extends ClusterEditorContract {
-  @AutoClose private final ApiContractEnvironment world;
+  @AutoClose private final ApiContractEnvironment environment;
 
   KubernetesClusterEditorTest(ControlPlane controlPlane) {
-    world = new ApiContractEnvironment(controlPlane);
+    environment = new ApiContractEnvironment(controlPlane);
   }
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override
   protected ClusterEditor editor() {
-    return new KubernetesClusterEditor(world.api(), new KubernetesFailureMapper());
+    return new KubernetesClusterEditor(environment.api(), new KubernetesFailureMapper());
   }
 }

@@ -18,32 +18,39 @@ import org.junit.jupiter.api.Test;
 
 @WithControlPlane
 class KubernetesEventRecorderTest extends EventRecorderContract {
-  @AutoClose private final ApiContractEnvironment world;
+  @AutoClose private final ApiContractEnvironment environment;
 
   KubernetesEventRecorderTest(ControlPlane controlPlane) {
-    world = new ApiContractEnvironment(controlPlane);
+    environment = new ApiContractEnvironment(controlPlane);
   }
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override
-  protected EventRecorder board() {
+  protected EventRecorder recorder() {
     return new KubernetesEventRecorder(
-        world.api(), new KubernetesFailureMapper(), Instant::now, "operator-1");
+        environment.api(), new KubernetesFailureMapper(), Instant::now, "operator-1");
   }
 
   @Test
   void eventHasAckoSourceAndInvolvedObject() {
-    ClusterResource cluster = world.createCluster();
+    ClusterResource cluster = environment.createCluster();
 
-    board()
+    recorder()
         .record(
             cluster, new ClusterEvent(ClusterEvent.Severity.NORMAL, "Tested", "it is", "tested-1"));
 
-    assertThat(world.client().v1().events().inNamespace(world.namespace()).list().getItems())
+    assertThat(
+            environment
+                .client()
+                .v1()
+                .events()
+                .inNamespace(environment.namespace())
+                .list()
+                .getItems())
         .filteredOn(event -> event.getReason().equals("Tested"))
         .singleElement()
         .satisfies(

@@ -11,19 +11,19 @@ import org.junit.jupiter.api.AutoClose;
 
 @WithControlPlane
 class KubernetesForceRetryRequesterTest extends ForceRetryRequesterContract {
-  @AutoClose private final ApiContractEnvironment world;
+  @AutoClose private final ApiContractEnvironment environment;
 
   KubernetesForceRetryRequesterTest(ControlPlane controlPlane) {
-    world = new ApiContractEnvironment(controlPlane);
+    environment = new ApiContractEnvironment(controlPlane);
   }
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override
   protected ForceRetryRequester annotator() {
-    return new KubernetesForceRetryRequester(world.api(), new KubernetesFailureMapper());
+    return new KubernetesForceRetryRequester(environment.api(), new KubernetesFailureMapper());
   }
 }

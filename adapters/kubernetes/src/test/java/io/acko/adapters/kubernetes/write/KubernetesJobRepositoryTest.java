@@ -17,17 +17,17 @@ import org.junit.jupiter.api.AutoClose;
 
 @WithControlPlane
 class KubernetesJobRepositoryTest extends JobRepositoryContract {
-  @AutoClose private final ApiContractEnvironment world;
+  @AutoClose private final ApiContractEnvironment environment;
   private final ClusterResource owner;
 
   KubernetesJobRepositoryTest(ControlPlane controlPlane) {
-    world = new ApiContractEnvironment(controlPlane);
-    owner = world.createCluster();
+    environment = new ApiContractEnvironment(controlPlane);
+    owner = environment.createCluster();
   }
 
   @Override
   protected JobRepository repository() {
-    return new KubernetesJobRepository(world.api(), new KubernetesFailureMapper(), "acko");
+    return new KubernetesJobRepository(environment.api(), new KubernetesFailureMapper(), "acko");
   }
 
   @Override
@@ -38,7 +38,7 @@ class KubernetesJobRepositoryTest extends JobRepositoryContract {
 
   @Override
   protected String namespace() {
-    return world.namespace();
+    return environment.namespace();
   }
 
   @Override

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 @WithControlPlane
 class KubernetesResourceWriterTest extends ResourceWriterContract {
   private final ControlPlane controlPlane;
-  private ApiContractEnvironment world;
+  private ApiContractEnvironment environment;
   private KubernetesClient client;
 
   KubernetesResourceWriterTest(ControlPlane controlPlane) {
@@ -52,7 +52,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
 
   @BeforeEach
   void begin() {
-    world = new ApiContractEnvironment(controlPlane);
+    environment = new ApiContractEnvironment(controlPlane);
     client =
         KubernetesClients.create(
             Optional.of(controlPlane.kubeconfig()),
@@ -64,12 +64,12 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
   @AfterEach
   void end() {
     client.close();
-    world.close();
+    environment.close();
   }
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override
@@ -79,7 +79,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
 
   @Test
   void invalidServiceIsPermanentFailure() {
-    ClusterResource owner = world.createCluster();
+    ClusterResource owner = environment.createCluster();
     JsonObject port = JsonObject.build().put("name", "service").put("port", 70_000).build();
 
     Failure failure = failure(writer().write(owner, service(owner, "ports", JsonArray.of(port))));
@@ -91,7 +91,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
 
   @Test
   void unknownFieldIsPermanentDespiteStatus500() {
-    ClusterResource owner = world.createCluster();
+    ClusterResource owner = environment.createCluster();
 
     Failure failure = failure(writer().write(owner, service(owner, "prots", JsonValue.of("none"))));
 
@@ -101,10 +101,10 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
 
   @Test
   void nameCollisionNamesOwner() {
-    ClusterResource owner = world.createCluster();
-    ClusterResource other = world.createCluster();
+    ClusterResource owner = environment.createCluster();
+    ClusterResource other = environment.createCluster();
     ObjectRef name = owner.names().headlessService();
-    world.create(
+    environment.create(
         owner.key(), Manifest.owned(other, name, Map.of(), JsonObject.EMPTY, serviceContent()));
 
     Failure failure =
@@ -117,17 +117,17 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
   @Test
   @Tag("B151")
   void terminatingNamespaceIsNotFailure() {
-    ClusterResource owner = world.createCluster(Map.of(), Set.of("example.com/hold"));
-    world.client().namespaces().withName(world.namespace()).delete();
+    ClusterResource owner = environment.createCluster(Map.of(), Set.of("example.com/hold"));
+    environment.client().namespaces().withName(environment.namespace()).delete();
 
     assertThat(writer().write(owner, service(owner, "clusterIP", JsonValue.of("None"))))
         .isInstanceOf(StepOutcome.Conflict.class);
 
-    world
+    environment
         .client()
         .genericKubernetesResources(
             ObjectKind.AEROSPIKE_CLUSTER.apiVersion(), ObjectKind.AEROSPIKE_CLUSTER.kind())
-        .inNamespace(world.namespace())
+        .inNamespace(environment.namespace())
         .withName(owner.key().name())
         .edit(
             resource -> {
@@ -138,11 +138,12 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
 
   @Test
   void restoresApplicationLabel() {
-    ClusterResource owner = world.createCluster();
+    ClusterResource owner = environment.createCluster();
     WriteStep.ApiWrite step = service(owner, "clusterIP", JsonValue.of("None"));
     writer().write(owner, step);
     String name = owner.names().headlessService().name();
-    var services = world.client().services().inNamespace(owner.key().namespace()).withName(name);
+    var services =
+        environment.client().services().inNamespace(owner.key().namespace()).withName(name);
     services.edit(
         service -> {
           service.getMetadata().getLabels().remove(ObjectNames.NAME_LABEL);
@@ -158,7 +159,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
   /** Without the migration, ACKO's port would remain and be rejected as a duplicate. */
   @Test
   void firstApplyRemovesAckoFieldsAndKeepsOthers() {
-    ClusterResource owner = world.createCluster();
+    ClusterResource owner = environment.createCluster();
     ApiPath path = ApiPath.of(owner.key(), owner.names().headlessService());
     WriteStep.Apply before = service(owner, "publishNotReadyAddresses", JsonValue.of(true));
     ApiPath all = ApiPath.collection(owner.key().namespace(), "v1", "services");
@@ -184,7 +185,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
 
   @Test
   void doesNotMigrateFieldsAfterFirstApply() {
-    ClusterResource owner = world.createCluster();
+    ClusterResource owner = environment.createCluster();
     WriteStep.Apply step = service(owner, "clusterIP", JsonValue.of("None"));
     writer().write(owner, step);
     annotate(ApiPath.of(owner.key(), owner.names().headlessService()), "manager", "theirs");
@@ -208,7 +209,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
   }
 
   private Service serviceOf(ClusterResource owner) {
-    return world
+    return environment
         .client()
         .services()
         .inNamespace(owner.key().namespace())

@@ -11,19 +11,19 @@ import org.junit.jupiter.api.AutoClose;
 
 @WithControlPlane
 class KubernetesStatusWriterTest extends StatusWriterContract {
-  @AutoClose private final ApiContractEnvironment world;
+  @AutoClose private final ApiContractEnvironment environment;
 
   KubernetesStatusWriterTest(ControlPlane controlPlane) {
-    world = new ApiContractEnvironment(controlPlane);
+    environment = new ApiContractEnvironment(controlPlane);
   }
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override
   protected StatusWriter writer() {
-    return new KubernetesStatusWriter(world.api(), new KubernetesFailureMapper(), "acko");
+    return new KubernetesStatusWriter(environment.api(), new KubernetesFailureMapper(), "acko");
   }
 }

@@ -53,7 +53,7 @@ public final class HttpTelemetryEndpoint implements TelemetryEndpoint {
                 exchange -> respond(exchange, NOT_FOUND, "/metrics /healthz /readyz")));
   }
 
-  @Override
+  /** Returns the bound port; empty if the endpoint is disabled or not started. */
   public synchronized OptionalInt port() {
     return metrics == null ? OptionalInt.empty() : OptionalInt.of(metrics.port());
   }

@@ -61,8 +61,7 @@ final class ActionCounters {
         report
             .decision()
             .map(ReconcileDecision::mode)
-            .filter(
-                course -> course instanceof ReconcileMode.Active(var awaited) && !awaited.isEmpty())
+            .filter(mode -> mode instanceof ReconcileMode.Active(var awaited) && !awaited.isEmpty())
             .isPresent();
     boolean scalingDown =
         report

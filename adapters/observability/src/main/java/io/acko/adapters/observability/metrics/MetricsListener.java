@@ -84,12 +84,12 @@ public final class MetricsListener implements ReconcileListener {
       // The status of a cluster that is being deleted is usually not written.
       series.set(Metric.PHASE, key, StatusGauges.number(ClusterPhase.DELETING));
     }
-    report.result().ifPresent(settlement -> show(settlement, decision, key));
+    report.result().ifPresent(completed -> show(completed, decision, key));
   }
 
-  private void show(ReconcileResult settlement, ReconcileDecision decision, ClusterKey key) {
-    settlement.status().ifPresent(status -> statusGauges.update(key, status, decision.at()));
-    settlement
+  private void show(ReconcileResult completed, ReconcileDecision decision, ClusterKey key) {
+    completed.status().ifPresent(status -> statusGauges.update(key, status, decision.at()));
+    completed
         .requeue()
         .at()
         .ifPresentOrElse(

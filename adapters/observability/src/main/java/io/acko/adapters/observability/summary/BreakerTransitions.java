@@ -37,24 +37,24 @@ public final class BreakerTransitions {
     boolean notStored =
         report.statusOutcome().filter(StepOutcome.Failed.class::isInstance).isPresent()
             || report.statusOutcome().filter(StepOutcome.Conflict.class::isInstance).isPresent();
-    List<Transition> legs = new ArrayList<>();
+    List<Transition> transitions = new ArrayList<>();
     if (!notStored) {
       report
           .decision()
-          .ifPresent(decision -> collect(decision, breakerAfter(report).state(), legs));
+          .ifPresent(decision -> collect(decision, breakerAfter(report).state(), transitions));
     }
-    return legs;
+    return transitions;
   }
 
   private static void collect(
-      ReconcileDecision decision, CircuitBreakerState end, List<Transition> legs) {
+      ReconcileDecision decision, CircuitBreakerState end, List<Transition> transitions) {
     CircuitBreakerState begin = decision.observed().resource().status().breaker().state();
     CircuitBreakerState permitted = decision.breaker().state();
     if (!name(begin).equals(name(permitted))) {
-      legs.add(new Transition(name(begin), name(permitted), permitCause(decision)));
+      transitions.add(new Transition(name(begin), name(permitted), permitCause(decision)));
     }
     if (!name(permitted).equals(name(end))) {
-      legs.add(new Transition(name(permitted), name(end), endCause(end)));
+      transitions.add(new Transition(name(permitted), name(end), endCause(end)));
     }
   }
 

@@ -55,8 +55,8 @@ public record ReconcileSummary(
         .or(() -> outcomes(report).flatMap(ReconcileSummary::failure).findFirst());
   }
 
-  private static Optional<Failure> rejection(ReconcileMode course) {
-    return course instanceof ReconcileMode.Invalid(Failure failure)
+  private static Optional<Failure> rejection(ReconcileMode mode) {
+    return mode instanceof ReconcileMode.Invalid(Failure failure)
         ? Optional.of(failure)
         : Optional.empty();
   }
@@ -72,8 +72,8 @@ public record ReconcileSummary(
         report.steps().stream().map(StepRun::outcome), report.statusOutcome().stream());
   }
 
-  private static String modeText(ReconcileMode course) {
-    return switch (course) {
+  private static String modeText(ReconcileMode mode) {
+    return switch (mode) {
       case ReconcileMode.Deleting _ -> "deleting";
       case ReconcileMode.Paused _ -> "paused";
       case ReconcileMode.BreakerBlocked _ -> "breaker-open";

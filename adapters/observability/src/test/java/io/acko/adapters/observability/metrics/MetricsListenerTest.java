@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.observability.http.HealthCheck;
 import io.acko.adapters.observability.http.HttpTelemetryEndpoint;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
-import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.json.JsonObject;
@@ -38,7 +37,7 @@ class MetricsListenerTest {
       new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final MetricsListener listener = new MetricsListener(registry);
-  private Optional<String> illness = Optional.empty();
+  private Optional<String> healthProblem = Optional.empty();
   private final HttpTelemetryEndpoint endpoint =
       new HttpTelemetryEndpoint(
           0,
@@ -46,7 +45,7 @@ class MetricsListenerTest {
           new HealthCheck() {
             @Override
             public Optional<String> livenessFailure() {
-              return illness;
+              return healthProblem;
             }
 
             @Override
@@ -123,26 +122,11 @@ class MetricsListenerTest {
     assertThat(get("/metrics")).doesNotContain("name=\"demo\"");
   }
 
-  private void report(StepRun run) {
-    ReconcileDecision decision =
-        reconciler.plan(Clusters.bare(Clusters.resource(Clusters.spec(3))), Clusters.NOON);
-    listener.onReconciled(
-        new ReconcileReport(
-            Clusters.KEY,
-            Optional.of(decision),
-            List.of(run),
-            Optional.empty(),
-            Optional.empty(),
-            "",
-            Duration.ofMillis(20),
-            List.of()));
-  }
-
   @Test
   void probesReturnTheFailureReason() throws Exception {
     assertThat(get("/healthz")).isEqualTo("ok\n");
     assertThat(get("/readyz")).isEqualTo("not yet\n");
-    illness = Optional.of("stalled");
+    healthProblem = Optional.of("stalled");
     assertThat(get("/healthz")).isEqualTo("stalled\n");
   }
 
@@ -150,18 +134,18 @@ class MetricsListenerTest {
       JsonObject spec, long generation, ClusterStatus before, Instant at) {
     ClusterResource resource = Clusters.resource(ClusterSpec.read(spec), generation, before);
     ReconcileDecision decision = reconciler.plan(Clusters.bare(resource), at);
-    ReconcileResult settlement = reconciler.complete(decision, List.of(), at);
+    ReconcileResult completed = reconciler.complete(decision, List.of(), at);
     listener.onReconciled(
         new ReconcileReport(
             Clusters.KEY,
             Optional.of(decision),
             List.of(),
-            Optional.of(settlement),
+            Optional.of(completed),
             Optional.empty(),
             "",
             Duration.ofMillis(20),
             List.of()));
-    return settlement.status().orElseThrow();
+    return completed.status().orElseThrow();
   }
 
   private String get(String path) throws IOException, InterruptedException {

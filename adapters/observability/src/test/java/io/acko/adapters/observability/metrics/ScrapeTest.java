@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class ScrapeTest {
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final MetricsListener listener = new MetricsListener(registry);
-  private Optional<String> illness = Optional.empty();
+  private Optional<String> healthProblem = Optional.empty();
   private final HttpTelemetryEndpoint endpoint =
       new HttpTelemetryEndpoint(
           0,
@@ -39,7 +39,7 @@ class ScrapeTest {
           new HealthCheck() {
             @Override
             public Optional<String> livenessFailure() {
-              return illness;
+              return healthProblem;
             }
 
             @Override
@@ -88,7 +88,7 @@ class ScrapeTest {
     assertThat(get("/healthz").statusCode()).isEqualTo(200);
     assertThat(get("/readyz").statusCode()).isEqualTo(503);
     assertThat(get("/readyz").body()).contains("the caches are empty");
-    illness = Optional.of("the queue is stalled");
+    healthProblem = Optional.of("the queue is stalled");
     assertThat(get("/healthz").statusCode()).isEqualTo(503);
     assertThat(get("/elsewhere").statusCode()).isEqualTo(404);
   }
@@ -99,12 +99,12 @@ class ScrapeTest {
     ClusterSpec spec = ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", config));
     ReconcileDecision decision =
         reconciler.plan(Clusters.bare(Clusters.resource(spec)), Clusters.NOON);
-    ReconcileResult settlement = reconciler.complete(decision, List.of(), Clusters.NOON);
+    ReconcileResult completed = reconciler.complete(decision, List.of(), Clusters.NOON);
     return new ReconcileReport(
         Clusters.KEY,
         Optional.of(decision),
         List.of(),
-        Optional.of(settlement),
+        Optional.of(completed),
         Optional.empty(),
         "",
         Duration.ofMillis(5),

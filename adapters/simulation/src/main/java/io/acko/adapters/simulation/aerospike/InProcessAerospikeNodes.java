@@ -64,9 +64,9 @@ public final class InProcessAerospikeNodes implements AerospikeInfoReader, Aeros
   }
 
   private <T> SortedMap<String, Reading<T>> each(
-      List<AerospikeEndpoint> nodes, Duration within, Function<UnaryOperator<String>, T> question) {
+      List<AerospikeEndpoint> nodes, Duration within, Function<UnaryOperator<String>, T> query) {
     SortedMap<String, Reading<T>> readings = new TreeMap<>();
-    nodes.forEach(node -> readings.put(node.pod(), line.to(node, within).map(question)));
+    nodes.forEach(node -> readings.put(node.pod(), line.to(node, within).map(query)));
     return readings;
   }
 }

@@ -43,9 +43,9 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   private static final Duration INIT_CONTAINER_TIMEOUT = Duration.ofSeconds(4);
 
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final ObjectStore store;
-  private final RandomStream chance;
+  private final RandomStream random;
   private final Mesh mesh;
   private final TreeMap<String, Running> running = new TreeMap<>();
   private final InProcessAerospikeNodes nodes = new InProcessAerospikeNodes(this::reach);
@@ -57,15 +57,15 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private record Running(ObjectKey pod, Server server, InfoHandler handler) {}
 
   /** Creates a simulation with few partitions, for speed. */
-  public SimulatedAerospike(SimulationEngine world, ObjectStore store) {
-    this(world, store, MeshSettings.fast());
+  public SimulatedAerospike(SimulationEngine engine, ObjectStore store) {
+    this(engine, store, MeshSettings.fast());
   }
 
-  public SimulatedAerospike(SimulationEngine world, ObjectStore store, MeshSettings settings) {
-    this.world = world;
+  public SimulatedAerospike(SimulationEngine engine, ObjectStore store, MeshSettings settings) {
+    this.engine = engine;
     this.store = store;
-    this.chance = world.seed().stream("fabric");
-    this.mesh = new Mesh(settings, world.seed().stream("mesh"));
+    this.random = engine.seed().stream("fabric");
+    this.mesh = new Mesh(settings, engine.seed().stream("mesh"));
     store.listen(this);
   }
 
@@ -98,7 +98,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   public Optional<ContainerExit> startupFailure(StoredObject pod) {
     Optional<StartupError> rejection = parseConf(pod).rejected();
     rejection.ifPresent(
-        output -> world.addTrace("server", "refused", pod.key().name() + " " + output.text()));
+        output -> engine.addTrace("server", "refused", pod.key().name() + " " + output.text()));
     return rejection.map(
         output ->
             new ContainerExit(
@@ -188,7 +188,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         mesh.wipe(pod.uid().text());
       }
     } else if (pod.terminating()) {
-      world.after(chance.between(FASTEST_STOP, SLOWEST_STOP), () -> stop(pod));
+      engine.after(random.between(FASTEST_STOP, SLOWEST_STOP), () -> stop(pod));
     } else if (!running.containsKey(pod.uid().text())) {
       start(pod);
     }
@@ -230,7 +230,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   public void outlive(StoredObject pod, Duration time) {
     Running left = running.remove(pod.uid().text());
     if (left != null) {
-      world.after(time, () -> mesh.stop(left.server(), true, now()));
+      engine.after(time, () -> mesh.stop(left.server(), true, now()));
     }
   }
 
@@ -274,6 +274,6 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   }
 
   private long now() {
-    return world.now().toEpochMilli();
+    return engine.now().toEpochMilli();
   }
 }

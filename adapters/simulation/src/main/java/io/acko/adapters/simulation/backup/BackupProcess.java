@@ -26,7 +26,7 @@ public final class BackupProcess implements ReconcileExecutor {
   /** Longer than the spacing of reconciles, so that some of them see a stale status. */
   private static final Duration CACHE_LAG = Duration.ofMillis(1500);
 
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final OperatorProcess clusters;
   private final BackupLoop loop;
   private boolean alive = true;
@@ -39,17 +39,17 @@ public final class BackupProcess implements ReconcileExecutor {
    * @param problems receives what the process would log
    */
   public BackupProcess(
-      SimulationEngine world,
+      SimulationEngine engine,
       SimulatedKubernetes kubernetes,
       SimulatedAerospike aerospike,
       UnaryOperator<JobRepository> bug,
       Consumer<String> problems) {
-    this.world = world;
-    clusters = new OperatorProcess(world, kubernetes, aerospike, () -> alive, _ -> {});
+    this.engine = engine;
+    clusters = new OperatorProcess(engine, kubernetes, aerospike, () -> alive, _ -> {});
     ReconcileBackup reconcile =
         new ReconcileBackup(
             new BackupPlanner(CircuitBreakerConfig.DEFAULT),
-            new StoreBackupRepository(world, kubernetes.api(), CACHE_LAG, this::changed),
+            new StoreBackupRepository(engine, kubernetes.api(), CACHE_LAG, this::changed),
             bug.apply(new StoreJobRepository(kubernetes.api())),
             clusters.observer(),
             clusters.infoReader(),
@@ -77,13 +77,13 @@ public final class BackupProcess implements ReconcileExecutor {
 
   @Override
   public void start(ClusterKey key, Runnable reconcile) {
-    world.after(Duration.ofMillis(1), reconcile);
+    engine.after(Duration.ofMillis(1), reconcile);
   }
 
   @Override
   public void wakeAt(Instant at, Runnable wake) {
     long mine = ++timers;
-    world.at(
+    engine.at(
         at.plusMillis(1),
         () -> {
           if (mine == timers) {

@@ -36,7 +36,7 @@ final class JobContainers {
   private final SimulatedBackupStore store;
   private final List<String> keys;
   private final StoredObject pod;
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final Map<String, String> variables = new TreeMap<>();
   private final Map<String, Integer> written = new TreeMap<>();
   private JsonObject result = JsonObject.EMPTY;
@@ -45,12 +45,12 @@ final class JobContainers {
   interface Action extends Supplier<Optional<String>> {}
 
   JobContainers(
-      SimulationEngine world,
+      SimulationEngine engine,
       SimulatedAerospike aerospike,
       SimulatedBackupStore store,
       List<String> keys,
       StoredObject pod) {
-    this.world = world;
+    this.engine = engine;
     this.aerospike = aerospike;
     this.store = store;
     this.keys = keys;
@@ -172,7 +172,7 @@ final class JobContainers {
         String value = records.getOrDefault(key, "");
         if (path.filter(
                 one ->
-                    one.write(key, value, world.now().toEpochMilli())
+                    one.write(key, value, engine.now().toEpochMilli())
                         instanceof DataPath.Write.Acked)
             .isEmpty()) {
           return Optional.of("JobFailed A write has failed");

@@ -27,7 +27,7 @@ public final class SimulatedJobs {
   /** A deleted pod keeps running this long, as it does while its kubelet is slow. */
   private static final Duration TERMINATION_TIME = Duration.ofSeconds(10);
 
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final ObjectStore objects;
   private final SimulatedAerospike aerospike;
   private final SimulatedBackupStore store;
@@ -36,12 +36,12 @@ public final class SimulatedJobs {
 
   /** Starts to run Jobs. A scan finds the records that have one of the given keys. */
   public SimulatedJobs(
-      SimulationEngine world,
+      SimulationEngine engine,
       ObjectStore objects,
       SimulatedAerospike aerospike,
       SimulatedBackupStore store,
       List<String> keys) {
-    this.world = world;
+    this.engine = engine;
     this.objects = objects;
     this.aerospike = aerospike;
     this.store = store;
@@ -52,11 +52,11 @@ public final class SimulatedJobs {
   private void changed(StoreChange change) {
     StoredObject object = change.after();
     if (change.isOf(Kinds.JOB) && change.kind() == StoreChange.Kind.ADDED) {
-      world.after(Duration.ofMillis(100), () -> live(object).ifPresent(this::createPod));
+      engine.after(Duration.ofMillis(100), () -> live(object).ifPresent(this::createPod));
     } else if (change.isOf(Kinds.JOB_POD)
         && object.terminating()
         && !change.before().terminating()) {
-      world.after(TERMINATION_TIME, () -> remove(object));
+      engine.after(TERMINATION_TIME, () -> remove(object));
     }
   }
 
@@ -114,7 +114,7 @@ public final class SimulatedJobs {
           Stream.of("initContainers", "containers")
               .flatMap(list -> pod.spec().list(list).maps().stream())
               .toList();
-      scripts = new JobContainers(world, aerospike, store, keys, pod);
+      scripts = new JobContainers(engine, aerospike, store, keys, pod);
     }
 
     void start(int container) {
@@ -125,8 +125,8 @@ public final class SimulatedJobs {
       report(
           container,
           "Running",
-          JsonObject.of("running", JsonObject.of("startedAt", world.now().toString())));
-      world.after(ACTION_TIME, () -> live(pod).ifPresent(_ -> perform(container, actions)));
+          JsonObject.of("running", JsonObject.of("startedAt", engine.now().toString())));
+      engine.after(ACTION_TIME, () -> live(pod).ifPresent(_ -> perform(container, actions)));
     }
 
     private void perform(int container, List<JobContainers.Action> actions) {

@@ -68,9 +68,9 @@ final class ProfileRunner {
   }
 
   /** Runs a range of seeds on all cores and reports the first failures. */
-  int many(SimulationProfile world, long from, long count) {
+  int many(SimulationProfile profile, long from, long count) {
     SeedRunSummary summary =
-        new SeedRunner(seed -> world.scenario(seed).wiredBy(wiring), this::printProgress)
+        new SeedRunner(seed -> profile.scenario(seed).wiredBy(wiring), this::printProgress)
             .run(from, count);
     String report =
         FailureReport.of(

@@ -8,23 +8,23 @@ import java.util.function.Consumer;
 
 /** A controller's work queue, with deduplication and a random delay. */
 final class ControllerQueue<T extends Comparable<T>> {
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final RandomStream random;
   private final Duration longestWait;
   private final Consumer<T> handler;
   private final TreeSet<T> waiting = new TreeSet<>();
 
   ControllerQueue(
-      SimulationEngine world, String controller, Duration longestWait, Consumer<T> handler) {
-    this.world = world;
-    this.random = world.seed().stream(controller);
+      SimulationEngine engine, String controller, Duration longestWait, Consumer<T> handler) {
+    this.engine = engine;
+    this.random = engine.seed().stream(controller);
     this.longestWait = longestWait;
     this.handler = handler;
   }
 
   void add(T key) {
     if (waiting.add(key)) {
-      world.after(
+      engine.after(
           random.between(Duration.ofMillis(5), longestWait),
           () -> {
             waiting.remove(key);

@@ -16,9 +16,9 @@ final class GarbageCollector implements StoreChange.Listener {
   private final Set<String> living = new TreeSet<>();
   private final ControllerQueue<String> queue;
 
-  GarbageCollector(SimulationEngine world, ObjectStore store) {
+  GarbageCollector(SimulationEngine engine, ObjectStore store) {
     this.store = store;
-    this.queue = new ControllerQueue<>(world, "garbage-collector", LONGEST_WAIT, this::collect);
+    this.queue = new ControllerQueue<>(engine, "garbage-collector", LONGEST_WAIT, this::collect);
   }
 
   @Override

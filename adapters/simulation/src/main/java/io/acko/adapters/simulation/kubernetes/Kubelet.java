@@ -28,7 +28,7 @@ final class Kubelet implements StoreChange.Listener {
   /** Without a preStop hook, a server with little data has stopped after this time (measured). */
   private static final Duration FASTEST_END = Duration.ofMillis(400);
 
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final ObjectStore store;
   private final RandomStream random;
   private final Scheduler scheduler;
@@ -46,12 +46,12 @@ final class Kubelet implements StoreChange.Listener {
   private int addresses;
   private boolean ipv6Only;
 
-  Kubelet(SimulationEngine world, ObjectStore store, Scheduler scheduler) {
+  Kubelet(SimulationEngine engine, ObjectStore store, Scheduler scheduler) {
     this.scheduler = scheduler;
-    this.world = world;
+    this.engine = engine;
     this.store = store;
     this.initContainers = new InitContainers(store);
-    this.random = world.seed().stream("kubelet");
+    this.random = engine.seed().stream("kubelet");
   }
 
   void setPodBehavior(PodBehavior next) {
@@ -87,19 +87,19 @@ final class Kubelet implements StoreChange.Listener {
       end(pod);
     } else if (!pod.pod().node().isEmpty() && begun.add(pod.uid().text())) {
       Duration pull = random.between(Duration.ofMillis(500), Duration.ofSeconds(15));
-      world.after(pull, () -> initialize(pod, world.now()));
+      engine.after(pull, () -> initialize(pod, engine.now()));
     } else if (isGated(pod) && !pod.pod().nodeUnreachable()) {
       updateReadiness(pod);
     } else if (isGateClosed(pod) != isGateClosed(change.before())) {
-      world.after(JOIN_PROBE_PERIOD, () -> probe(pod, pod.pod().address()));
+      engine.after(JOIN_PROBE_PERIOD, () -> probe(pod, pod.pod().address()));
     }
   }
 
   /** Updates pod readiness after a readiness gate change. */
   private void updateReadiness(StoredObject pod) {
-    PodState heeded = pod.pod().probed(pod.pod().containersReady(), true, world.now());
-    if (heeded.ready() != pod.pod().ready() && pod.unpullableContainer().isEmpty()) {
-      update(pod, _ -> heeded);
+    PodState updated = pod.pod().probed(pod.pod().containersReady(), true, engine.now());
+    if (updated.ready() != pod.pod().ready() && pod.unpullableContainer().isEmpty()) {
+      update(pod, _ -> updated);
     }
   }
 
@@ -108,13 +108,13 @@ final class Kubelet implements StoreChange.Listener {
     living(seen)
         .ifPresent(
             pod -> {
-              boolean timedOut = !world.now().isBefore(since.plus(StartupFiles.OPERATOR_TIMEOUT));
+              boolean timedOut = !engine.now().isBefore(since.plus(StartupFiles.OPERATOR_TIMEOUT));
               if (initContainers.haveAddresses(pod, timedOut)
                   && initContainers.prepareVolumes(
                       pod, timedOut, () -> update(pod, PodState::withVolumesPrepared))) {
-                refill(pod, new RefillRun(info, world.now()));
+                refill(pod, new RefillRun(info, engine.now()));
               } else {
-                world.after(INIT_POLL_INTERVAL, () -> initialize(pod, since));
+                engine.after(INIT_POLL_INTERVAL, () -> initialize(pod, since));
               }
             });
   }
@@ -128,13 +128,13 @@ final class Kubelet implements StoreChange.Listener {
       return;
     }
     boolean due = PodFiles.of(store, pod.get()).text(StartupFiles.REFILL_DUE).isPresent();
-    run.poll(container.get(), due, world.now())
+    run.poll(container.get(), due, engine.now())
         .ifPresentOrElse(
             report -> {
               update(pod.get(), state -> state.withRefillReport(report));
               start(seen, FIRST_CRASH_WAIT);
             },
-            () -> world.after(INIT_POLL_INTERVAL, () -> refill(seen, run)));
+            () -> engine.after(INIT_POLL_INTERVAL, () -> refill(seen, run)));
   }
 
   private void start(StoredObject seen, Duration crashWait) {
@@ -142,7 +142,7 @@ final class Kubelet implements StoreChange.Listener {
         .ifPresent(
             pod -> {
               if (lacksServerImage(pod)) {
-                update(pod, state -> state.pullFailed(world.now()));
+                update(pod, state -> state.pullFailed(engine.now()));
                 return;
               }
               if (ipv6Only) {
@@ -150,8 +150,8 @@ final class Kubelet implements StoreChange.Listener {
                     pod,
                     state ->
                         state
-                            .started("fd00::" + ++addresses, world.now())
-                            .failing("Error", ContainerExit.ERROR, world.now()));
+                            .started("fd00::" + ++addresses, engine.now())
+                            .failing("Error", ContainerExit.ERROR, engine.now()));
                 return;
               }
               Optional<ContainerExit> end = endsAtOnce(pod);
@@ -162,13 +162,13 @@ final class Kubelet implements StoreChange.Listener {
               String ip = "10.0." + ++addresses / 250 + "." + (addresses % 250 + 1);
               update(
                   pod,
-                  state -> state.initialised(PodFiles.of(store, pod)).started(ip, world.now()));
+                  state -> state.initialised(PodFiles.of(store, pod)).started(ip, engine.now()));
               // A preflight pod has no data to load.
               Duration warming =
                   pod.isPreflightPod()
                       ? Duration.ofSeconds(3)
                       : random.between(Duration.ofSeconds(1), Duration.ofSeconds(20));
-              world.after(warming, () -> probe(pod, ip));
+              engine.after(warming, () -> probe(pod, ip));
             });
   }
 
@@ -189,11 +189,12 @@ final class Kubelet implements StoreChange.Listener {
             + ": back-off "
             + wait.toSeconds()
             + "s restarting";
-    update(pod, state -> state.initialised(PodFiles.of(store, pod)).failing(why, end, world.now()));
+    update(
+        pod, state -> state.initialised(PodFiles.of(store, pod)).failing(why, end, engine.now()));
     Duration doubled = wait.multipliedBy(2);
     Duration next = doubled.compareTo(LONGEST_CRASH_WAIT) > 0 ? LONGEST_CRASH_WAIT : doubled;
     if (!pod.isPreflightPod()) {
-      world.after(wait, () -> start(pod, next));
+      engine.after(wait, () -> start(pod, next));
     }
   }
 
@@ -204,13 +205,13 @@ final class Kubelet implements StoreChange.Listener {
         .ifPresent(
             pod -> {
               if (isGateClosed(pod)) {
-                update(pod, state -> state.probed(false, isGated(pod), world.now()));
+                update(pod, state -> state.probed(false, isGated(pod), engine.now()));
               } else if (!joinCheck.test(pod)) {
-                world.after(JOIN_PROBE_PERIOD, () -> probe(pod, ip));
+                engine.after(JOIN_PROBE_PERIOD, () -> probe(pod, ip));
               } else if (behavior.passesProbes(pod)) {
-                update(pod, state -> state.probed(true, isGated(pod), world.now()));
+                update(pod, state -> state.probed(true, isGated(pod), engine.now()));
               } else {
-                world.after(PROBE_PERIOD, () -> probe(pod, ip));
+                engine.after(PROBE_PERIOD, () -> probe(pod, ip));
               }
             });
   }
@@ -230,9 +231,9 @@ final class Kubelet implements StoreChange.Listener {
               update(
                   pod,
                   state ->
-                      state.failing("Error: exit code 137", ContainerExit.KILLED, world.now()));
+                      state.failing("Error: exit code 137", ContainerExit.KILLED, engine.now()));
               Duration wait = random.between(Duration.ofMillis(300), FIRST_CRASH_WAIT);
-              world.after(wait, () -> start(pod, FIRST_CRASH_WAIT));
+              engine.after(wait, () -> start(pod, FIRST_CRASH_WAIT));
             });
   }
 
@@ -250,9 +251,9 @@ final class Kubelet implements StoreChange.Listener {
         .ifPresent(
             pod -> {
               ending.add(pod.uid().text());
-              world.after(NODE_GRACE_PERIOD, () -> markUnreachable(pod));
+              engine.after(NODE_GRACE_PERIOD, () -> markUnreachable(pod));
               Duration forced = random.between(Duration.ofSeconds(10), Duration.ofMinutes(4));
-              world.after(
+              engine.after(
                   NODE_GRACE_PERIOD.plus(outage.orElse(forced)),
                   () -> endOutage(pod, outage.isPresent(), reboots));
             });
@@ -273,20 +274,20 @@ final class Kubelet implements StoreChange.Listener {
           back.get(),
           state ->
               state
-                  .started(state.address(), world.now())
-                  .probed(state.containersReady(), isGated(pod), world.now()));
+                  .started(state.address(), engine.now())
+                  .probed(state.containersReady(), isGated(pod), engine.now()));
     }
   }
 
   private void markUnreachable(StoredObject pod) {
-    scheduler.markUnreachable(pod.pod().node(), world.now());
+    scheduler.markUnreachable(pod.pod().node(), engine.now());
     WriteCondition same = new WriteCondition(Optional.of(pod.uid()), Optional.empty());
     store
         .get(pod.key())
         .ifPresent(
             now ->
                 store.updateStatus(
-                    StoreWriter.KUBELET, pod.key(), same, now.pod().unreachable(world.now())));
+                    StoreWriter.KUBELET, pod.key(), same, now.pod().unreachable(engine.now())));
   }
 
   void setReadinessGate(ObjectKey key, boolean open) {
@@ -299,7 +300,7 @@ final class Kubelet implements StoreChange.Listener {
                     state ->
                         state
                             .gated(open)
-                            .probed(state.containersReady(), isGated(pod), world.now())));
+                            .probed(state.containersReady(), isGated(pod), engine.now())));
   }
 
   private void end(StoredObject pod) {
@@ -313,8 +314,8 @@ final class Kubelet implements StoreChange.Listener {
           pod.pod().running() ? Duration.ofSeconds(Math.max(1, grace)) : Duration.ofSeconds(1);
       Duration least =
           most.compareTo(Duration.ofSeconds(1)) > 0 ? FASTEST_END : Duration.ofMillis(50);
-      update(pod, state -> state.probed(false, isGated(pod), world.now()));
-      world.after(
+      update(pod, state -> state.probed(false, isGated(pod), engine.now()));
+      engine.after(
           random.between(least, most),
           () -> store.finish(StoreWriter.KUBELET, pod.key(), pod.uid()));
     }

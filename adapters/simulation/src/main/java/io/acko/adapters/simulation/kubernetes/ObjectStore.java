@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 
 /** The simulated API server and etcd, with one resourceVersion counter for all objects. */
 public final class ObjectStore {
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final RandomStream uids;
   private final Map<String, TreeMap<ObjectKey, StoredObject>> kinds = new TreeMap<>();
   private final List<AdmissionHook> admissions = new ArrayList<>();
@@ -28,9 +28,9 @@ public final class ObjectStore {
   private long version = 1000;
   private boolean inDryRun;
 
-  public ObjectStore(SimulationEngine world) {
-    this.world = world;
-    this.uids = world.seed().stream("uids");
+  public ObjectStore(SimulationEngine engine) {
+    this.engine = engine;
+    this.uids = engine.seed().stream("uids");
   }
 
   public void admit(AdmissionHook admission) {
@@ -186,9 +186,9 @@ public final class ObjectStore {
 
   /** Sets the initial status of a new object without changing its resourceVersion. */
   public WriteResponse setInitialStatus(StoredObject fresh, ObjectStatus status) {
-    StoredObject born = fresh.withStatus(status, fresh.version());
-    ofKind(born.key().kind()).put(born.key(), born);
-    return new Accepted(born, true);
+    StoredObject created = fresh.withStatus(status, fresh.version());
+    ofKind(created.key().kind()).put(created.key(), created);
+    return new Accepted(created, true);
   }
 
   /** Updates the status subresource. */
@@ -220,7 +220,7 @@ public final class ObjectStore {
     }
     return live.terminating()
         ? new Accepted(live, false)
-        : accept(StoreChange.Kind.MODIFIED, by, live, live.deleted(world.now(), ++version));
+        : accept(StoreChange.Kind.MODIFIED, by, live, live.deleted(engine.now(), ++version));
   }
 
   /** Deletes a pod with a grace period of zero, so without waiting for its kubelet. */
@@ -273,7 +273,7 @@ public final class ObjectStore {
     Uid uid = new Uid(Long.toHexString(uids.next()));
     StoredObject fresh =
         StoredObject.created(
-                key, uid, world.now(), ++version, ApiDefaults.onCreate(key.kind(), next))
+                key, uid, engine.now(), ++version, ApiDefaults.onCreate(key.kind(), next))
             .ownedBy(owners);
     return accept(StoreChange.Kind.ADDED, by, fresh, fresh);
   }
@@ -303,7 +303,7 @@ public final class ObjectStore {
     } else {
       ofKind(after.key().kind()).put(after.key(), after);
     }
-    world.addTrace(by.toString(), kind.name(), after.key() + "@" + after.version());
+    engine.addTrace(by.toString(), kind.name(), after.key() + "@" + after.version());
     notifier.publish(new StoreChange(kind, by, before, after));
     return new Accepted(after, true);
   }

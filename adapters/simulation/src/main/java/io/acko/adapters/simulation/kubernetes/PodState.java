@@ -55,7 +55,7 @@ public record PodState(
       boolean gateOpen,
       boolean ready,
       Optional<Instant> notReadySince,
-      String trouble) {
+      String waitingReason) {
     this(
         node,
         address,
@@ -64,7 +64,7 @@ public record PodState(
         gateOpen,
         ready,
         notReadySince,
-        trouble,
+        waitingReason,
         Optional.empty(),
         false,
         false,

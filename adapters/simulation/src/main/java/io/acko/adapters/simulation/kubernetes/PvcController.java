@@ -26,15 +26,15 @@ final class PvcController implements StoreChange.Listener {
   private static final Duration SHORTEST_BINDING = Duration.ofMillis(200);
   private static final Duration LONGEST_BINDING = Duration.ofSeconds(3);
 
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final ObjectStore store;
   private final RandomStream random;
   private Duration delay = Duration.ZERO;
 
-  PvcController(SimulationEngine world, ObjectStore store) {
-    this.world = world;
+  PvcController(SimulationEngine engine, ObjectStore store) {
+    this.engine = engine;
     this.store = store;
-    this.random = world.seed().stream("claims");
+    this.random = engine.seed().stream("claims");
   }
 
   static boolean isBound(StoredObject claim) {
@@ -49,14 +49,14 @@ final class PvcController implements StoreChange.Listener {
   public void changed(StoreChange change) {
     if (change.isOf(Kinds.PVC) && change.kind() == StoreChange.Kind.ADDED) {
       if (delay.isPositive()) {
-        world.after(SHORTEST_BINDING, () -> recordTimeout(change.after()));
+        engine.after(SHORTEST_BINDING, () -> recordTimeout(change.after()));
       }
       provide(change.after());
     } else if (change.isOf(Kinds.PVC) && requestsMoreStorage(change)) {
-      world.after(Duration.ZERO, () -> report(change.after(), RESIZING));
+      engine.after(Duration.ZERO, () -> report(change.after(), RESIZING));
       provide(change.after());
     } else if (change.isOf(Kinds.PVC) || isPodGone(change)) {
-      world.after(Duration.ofMillis(10), this::releaseUnused);
+      engine.after(Duration.ofMillis(10), this::releaseUnused);
     }
   }
 
@@ -66,7 +66,7 @@ final class PvcController implements StoreChange.Listener {
   }
 
   private void provide(StoredObject claim) {
-    world.after(
+    engine.after(
         random.between(SHORTEST_BINDING, LONGEST_BINDING).plus(delay), () -> report(claim, BOUND));
   }
 

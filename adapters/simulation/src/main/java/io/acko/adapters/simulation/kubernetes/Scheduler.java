@@ -23,10 +23,10 @@ final class Scheduler implements StoreChange.Listener {
   private final TreeMap<String, NodeCapacity> rooms = new TreeMap<>();
   private final ControllerQueue<ObjectKey> queue;
 
-  Scheduler(SimulationEngine world, ObjectStore store, List<String> hosts) {
+  Scheduler(SimulationEngine engine, ObjectStore store, List<String> hosts) {
     this.store = store;
     this.nodes = hosts;
-    this.queue = new ControllerQueue<>(world, "scheduler", LONGEST_WAIT, this::schedule);
+    this.queue = new ControllerQueue<>(engine, "scheduler", LONGEST_WAIT, this::schedule);
   }
 
   @Override

@@ -22,39 +22,39 @@ public final class SimulatedKubernetes {
   private final Scheduler scheduler;
   private final PvcController claims;
 
-  public SimulatedKubernetes(SimulationEngine world) {
-    this(world, true);
+  public SimulatedKubernetes(SimulationEngine engine) {
+    this(engine, true);
   }
 
-  private SimulatedKubernetes(SimulationEngine world, boolean controlled) {
-    store = new ObjectStore(world);
-    watches = new WatchHub(world, store);
+  private SimulatedKubernetes(SimulationEngine engine, boolean controlled) {
+    store = new ObjectStore(engine);
+    watches = new WatchHub(engine, store);
     api = new FaultInjectingApi(store);
-    scheduler = new Scheduler(world, store, HOSTS);
-    kubelet = new Kubelet(world, store, scheduler);
-    claims = new PvcController(world, store);
+    scheduler = new Scheduler(engine, store, HOSTS);
+    kubelet = new Kubelet(engine, store, scheduler);
+    claims = new PvcController(engine, store);
     if (controlled) {
-      control(world);
+      control(engine);
     }
   }
 
   /** Creates only an API server. */
-  public static SimulatedKubernetes withoutControllers(SimulationEngine world) {
-    return new SimulatedKubernetes(world, false);
+  public static SimulatedKubernetes withoutControllers(SimulationEngine engine) {
+    return new SimulatedKubernetes(engine, false);
   }
 
   /** Creates an API server with controllers, but without scheduler and kubelet. */
-  public static SimulatedKubernetes withoutNodes(SimulationEngine world) {
-    SimulatedKubernetes kubernetes = new SimulatedKubernetes(world, false);
-    kubernetes.store.listen(new GarbageCollector(world, kubernetes.store));
-    kubernetes.store.listen(new StatefulSetController(world, kubernetes.store));
+  public static SimulatedKubernetes withoutNodes(SimulationEngine engine) {
+    SimulatedKubernetes kubernetes = new SimulatedKubernetes(engine, false);
+    kubernetes.store.listen(new GarbageCollector(engine, kubernetes.store));
+    kubernetes.store.listen(new StatefulSetController(engine, kubernetes.store));
     kubernetes.store.listen(kubernetes.claims);
     return kubernetes;
   }
 
-  private void control(SimulationEngine world) {
-    store.listen(new GarbageCollector(world, store));
-    store.listen(new StatefulSetController(world, store));
+  private void control(SimulationEngine engine) {
+    store.listen(new GarbageCollector(engine, store));
+    store.listen(new StatefulSetController(engine, store));
     store.listen(claims);
     store.listen(scheduler);
     store.listen(kubelet);

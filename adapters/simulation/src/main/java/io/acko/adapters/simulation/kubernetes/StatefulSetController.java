@@ -16,14 +16,14 @@ final class StatefulSetController implements StoreChange.Listener {
   private final PodFactory maker;
   private final ControllerQueue<ObjectKey> queue;
 
-  StatefulSetController(SimulationEngine world, ObjectStore store) {
+  StatefulSetController(SimulationEngine engine, ObjectStore store) {
     this.store = store;
-    this.queue = new ControllerQueue<>(world, "statefulsets", LONGEST_WAIT, this::sync);
+    this.queue = new ControllerQueue<>(engine, "statefulsets", LONGEST_WAIT, this::sync);
     this.maker =
         new PodFactory(
             store,
             new ControllerQueue<ObjectKey>(
-                    world, "statefulset retries", LONGEST_BACKOFF, this::sync)
+                    engine, "statefulset retries", LONGEST_BACKOFF, this::sync)
                 ::add);
   }
 

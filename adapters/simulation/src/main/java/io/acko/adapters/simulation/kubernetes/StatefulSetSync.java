@@ -60,7 +60,7 @@ final class StatefulSetSync {
   }
 
   private boolean scaleDown() {
-    for (StoredObject pod : condemned()) {
+    for (StoredObject pod : surplusPods()) {
       if (!pod.terminating()) {
         delete(pod);
       }
@@ -114,15 +114,15 @@ final class StatefulSetSync {
   }
 
   /** Returns the surplus pods, highest ordinal first. */
-  private List<StoredObject> condemned() {
-    List<StoredObject> condemned = new ArrayList<>();
+  private List<StoredObject> surplusPods() {
+    List<StoredObject> surplusPods = new ArrayList<>();
     for (StoredObject pod : store.list(Kinds.POD)) {
       if (pod.owner().equals(Optional.of(set.uid())) && ordinal(pod) >= desired) {
-        condemned.add(0, pod);
+        surplusPods.add(0, pod);
       }
     }
-    condemned.sort((one, other) -> Integer.compare(ordinal(other), ordinal(one)));
-    return condemned;
+    surplusPods.sort((one, other) -> Integer.compare(ordinal(other), ordinal(one)));
+    return surplusPods;
   }
 
   private Optional<StoredObject> pod(int ordinal) {

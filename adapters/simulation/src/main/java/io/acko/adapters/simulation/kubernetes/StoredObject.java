@@ -73,9 +73,17 @@ public final class StoredObject {
   }
 
   StoredObject rewritten(JsonObject next, long at) {
-    boolean meant = !next.without("metadata").equals(written.without("metadata"));
+    boolean specChanged = !next.without("metadata").equals(written.without("metadata"));
     return new StoredObject(
-        key, uid, createdAt, at, meant ? counted() : generation, deletedAt, next, owners, status);
+        key,
+        uid,
+        createdAt,
+        at,
+        specChanged ? counted() : generation,
+        deletedAt,
+        next,
+        owners,
+        status);
   }
 
   StoredObject withStatus(ObjectStatus next, long at) {

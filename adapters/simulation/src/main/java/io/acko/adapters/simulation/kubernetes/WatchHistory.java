@@ -17,22 +17,22 @@ final class WatchHistory implements StoreChange.Listener {
   /** The number of changes retained. A real API server retains five minutes. */
   private static final int WINDOW = 100;
 
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final ObjectStore store;
   private final Deque<TimedChange> window = new ArrayDeque<>();
   private long compacted;
 
   private record TimedChange(Instant at, StoreChange change) {}
 
-  WatchHistory(SimulationEngine world, ObjectStore store) {
-    this.world = world;
+  WatchHistory(SimulationEngine engine, ObjectStore store) {
+    this.engine = engine;
     this.store = store;
     this.compacted = store.version();
   }
 
   @Override
   public void changed(StoreChange change) {
-    window.addLast(new TimedChange(world.now(), change));
+    window.addLast(new TimedChange(engine.now(), change));
     if (window.size() > WINDOW) {
       compacted = window.removeFirst().change().after().version();
     }

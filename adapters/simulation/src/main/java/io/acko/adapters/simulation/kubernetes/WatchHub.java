@@ -19,7 +19,7 @@ import java.util.TreeMap;
 public final class WatchHub {
   private static final Duration LONGEST_LIST = Duration.ofMillis(300);
 
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final ObjectStore store;
   private final RandomStream random;
   private final WatchHistory history;
@@ -31,11 +31,11 @@ public final class WatchHub {
   private int drops;
   private boolean coalescing;
 
-  public WatchHub(SimulationEngine world, ObjectStore store) {
-    this.world = world;
+  public WatchHub(SimulationEngine engine, ObjectStore store) {
+    this.engine = engine;
     this.store = store;
-    this.random = world.seed().stream("watches");
-    this.history = new WatchHistory(world, store);
+    this.random = engine.seed().stream("watches");
+    this.history = new WatchHistory(engine, store);
     store.listen(history);
     store.listen(change -> List.copyOf(feeds).forEach(feed -> feed.changed(change)));
   }
@@ -81,7 +81,7 @@ public final class WatchHub {
   /** Lists and watches a kind until the result is closed. */
   public Subscription watch(String kind, Watcher watcher) {
     Subscription feed = new Subscription(kind, watcher);
-    world.after(random.between(Duration.ZERO, LONGEST_LIST), feed::begin);
+    engine.after(random.between(Duration.ZERO, LONGEST_LIST), feed::begin);
     return feed;
   }
 
@@ -119,7 +119,7 @@ public final class WatchHub {
       }
       feeds.add(this);
       Duration lag = behind;
-      long version = lag.isZero() ? store.version() : history.versionAt(world.now().minus(lag));
+      long version = lag.isZero() ? store.version() : history.versionAt(engine.now().minus(lag));
       Collection<StoredObject> snapshot =
           lag.isZero() ? List.copyOf(store.list(kind)) : history.list(kind, version);
       deliver(
@@ -142,8 +142,8 @@ public final class WatchHub {
       drops++;
       latest.clear();
       feeds.remove(this);
-      world.addTrace("watch", "dropped", kind);
-      world.after(absence, this::reconnect);
+      engine.addTrace("watch", "dropped", kind);
+      engine.after(absence, this::reconnect);
     }
 
     private void reconnect() {
@@ -151,7 +151,7 @@ public final class WatchHub {
         return;
       }
       if (!history.reaches(seen) || !behind.isZero()) {
-        world.addTrace("watch", "gone", kind);
+        engine.addTrace("watch", "gone", kind);
         begin();
         return;
       }
@@ -176,10 +176,10 @@ public final class WatchHub {
 
     private void deliver(Duration lag, Runnable delivery) {
       Duration longest = delays.getOrDefault(kind, longestDelay);
-      Instant drawn = world.now().plus(lag).plus(random.between(Duration.ofMillis(1), longest));
+      Instant drawn = engine.now().plus(lag).plus(random.between(Duration.ofMillis(1), longest));
       last = drawn.isAfter(last) ? drawn : last;
       int mine = connection;
-      world.at(
+      engine.at(
           last,
           () -> {
             if (open && mine == connection) {

@@ -8,23 +8,23 @@ import java.util.Optional;
 
 /** The operator's clock, which can be skewed or stopped. */
 public final class OperatorClock implements TimeSource {
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private Duration ahead = Duration.ZERO;
   private Optional<Instant> stopped = Optional.empty();
   private int changeCount;
 
-  OperatorClock(SimulationEngine world) {
-    this.world = world;
+  OperatorClock(SimulationEngine engine) {
+    this.engine = engine;
   }
 
   @Override
   public Instant now() {
-    return stopped.orElseGet(() -> world.now().plus(ahead));
+    return stopped.orElseGet(() -> engine.now().plus(ahead));
   }
 
   /** Sets the offset from simulated time, and restarts the clock if it is stopped. */
   public void set(Duration difference) {
-    world.addTrace("clock", "set", difference.toString());
+    engine.addTrace("clock", "set", difference.toString());
     ahead = difference;
     stopped = Optional.empty();
     changeCount++;
@@ -32,7 +32,7 @@ public final class OperatorClock implements TimeSource {
 
   /** Stops the clock until {@link #set} is called. */
   public void stop() {
-    world.addTrace("clock", "stopped", "");
+    engine.addTrace("clock", "stopped", "");
     stopped = Optional.of(now());
     changeCount++;
   }

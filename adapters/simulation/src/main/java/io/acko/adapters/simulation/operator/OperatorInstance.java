@@ -29,7 +29,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   private static final Duration SLOWEST = Duration.ofMillis(25);
 
   private final SimulatedOperator operator;
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final RandomStream random;
   private final KubernetesPorts process;
   private final ReconcileCluster reconcile;
@@ -43,8 +43,8 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   OperatorInstance(
       SimulatedOperator operator, ReconcilePlanner reconciliation, OperatorWiring wiring) {
     this.operator = operator;
-    this.world = operator.world();
-    this.random = world.seed().stream("latency" + operator.kubernetes().api().calls());
+    this.engine = operator.engine();
+    this.random = engine.seed().stream("latency" + operator.kubernetes().api().calls());
     this.process = operator.connect(this::changed);
     this.reconcile =
         wiring.wire(
@@ -104,13 +104,13 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   @Override
   public void onReconciled(ReconcileReport report) {
     if (!report.remark().isEmpty()) {
-      world.addTrace("operator", "remark", report.remark());
+      engine.addTrace("operator", "remark", report.remark());
     }
   }
 
   @Override
   public void onRemoved(ClusterKey key) {
-    world.addTrace("operator", "forgot", key.toString());
+    engine.addTrace("operator", "forgot", key.toString());
   }
 
   private void proceed(ClusterKey key, ReconcileRun reconcileRun) {
@@ -154,7 +154,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   }
 
   private IoResponse noted(ClusterKey key, IoRequest call, IoResponse response) {
-    world.addTrace("operator", call.getClass().getSimpleName(), subject(key, call));
+    engine.addTrace("operator", call.getClass().getSimpleName(), subject(key, call));
     operator.listeners().forEach(watch -> watch.onResponse(key, call, response));
     return response;
   }
@@ -170,7 +170,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
     try {
       reconcileRun.feed(response, operator.clock().now());
     } catch (RuntimeException error) {
-      world.addTrace("operator", "exception", call + " returned " + response + ": " + error);
+      engine.addTrace("operator", "exception", call + " returned " + response + ": " + error);
       finished(key, reconcileRun.abort(String.valueOf(error), operator.clock().now()));
       return;
     }
@@ -187,20 +187,20 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   }
 
   private void after(Duration wait, Runnable action) {
-    world.after(wait, () -> whenResumed(action));
+    engine.after(wait, () -> whenResumed(action));
   }
 
   private void whenResumed(Runnable action) {
-    if (alive && world.now().isBefore(pausedUntil)) {
-      world.at(pausedUntil, () -> whenResumed(action));
+    if (alive && engine.now().isBefore(pausedUntil)) {
+      engine.at(pausedUntil, () -> whenResumed(action));
     } else if (alive) {
       action.run();
     }
   }
 
   void pauseFor(Duration length) {
-    world.addTrace("operator", "paused", length.toString());
-    pausedUntil = world.now().plus(length);
+    engine.addTrace("operator", "paused", length.toString());
+    pausedUntil = engine.now().plus(length);
   }
 
   /** Marks this process as replaced by a new leader. */
@@ -215,7 +215,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
       pendingRequests.forEach(
           (key, call) -> {
             if (isWrite(call)) {
-              world.addTrace("operator", "late", subject(key, call));
+              engine.addTrace("operator", "late", subject(key, call));
               operator.listeners().forEach(watch -> watch.onDelayedWriteStart(key));
               var _ = reconcile.perform(key, call);
               operator.listeners().forEach(watch -> watch.onDelayedWriteEnd(key));

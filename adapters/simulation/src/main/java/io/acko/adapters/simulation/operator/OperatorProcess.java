@@ -31,10 +31,10 @@ import java.util.function.Consumer;
 
 /** The simulated ports of one operator process. Its caches start empty. */
 public final class OperatorProcess implements KubernetesPorts {
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final ObjectStore store;
   private final SimulatedAerospike aerospike;
-  private final StoreUnwatchedResourceReader surveyor;
+  private final StoreUnwatchedResourceReader unwatchedReader;
   private final StoreLiveVersionReader latest;
   private final Informers caches;
   private final LeaderStatus leadership;
@@ -48,19 +48,19 @@ public final class OperatorProcess implements KubernetesPorts {
 
   /** Creates ports that call {@code onChange} when a cluster's cached state changes. */
   public OperatorProcess(
-      SimulationEngine world,
+      SimulationEngine engine,
       SimulatedKubernetes kubernetes,
       SimulatedAerospike aerospike,
       LeaderStatus leadership,
       Consumer<ClusterKey> onChange) {
-    this.world = world;
+    this.engine = engine;
     this.store = kubernetes.store();
     this.aerospike = aerospike;
     this.leadership = leadership;
     caches = new Informers(kubernetes.watches(), object -> enqueue(object, onChange));
     writer = new StoreResourceWriter(kubernetes.api());
     latest = new StoreLiveVersionReader(kubernetes.api());
-    surveyor = new StoreUnwatchedResourceReader(kubernetes);
+    unwatchedReader = new StoreUnwatchedResourceReader(kubernetes);
     statusWriter = new StoreStatusWriter(kubernetes.api());
     annotator = new StoreForceRetryRequester(kubernetes.store());
     clusterReader = new StoreClusterReader(kubernetes.store());
@@ -111,7 +111,7 @@ public final class OperatorProcess implements KubernetesPorts {
 
   @Override
   public UnwatchedResourceReader unwatchedReader() {
-    return surveyor;
+    return unwatchedReader;
   }
 
   @Override
@@ -159,6 +159,6 @@ public final class OperatorProcess implements KubernetesPorts {
   }
 
   public TimeSource time() {
-    return world.clock();
+    return engine.clock();
   }
 }

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 
 /** Runs the operator in the simulation, with crashes, pauses, upgrades and leader changes. */
 public final class SimulatedOperator {
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final SimulatedKubernetes kubernetes;
   private final SimulatedAerospike aerospike;
   private final SimulatedLease lease = new SimulatedLease();
@@ -39,12 +39,12 @@ public final class SimulatedOperator {
   private String version = "simulated";
 
   public SimulatedOperator(
-      SimulationEngine world, SimulatedKubernetes kubernetes, SimulatedAerospike aerospike) {
-    this.world = world;
+      SimulationEngine engine, SimulatedKubernetes kubernetes, SimulatedAerospike aerospike) {
+    this.engine = engine;
     this.kubernetes = kubernetes;
     this.aerospike = aerospike;
     this.infoReader = aerospike.nodes();
-    this.clock = new OperatorClock(world);
+    this.clock = new OperatorClock(engine);
   }
 
   public SimulatedLease lease() {
@@ -83,7 +83,7 @@ public final class SimulatedOperator {
 
   public void start() {
     if (instance.isEmpty()) {
-      world.addTrace("operator", "started", "");
+      engine.addTrace("operator", "started", "");
       ReconcilePlanner reconciliation =
           new ReconcilePlanner(version, CircuitBreakerConfig.DEFAULT, delays);
       instance = Optional.of(new OperatorInstance(this, reconciliation, wiring));
@@ -94,14 +94,14 @@ public final class SimulatedOperator {
   public void crash() {
     if (instance.isPresent()) {
       stop();
-      world.after(downtime, this::start);
+      engine.after(downtime, this::start);
     }
   }
 
   /** Kills the process without starting a new one. */
   public void stop() {
     if (instance.isPresent()) {
-      world.addTrace("operator", "died", "");
+      engine.addTrace("operator", "died", "");
       instance.get().end();
       instance = Optional.empty();
       listeners.forEach(OperatorListener::onCrash);
@@ -139,7 +139,7 @@ public final class SimulatedOperator {
   }
 
   private KubernetesPorts inMemoryPorts(Consumer<ClusterKey> onChange) {
-    return new OperatorProcess(world, kubernetes, aerospike, leadership(), onChange);
+    return new OperatorProcess(engine, kubernetes, aerospike, leadership(), onChange);
   }
 
   /** Returns the lease, unless an injected bug ignores it. */
@@ -160,9 +160,9 @@ public final class SimulatedOperator {
     instance.ifPresent(
         old -> {
           old.pauseFor(pause);
-          world.after(lease, () -> overtake(old));
+          engine.after(lease, () -> overtake(old));
           pausedLeaders++;
-          world.after(pause, () -> wake(old));
+          engine.after(pause, () -> wake(old));
         });
   }
 
@@ -183,7 +183,7 @@ public final class SimulatedOperator {
 
   private void overtake(OperatorInstance old) {
     if (instance.equals(Optional.of(old))) {
-      world.addTrace("operator", "overtaken", "");
+      engine.addTrace("operator", "overtaken", "");
       old.markReplaced();
       instance = Optional.empty();
       listeners.forEach(OperatorListener::onCrash);
@@ -195,8 +195,8 @@ public final class SimulatedOperator {
     return slowness.get();
   }
 
-  SimulationEngine world() {
-    return world;
+  SimulationEngine engine() {
+    return engine;
   }
 
   SimulatedKubernetes kubernetes() {

@@ -40,7 +40,7 @@ public final class StoreBackupRepository implements BackupRepository {
 
   /** Creates a repository that reports each resource, and then each change after {@code lag}. */
   public StoreBackupRepository(
-      SimulationEngine world,
+      SimulationEngine engine,
       FaultInjectingApi api,
       Duration lag,
       Consumer<BackupResource> onChange) {
@@ -50,7 +50,7 @@ public final class StoreBackupRepository implements BackupRepository {
             resource(change.after())
                 .ifPresent(
                     resource ->
-                        world.after(
+                        engine.after(
                             lag,
                             () -> {
                               cache.put(resource.metadata().key(), resource);
@@ -62,12 +62,12 @@ public final class StoreBackupRepository implements BackupRepository {
     api.store().everything().stream()
         .flatMap(object -> resource(object).stream())
         .forEach(resource -> cache.put(resource.metadata().key(), resource));
-    world.after(Duration.ZERO, () -> List.copyOf(cache.values()).forEach(onChange));
+    engine.after(Duration.ZERO, () -> List.copyOf(cache.values()).forEach(onChange));
     api.store().listen(watch::accept);
   }
 
   /** Converts an object if it is a backup, restore or schedule. */
-  public static Optional<BackupResource> resource(StoredObject object) {
+  private static Optional<BackupResource> resource(StoredObject object) {
     return Stream.of(BackupKind.values())
         .filter(kind -> kind.kind().equals(object.key().kind()))
         .map(kind -> BackupMapping.read(kind, object.body()))

@@ -106,13 +106,13 @@ final class StoreResourceWriter implements ResourceWriter {
     if (leftover.isPresent()) {
       return new StepOutcome.Conflict(leftover.get());
     }
-    boolean strange =
+    boolean foreign =
         disrupt
             && api.store()
                 .get(key)
                 .filter(there -> !there.owner().equals(Optional.of(owner.uid())))
                 .isPresent();
-    return strange
+    return foreign
         ? new StepOutcome.Failed(
             new Failure.Rejected(
                 FailureReason.CONFLICTING_OWNER, key + " exists and has a different owner"))

@@ -32,21 +32,21 @@ final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
   }
 
   @Override
-  public UnwatchedResources read(ClusterKey cluster, UnwatchedResourceQuery inquiry) {
+  public UnwatchedResources read(ClusterKey cluster, UnwatchedResourceQuery query) {
     TreeMap<ObjectRef, ObjectLookup> objects = new TreeMap<>();
-    inquiry.objects().forEach(ref -> objects.put(ref, lookup(cluster, ref)));
+    query.objects().forEach(ref -> objects.put(ref, lookup(cluster, ref)));
     Map<Uid, List<ObservedEvent>> events = new TreeMap<>(Comparator.comparing(Uid::text));
-    inquiry.eventsOf().forEach(object -> events.put(object, events(object)));
+    query.eventsOf().forEach(object -> events.put(object, events(object)));
     TreeMap<String, Reading<KubernetesNodeHealth>> health = new TreeMap<>();
-    inquiry.healthOf().forEach(node -> health.put(node, new Reading.Known<>(health(node))));
+    query.healthOf().forEach(node -> health.put(node, new Reading.Known<>(health(node))));
     return new UnwatchedResources(
         objects,
-        inquiry.listNodes()
+        query.listNodes()
             ? new Reading.Known<>(kubernetes.schedulableNodes())
             : new Reading.Unknown<>("not requested"),
         Collections.emptySortedMap(),
         events,
-        inquiry.nodeAddresses()
+        query.nodeAddresses()
             ? new Reading.Known<>(
                 kubernetes.nodes().stream().map(CachedClusterObserver::addressesOf).toList())
             : new Reading.Unknown<>("not requested"),

@@ -61,13 +61,13 @@ public final class ApiBudgetOracle implements Oracle {
 
   private static final int MAX_WRITES = 60;
 
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final OperatorClock clock;
   private final ObjectStore store;
   private final WatchHub watches;
   private final OracleViolations violations;
   private final Deque<Instant> writes = new ArrayDeque<>();
-  private final Deque<Instant> occasions = new ArrayDeque<>();
+  private final Deque<Instant> triggers = new ArrayDeque<>();
   private final Map<ClusterKey, Deque<Instant>> reconciles = new TreeMap<>();
   private final List<Deadline> pendingDeadlines = new ArrayList<>();
   private final List<Deadline> deadlines = new ArrayList<>();
@@ -82,12 +82,12 @@ public final class ApiBudgetOracle implements Oracle {
   private final Map<ClusterKey, UserInput> inputs = new TreeMap<>();
 
   public ApiBudgetOracle(
-      SimulationEngine world,
+      SimulationEngine engine,
       OperatorClock clock,
       SimulatedKubernetes kubernetes,
       DelayedWriteDetector late,
       OracleViolations violations) {
-    this.world = world;
+    this.engine = engine;
     this.clock = clock;
     this.store = kubernetes.store();
     this.watches = kubernetes.watches();
@@ -97,27 +97,27 @@ public final class ApiBudgetOracle implements Oracle {
 
   @Override
   public void changed(StoreChange change) {
-    changed = change.isOf(Kinds.EVENT) ? changed : world.now();
+    changed = change.isOf(Kinds.EVENT) ? changed : engine.now();
     if (change.isOf(Kinds.POD)) {
       mostPods = Math.max(mostPods, store.list(Kinds.POD).size());
     }
     if (change.isOf(Kinds.CLUSTER) && change.by() == StoreWriter.USER) {
-      countWithinHour(occasions);
+      countWithinHour(triggers);
       deadlines.clear();
     }
   }
 
   @Override
   public void onCrash() {
-    countWithinHour(occasions);
+    countWithinHour(triggers);
     reconciles.clear();
-    changed = world.now();
+    changed = engine.now();
     deadlines.clear();
   }
 
   @Override
   public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
-    deadlines.removeIf(deadline -> deadline.until().isBefore(world.now()));
+    deadlines.removeIf(deadline -> deadline.until().isBefore(engine.now()));
     deadlines.addAll(pendingDeadlines);
   }
 
@@ -127,11 +127,11 @@ public final class ApiBudgetOracle implements Oracle {
     sent.clear();
     int disturbances = watches.drops() + clock.changeCount();
     if (disturbances != lastDisturbances) {
-      changed = world.now();
+      changed = engine.now();
       lastDisturbances = disturbances;
     }
     boolean triggered =
-        world.now().isBefore(changed.equals(Instant.MIN) ? changed : changed.plus(TRIGGER_WINDOW));
+        engine.now().isBefore(changed.equals(Instant.MIN) ? changed : changed.plus(TRIGGER_WINDOW));
     boolean open =
         store
             .get(ObjectKey.of(key))
@@ -152,9 +152,9 @@ public final class ApiBudgetOracle implements Oracle {
   public void onResponse(Verb verb, ObjectKey key, WriteResponse response) {
     boolean reportsState = verb == Verb.STATUS || key.kind().equals(Kinds.EVENT);
     if (!reportsState && !late.isActive()) {
-      sent.add(new Sent(verb, key, response, world.now(), clock.changeCount()));
+      sent.add(new Sent(verb, key, response, engine.now(), clock.changeCount()));
     }
-    int allowed = MAX_WRITES * mostPods * (1 + occasions.size());
+    int allowed = MAX_WRITES * mostPods * (1 + triggers.size());
     if (countWithinHour(writes) > allowed) {
       violations.report(this, writes.size() + " writes within an hour; the limit is " + allowed);
     }
@@ -212,8 +212,8 @@ public final class ApiBudgetOracle implements Oracle {
 
   /** Records the current time and returns the count within the last hour. */
   private int countWithinHour(Deque<Instant> times) {
-    times.addLast(world.now());
-    while (times.getFirst().plus(HOUR).isBefore(world.now())) {
+    times.addLast(engine.now());
+    while (times.getFirst().plus(HOUR).isBefore(engine.now())) {
       times.removeFirst();
     }
     return times.size();

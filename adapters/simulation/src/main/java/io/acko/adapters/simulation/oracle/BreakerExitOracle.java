@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * is open at the end.
  */
 public final class BreakerExitOracle implements Oracle {
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final ObjectStore store;
   private final OracleViolations violations;
   private final ReconcileObservations views;
@@ -37,11 +37,11 @@ public final class BreakerExitOracle implements Oracle {
       new TreeMap<>(Comparator.comparing(CircuitBreaker::toString));
 
   public BreakerExitOracle(
-      SimulationEngine world,
+      SimulationEngine engine,
       ObjectStore store,
       ReconcileObservations views,
       OracleViolations violations) {
-    this.world = world;
+    this.engine = engine;
     this.store = store;
     this.views = views;
     this.violations = violations;
@@ -80,7 +80,7 @@ public final class BreakerExitOracle implements Oracle {
     CircuitBreaker before = resource.status().breaker();
     report
         .result()
-        .flatMap(settlement -> settlement.status())
+        .flatMap(completed -> completed.status())
         .map(ClusterStatus::breaker)
         .filter(
             after ->
@@ -129,7 +129,7 @@ public final class BreakerExitOracle implements Oracle {
                     this,
                     cluster.key()
                         + " still has an open breaker at "
-                        + world.now()
+                        + engine.now()
                         + " without a cause"));
   }
 }

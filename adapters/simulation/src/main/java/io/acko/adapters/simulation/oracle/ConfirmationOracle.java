@@ -34,7 +34,7 @@ public final class ConfirmationOracle implements Oracle {
   /** How long Aerospike can return stale data, measured on 8.1.2. */
   private static final Duration MIN_INTERVAL = Duration.ofMillis(2_900);
 
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final ObjectStore store;
   private final OperatorClock clock;
   private final OracleViolations violations;
@@ -57,24 +57,24 @@ public final class ConfirmationOracle implements Oracle {
   private int clockChangesAtObservation;
 
   public ConfirmationOracle(
-      SimulationEngine world,
+      SimulationEngine engine,
       ObjectStore store,
       OperatorClock clock,
       DelayedWriteDetector late,
       OracleViolations violations) {
-    this.world = world;
+    this.engine = engine;
     this.store = store;
     this.clock = clock;
     this.late = late;
     this.violations = violations;
-    this.observedAt = world.now();
+    this.observedAt = engine.now();
   }
 
   @Override
   public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
     // Without Aerospike nodes to query, the Kubernetes read is the only observation.
     if (response instanceof IoResponse.NodesRead || response instanceof IoResponse.Observed) {
-      observedAt = world.now();
+      observedAt = engine.now();
       clockChangesAtObservation = clock.changeCount();
     }
     if (response instanceof IoResponse.NodesRead(var nodes)) {
@@ -128,7 +128,7 @@ public final class ConfirmationOracle implements Oracle {
       settings = clockChangesAtObservation;
     }
     // A delayed write is based on an observation that is at least one lease duration old.
-    Instant since = late.isActive() ? world.now().minus(MIN_INTERVAL) : observedAt;
+    Instant since = late.isActive() ? engine.now().minus(MIN_INTERVAL) : observedAt;
     now.forEach(uid -> recorded.putIfAbsent(uid, since));
   }
 

@@ -9,21 +9,22 @@ import java.util.Optional;
 
 /** Checks that the cluster reaches and keeps the desired state once faults and edits stop. */
 public final class ConvergenceOracle implements Oracle {
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final ObjectStore store;
   private final OracleViolations violations;
   private long evaluatedVersion = -1;
   private Optional<String> difference = Optional.of("not evaluated yet");
 
-  public ConvergenceOracle(SimulationEngine world, ObjectStore store, OracleViolations violations) {
-    this.world = world;
+  public ConvergenceOracle(
+      SimulationEngine engine, ObjectStore store, OracleViolations violations) {
+    this.engine = engine;
     this.store = store;
     this.violations = violations;
   }
 
   /** Advances time until the desired state is reached. Reports a violation on timeout. */
   public void requireWithin(Duration bound) {
-    if (!world.runUntil(() -> difference().isEmpty(), bound)) {
+    if (!engine.runUntil(() -> difference().isEmpty(), bound)) {
       violations.report(this, "not stable within " + bound + ": " + difference().orElse(""));
     }
   }

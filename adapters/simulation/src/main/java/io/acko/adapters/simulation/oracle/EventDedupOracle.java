@@ -33,7 +33,7 @@ public final class EventDedupOracle implements Oracle {
   private static final Duration HOUR = Duration.ofHours(1);
   private static final int MOST_OF_ONE_REASON = 40;
 
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final OracleViolations violations;
   private final Map<String, Integer> emitted = new TreeMap<>();
   private final Map<String, Integer> openings = new TreeMap<>();
@@ -50,8 +50,8 @@ public final class EventDedupOracle implements Oracle {
   private int openingsSeen;
   private int upgrades;
 
-  public EventDedupOracle(SimulationEngine world, OracleViolations violations) {
-    this.world = world;
+  public EventDedupOracle(SimulationEngine engine, OracleViolations violations) {
+    this.engine = engine;
     this.violations = violations;
   }
 
@@ -145,8 +145,8 @@ public final class EventDedupOracle implements Oracle {
       }
     }
     Deque<Instant> times = recent.computeIfAbsent(uid + reason, _ -> new ArrayDeque<>());
-    times.addLast(world.now());
-    while (times.getFirst().plus(HOUR).isBefore(world.now())) {
+    times.addLast(engine.now());
+    while (times.getFirst().plus(HOUR).isBefore(engine.now())) {
       times.removeFirst();
     }
     // Events expire after an hour, so a later repetition is allowed.

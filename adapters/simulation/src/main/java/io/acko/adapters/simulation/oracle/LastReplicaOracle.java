@@ -64,7 +64,7 @@ public final class LastReplicaOracle implements Oracle {
   @Override
   public void changed(StoreChange change) {
     hibernation.changed(change);
-    trackConsent(change);
+    trackAllowedLoss(change);
     if (hibernation.isAllowed()
         || change.by() != StoreWriter.OPERATOR
         || change.kind() == StoreChange.Kind.ADDED) {
@@ -118,7 +118,7 @@ public final class LastReplicaOracle implements Oracle {
   }
 
   /** The user's consent covers the spec and the pods of the moment at which it is given. */
-  private void trackConsent(StoreChange change) {
+  private void trackAllowedLoss(StoreChange change) {
     Optional<String> value = change.after().annotation(ALLOW_DATA_LOSS);
     if (change.isOf(Kinds.CLUSTER) && !value.equals(change.before().annotation(ALLOW_DATA_LOSS))) {
       boolean listed =

@@ -57,7 +57,7 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
       SortedMap<String, Reading<AerospikeNodeInfo>> nodes =
           new TreeMap<>(answers.getOrDefault(key, Collections.emptySortedMap()));
       if (step instanceof WriteStep.RestartPod restart && isRepair(owner)) {
-        if (nodes.keySet().equals(Set.of(restart.pod())) && isLostWithConsent(restart, owner)) {
+        if (nodes.keySet().equals(Set.of(restart.pod())) && isLostWithOverride(restart, owner)) {
           return;
         }
         if (hasLeft(restart.pod(), nodes)) {
@@ -68,7 +68,7 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
     }
   }
 
-  private boolean isLostWithConsent(WriteStep.RestartPod restart, ClusterResource cluster) {
+  private boolean isLostWithOverride(WriteStep.RestartPod restart, ClusterResource cluster) {
     return restart.method() == WriteStep.RemovalMethod.FORCE
         && lostPods.contains(restart.precondition().uid().text())
         && cluster.annotations().containsKey(DataLossOverride.ANNOTATION);

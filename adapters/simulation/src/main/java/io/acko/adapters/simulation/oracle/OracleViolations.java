@@ -10,17 +10,17 @@ import java.util.List;
 public final class OracleViolations {
   private static final int MAX_PER_ORACLE = 5;
 
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final List<OracleViolation> all = new ArrayList<>();
 
-  public OracleViolations(SimulationEngine world) {
-    this.world = world;
+  public OracleViolations(SimulationEngine engine) {
+    this.engine = engine;
   }
 
   void report(Oracle oracle, String message) {
     if (all.stream().filter(one -> one.oracle().equals(oracle.name())).count() < MAX_PER_ORACLE) {
-      world.addTrace("oracle", oracle.name(), message);
-      all.add(new OracleViolation(oracle.name(), world.clock().elapsed(), message));
+      engine.addTrace("oracle", oracle.name(), message);
+      all.add(new OracleViolation(oracle.name(), engine.clock().elapsed(), message));
     }
   }
 

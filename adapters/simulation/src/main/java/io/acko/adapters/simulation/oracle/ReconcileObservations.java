@@ -45,10 +45,10 @@ public final class ReconcileObservations implements OperatorListener {
 
   @Override
   public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
-    if (response instanceof IoResponse.Observed(var sighting)) {
+    if (response instanceof IoResponse.Observed(var observed)) {
       unsaved.putAll(unsavedInThisReconcile);
       unsavedInThisReconcile.clear();
-      if (sighting instanceof ReadResult.Found(var cluster)) {
+      if (observed instanceof ReadResult.Found(var cluster)) {
         shown.put(key, cluster);
       } else {
         shown.remove(key);

@@ -52,7 +52,7 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
   /** The operator compares its clock with the time at which it recorded the restart. */
   private static final Duration CLOCK_MATTERS = Duration.ofMinutes(2);
 
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final ObjectStore store;
   private final SimulatedAerospike aerospike;
   private final OperatorClock clock;
@@ -80,12 +80,12 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
   private record Key(String set, String name) {}
 
   public ResurrectionOracle(
-      SimulationEngine world,
+      SimulationEngine engine,
       ObjectStore store,
       SimulatedAerospike aerospike,
       OperatorClock clock,
       OracleViolations violations) {
-    this.world = world;
+    this.engine = engine;
     this.store = store;
     this.aerospike = aerospike;
     this.mesh = aerospike.mesh();
@@ -142,7 +142,7 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
         && !isRepairOfUnreadyPod(pod)
         && isRefillRequested(pod)) {
       if (!degraded && pod.pod().running()) {
-        refilling.put(pod.key().name(), world.now());
+        refilling.put(pod.key().name(), engine.now());
       }
     } else if (!scaledDown) {
       onFailure();
@@ -151,7 +151,7 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
 
   /** A pod that has had time to become Ready and has not counts as failed. */
   private boolean isRepairOfUnreadyPod(StoredObject pod) {
-    long latestStart = world.now().minus(PlannedRefills.STARTUP_GRACE).toEpochMilli();
+    long latestStart = engine.now().minus(PlannedRefills.STARTUP_GRACE).toEpochMilli();
     return aerospike.server(pod.key()).filter(server -> server.started() <= latestStart).isPresent()
         && store.list(Kinds.CLUSTER).stream()
             .flatMap(
@@ -222,7 +222,7 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
   private boolean wasRefillPossible(Instant since) {
     noticeClockChange();
     return clockChangedAt.isBefore(since.minus(CLOCK_MATTERS))
-        && world.now().isBefore(since.plus(StartupFiles.REFILL_TIMEOUT))
+        && engine.now().isBefore(since.plus(StartupFiles.REFILL_TIMEOUT))
         && store.list(Kinds.POD).stream()
             .filter(pod -> pod.pod().ready())
             .allMatch(pod -> aerospike.info(pod.key(), "status").isPresent());
@@ -231,7 +231,7 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
   private void noticeClockChange() {
     if (clock.changeCount() > clockChanges) {
       clockChanges = clock.changeCount();
-      clockChangedAt = world.now();
+      clockChangedAt = engine.now();
     }
   }
 

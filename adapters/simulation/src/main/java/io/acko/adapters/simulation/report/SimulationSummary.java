@@ -70,9 +70,9 @@ public record SimulationSummary(
     return run.chart().samples().stream().mapToInt(ClusterSample::desired).max().orElse(0);
   }
 
-  private static long replaced(List<PodTimeline> lanes) {
-    return lanes.stream()
-        .flatMap(lane -> lane.intervals().stream())
+  private static long replaced(List<PodTimeline> podTimelines) {
+    return podTimelines.stream()
+        .flatMap(podTimeline -> podTimeline.intervals().stream())
         .filter(PodInterval::restarted)
         .count();
   }

@@ -63,7 +63,7 @@ final class TimelineCharts {
     List<Figure> charts = new ArrayList<>();
     charts.add(stateChart("breaker", Entry::breaker));
     charts.add(stateChart("phase", Entry::phase));
-    samples.pods().forEach(lane -> charts.add(podChart(lane)));
+    samples.pods().forEach(podTimeline -> charts.add(podChart(podTimeline)));
     long nodes = Math.max(max(ClusterSample::desired), max(ClusterSample::available));
     charts.add(
         areaChart(
@@ -142,10 +142,10 @@ final class TimelineCharts {
     return new Figure(label, "", List.of(), bars, List.of());
   }
 
-  private Figure podChart(PodTimeline lane) {
+  private Figure podChart(PodTimeline podTimeline) {
     List<Bar> bars = new ArrayList<>();
     List<Double> restarts = new ArrayList<>();
-    for (PodInterval stay : lane.intervals()) {
+    for (PodInterval stay : podTimeline.intervals()) {
       String cssClass = "p-" + stay.state().name().toLowerCase(Locale.ROOT);
       String node = stay.node().isEmpty() ? "" : " on " + stay.node();
       bars.add(bar(cssClass, stay.from(), stay.to(), stay.state().text() + node));
@@ -153,7 +153,7 @@ final class TimelineCharts {
         restarts.add(axis.x(stay.from()));
       }
     }
-    return new Figure(lane.pod(), "pod", List.of(), bars, restarts);
+    return new Figure(podTimeline.pod(), "pod", List.of(), bars, restarts);
   }
 
   private static Figure areaChart(String label, String cssClass, Area... areas) {

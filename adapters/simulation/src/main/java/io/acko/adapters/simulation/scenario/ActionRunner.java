@@ -22,7 +22,7 @@ final class ActionRunner {
 
   private static final List<ScenarioAction> ACTIONS = List.of(ScenarioAction.values());
 
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final FaultScheduler scheduler;
   private final SimulatedUser user;
   private final SimulatedOperator operator;
@@ -31,12 +31,12 @@ final class ActionRunner {
   private int turns;
 
   ActionRunner(SimulationEnvironment env) {
-    this.world = env.engine();
+    this.engine = env.engine();
     this.scheduler = env.faultScheduler();
     this.user = env.user();
     this.operator = env.operator();
     this.rejections = env.writeRejections();
-    this.random = world.seed().stream("drama");
+    this.random = engine.seed().stream("drama");
   }
 
   /** Schedules the given number of actions at random times. */
@@ -52,7 +52,7 @@ final class ActionRunner {
   private void execute(ScheduledAction scheduled) {
     scheduled.markStarted();
     ScenarioAction action = ScenarioAction.valueOf(scheduled.name());
-    world.addTrace("actions", "act", action.name());
+    engine.addTrace("actions", "act", action.name());
     turns++;
     switch (action) {
       case GROW,
@@ -114,7 +114,7 @@ final class ActionRunner {
     if (user.isGone()) {
       user.applySpec();
     } else if (user.cluster().orElseThrow().terminating()) {
-      world.after(Duration.ofMillis(500), this::applyWhenGone);
+      engine.after(Duration.ofMillis(500), this::applyWhenGone);
     }
   }
 
@@ -129,7 +129,7 @@ final class ActionRunner {
     operator.lease().setHeld(false);
     Duration absence =
         scheduled.time("for", () -> random.between(Duration.ofSeconds(5), Duration.ofSeconds(40)));
-    world.after(absence, () -> operator.lease().setHeld(true));
+    engine.after(absence, () -> operator.lease().setHeld(true));
   }
 
   private void deletePart(ScheduledAction scheduled) {

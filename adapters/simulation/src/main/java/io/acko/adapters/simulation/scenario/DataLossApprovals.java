@@ -26,14 +26,14 @@ public final class DataLossApprovals implements StoreChange.Listener {
       Pattern.compile(Pattern.quote(DataLossOverride.ANNOTATION) + "=([\\w,$-]+@[0-9a-f]{16})");
   private static final Duration REACTION_TIME = Duration.ofSeconds(5);
 
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final ObjectStore store;
   private final ObjectKey key;
   private List<String> namespaces = List.of();
   private Predicate<StoredObject> applies = _ -> false;
 
-  public DataLossApprovals(SimulationEngine world, ObjectStore store, ClusterKey cluster) {
-    this.world = world;
+  public DataLossApprovals(SimulationEngine engine, ObjectStore store, ClusterKey cluster) {
+    this.engine = engine;
     this.store = store;
     this.key = ObjectKey.of(cluster);
   }
@@ -64,7 +64,7 @@ public final class DataLossApprovals implements StoreChange.Listener {
 
   private void scheduleAnswer() {
     if (requested().isPresent()) {
-      world.after(REACTION_TIME, () -> requested().ifPresent(this::annotate));
+      engine.after(REACTION_TIME, () -> requested().ifPresent(this::annotate));
     }
   }
 
@@ -88,7 +88,7 @@ public final class DataLossApprovals implements StoreChange.Listener {
   }
 
   private void annotate(String value) {
-    world.addTrace("user", "allows data loss", value);
+    engine.addTrace("user", "allows data loss", value);
     JsonObject annotations = JsonObject.build().put(DataLossOverride.ANNOTATION, value).build();
     JsonObject patch =
         JsonObject.build()

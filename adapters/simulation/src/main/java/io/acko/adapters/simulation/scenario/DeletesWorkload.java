@@ -31,7 +31,7 @@ final class DeletesWorkload {
   private static final Duration MAX_RECOVERY_TIME = Duration.ofMinutes(6);
 
   private final SimulationEnvironment env;
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final FaultScheduler scheduler;
   private final OracleSet oracles;
   private final RandomStream random;
@@ -52,10 +52,10 @@ final class DeletesWorkload {
 
   private DeletesWorkload(SimulationEnvironment env, OracleSet oracles) {
     this.env = env;
-    this.world = env.engine();
+    this.engine = env.engine();
     this.scheduler = env.faultScheduler();
     this.oracles = oracles;
-    this.random = world.seed().stream("refills");
+    this.random = engine.seed().stream("refills");
     this.concurrent = scheduler.flag("pod faults", "concurrent", random.happens(0.6));
     this.onePod = scheduler.flag("restarts", "one pod", random.happens(0.7));
     this.length = REFILL_TIME.multipliedBy(onePod ? 1 : 2);
@@ -83,7 +83,7 @@ final class DeletesWorkload {
     deletes.begin();
 
     apply(restart);
-    world.runUntil(this::isRestarting, CREATION);
+    engine.runUntil(this::isRestarting, CREATION);
     scheduler.plan("restarts", random.happens(0.15) ? 1 : 0, this::drawn, this::execute);
     specChanges.plan(!concurrent && random.happens(0.3) ? 1 : 0, length);
     runWithFaults(specChanges);
@@ -111,7 +111,7 @@ final class DeletesWorkload {
     }
     env.operator().start();
     env.user().applySpec();
-    world.runUntil(
+    engine.runUntil(
         () ->
             env.user()
                 .cluster()
@@ -132,7 +132,7 @@ final class DeletesWorkload {
   }
 
   private void runWithFaults(RandomSpecChanges specChanges) {
-    SwarmFaults apiFaults = new SwarmFaults(world.seed(), scheduler);
+    SwarmFaults apiFaults = new SwarmFaults(engine.seed(), scheduler);
     env.kubernetes().api().add(apiFaults);
     if (!random.happens(0.3) && !scheduler.isReplaying()) {
       apiFaults.stop();
@@ -153,7 +153,7 @@ final class DeletesWorkload {
     } else {
       podFaults.plan(random.nextInt(2), length);
     }
-    world.run(scheduler.time("workload", "length", length, length));
+    engine.run(scheduler.time("workload", "length", length, length));
 
     faultsEnabled = false;
     podFaults.end();
@@ -162,7 +162,7 @@ final class DeletesWorkload {
     environmentFaults.end();
     env.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
     env.operator().start();
-    world.runUntil(
+    engine.runUntil(
         () -> !podFaults.isAnyUndetected() && environmentFaults.haveTakenEffect(),
         MAX_RECOVERY_TIME);
   }
@@ -186,7 +186,7 @@ final class DeletesWorkload {
   }
 
   private void apply(Change change) {
-    world.addTrace("restarts", "change", change.name());
+    engine.addTrace("restarts", "change", change.name());
     SpecBuilder spec = env.user().spec();
     turns++;
     switch (change) {

@@ -42,16 +42,16 @@ final class DurabilityWorkload {
               FaultType.SERVER_CLOCK_SKEWED));
 
   private final SimulationEnvironment env;
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final FaultScheduler scheduler;
   private final RandomStream random;
   private boolean faultsEnabled;
 
   private DurabilityWorkload(SimulationEnvironment env) {
     this.env = env;
-    this.world = env.engine();
+    this.engine = env.engine();
     this.scheduler = env.faultScheduler();
-    this.random = world.seed().stream("promise");
+    this.random = engine.seed().stream("promise");
   }
 
   static void run(SimulationEnvironment env, ClientLoad load) {
@@ -64,13 +64,13 @@ final class DurabilityWorkload {
     EnvironmentFaults.installMutatingAdmission(env);
     RandomSpecChanges specChanges = new RandomSpecChanges(env);
     PodFaults podFaults = new PodFaults(env);
-    SwarmFaults faults = new SwarmFaults(world.seed(), scheduler);
+    SwarmFaults faults = new SwarmFaults(engine.seed(), scheduler);
     faults.stop();
     env.kubernetes().api().add(faults);
     env.kubernetes().setPodBehavior(new BadImageCrashes());
     env.operator().start();
     env.user().applySpec();
-    world.runUntil(this::isCompleted, CREATION);
+    engine.runUntil(this::isCompleted, CREATION);
     load.begin();
     boolean fills = fillNamespaces();
     enableFaults(faults);
@@ -80,7 +80,7 @@ final class DurabilityWorkload {
     podFaults.plan(random.nextInt(MAX_POD_FAULTS + 1), LENGTH);
     RuntimeErrors errors = new RuntimeErrors(env);
     errors.plan(LENGTH);
-    world.run(scheduler.time("workload", "length", LENGTH, LENGTH));
+    engine.run(scheduler.time("workload", "length", LENGTH, LENGTH));
     faultsEnabled = false;
     podFaults.end();
     specChanges.end();
@@ -89,7 +89,7 @@ final class DurabilityWorkload {
     environmentFaults.end();
     env.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
     env.operator().start();
-    world.runUntil(
+    engine.runUntil(
         () -> podFaults.haveTakenEffect() && environmentFaults.haveTakenEffect(), LENGTH);
     if (fills) {
       // The records that clients keep adding would otherwise change the status while it must be
@@ -103,7 +103,7 @@ final class DurabilityWorkload {
    * Runs after the faults, because the PDB cannot follow a failure that the operator has not seen.
    */
   private void drainNodes() {
-    RandomStream drains = world.seed().stream("drains");
+    RandomStream drains = engine.seed().stream("drains");
     NodeDrains.Mode[] modes = NodeDrains.Mode.values();
     int mode = scheduler.number("drains", "mode", drains.nextInt(modes.length), 0);
     int pods =
@@ -162,14 +162,14 @@ final class DurabilityWorkload {
 
   /** Sometimes lowers the limit until the namespaces are in stop-writes, and raises it later. */
   private boolean fillNamespaces() {
-    RandomStream capacity = world.seed().stream("capacity");
+    RandomStream capacity = engine.seed().stream("capacity");
     if (!scheduler.flag("cluster", "fills up", capacity.happens(0.15))) {
       return false;
     }
     env.aerospike().mesh().setRecordBytes(2L << 20);
     env.user().spec().storageEngine(JsonObject.build().put("stop-writes-used-pct", 2).build());
     env.user().applySpec();
-    world.after(
+    engine.after(
         scheduler.time(
             "workload", "full for", capacity.between(Duration.ofMinutes(4), LENGTH), LENGTH),
         () -> {

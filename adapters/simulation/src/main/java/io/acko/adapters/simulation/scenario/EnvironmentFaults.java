@@ -30,7 +30,7 @@ final class EnvironmentFaults {
   private static final Duration RENEW_DEADLINE = Duration.ofSeconds(10);
 
   private final SimulationEnvironment env;
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final CallFaults answers = new CallFaults();
   private final NodeFaults hosts;
   private final long pace;
@@ -78,7 +78,7 @@ final class EnvironmentFaults {
     this.env = env;
     this.pace = pace;
     this.hosts = new NodeFaults(env);
-    this.world = env.engine();
+    this.engine = env.engine();
     env.kubernetes().api().add(answers);
   }
 
@@ -127,7 +127,7 @@ final class EnvironmentFaults {
   }
 
   private void begin(FaultType family) {
-    RandomStream random = world.seed().stream("world-" + family.name().toLowerCase(Locale.ROOT));
+    RandomStream random = engine.seed().stream("world-" + family.name().toLowerCase(Locale.ROOT));
     boolean there = env.faultScheduler().flag("environment", family.name(), random.happens(SHARE));
     double seconds = random.logUniform(MOST_FREQUENT, RAREST);
     if (there) {
@@ -137,13 +137,13 @@ final class EnvironmentFaults {
   }
 
   private void recur(FaultType family, FaultPoint exposure, RandomStream random, Duration longest) {
-    world.after(
+    engine.after(
         random.between(Duration.ofSeconds(1), longest),
         () -> {
           if (!over) {
             Seed own = new Seed(random.next());
             if (exposure.fires(true, () -> true)) {
-              world.addTrace("fault", family.name(), "");
+              engine.addTrace("fault", family.name(), "");
               inject(family, own.stream("strike"));
             }
             recur(family, exposure, random, longest);
@@ -166,7 +166,7 @@ final class EnvironmentFaults {
       case SERVER_BEHIND -> reconnectBehind(anyKind(random), span);
       case ANSWER_504 -> answers.gatewayTimeouts(random.nextInt(4));
       case CONNECTION_RESET -> answers.resets(random.nextInt(4), random.happens(0.5));
-      case FORBIDDEN_WINDOW -> world.after(span, answers.forbid());
+      case FORBIDDEN_WINDOW -> engine.after(span, answers.forbid());
       case CALLS_SLOW -> operator.slowDownBy(() -> heavyTailed(random));
       case OPERATOR_PAUSED -> operator.pause(span.dividedBy(4));
       case OPERATOR_OVERTAKEN -> operator.replaceLeaderAfter(LEASE, LEASE.plus(span));
@@ -174,7 +174,7 @@ final class EnvironmentFaults {
       case CLOCK_JUMPS -> operator.clock().set(jump(random));
       case CLOCK_STOPS -> {
         operator.clock().stop();
-        world.after(span, () -> operator.clock().set(Duration.ZERO));
+        engine.after(span, () -> operator.clock().set(Duration.ZERO));
       }
       case HOST_LOST -> anyPod(random).forEach(hosts::failNode);
       case HOST_DRAINED -> anyPod(random).forEach(hosts::drain);
@@ -183,15 +183,15 @@ final class EnvironmentFaults {
       case VOLUMES_SLOW -> hosts.delayVolumes(span);
       case QUOTA_EXHAUSTED -> hosts.exhaustQuota(anyKind(random), span);
       case SERVER_CLOCK_SKEWED -> anyPod(random).forEach(pod -> hosts.skew(pod, span));
-      case READS_FAIL -> world.after(span, answers.failReads());
+      case READS_FAIL -> engine.after(span, answers.failReads());
       case OPERATOR_CUT_OFF -> cutOperatorOff(span);
       case OPERATOR_UPGRADED -> operator.upgrade();
       case SERVER_CUT_OFF -> anyPod(random).forEach(pod -> hosts.cutOff(pod, span));
       case POD_DELETED_BY_FORCE -> anyPod(random).forEach(pod -> hosts.deleteByForce(pod, span));
       case WEBHOOK_DOWN ->
-          world.after(span, answers.reject(anyKind(random), ApiFault.webhookDown()));
+          engine.after(span, answers.reject(anyKind(random), ApiFault.webhookDown()));
       case DEFINITION_UNSERVED ->
-          world.after(span, answers.reject(Kinds.CLUSTER, ApiFault.crdNotServed()));
+          engine.after(span, answers.reject(Kinds.CLUSTER, ApiFault.crdNotServed()));
       case NAMES_UNRESOLVED -> resolveNoNames(span.multipliedBy(4));
     }
   }
@@ -200,15 +200,15 @@ final class EnvironmentFaults {
     WatchHub watches = env.kubernetes().watches();
     watches.setServerLag(span);
     watches.drop(kind, Duration.ofMillis(50));
-    world.after(span, () -> watches.setServerLag(Duration.ZERO));
+    engine.after(span, () -> watches.setServerLag(Duration.ZERO));
   }
 
   /** Disconnects the operator from the API server. It exits if it cannot renew its lease. */
   private void cutOperatorOff(Duration span) {
     KINDS.forEach(kind -> env.kubernetes().watches().drop(kind.kind(), span));
-    world.after(span, answers.cutOff());
+    engine.after(span, answers.cutOff());
     if (span.compareTo(RENEW_DEADLINE) > 0) {
-      world.after(RENEW_DEADLINE, env.operator()::crash);
+      engine.after(RENEW_DEADLINE, env.operator()::crash);
     }
   }
 
@@ -236,6 +236,6 @@ final class EnvironmentFaults {
   }
 
   private void resolveNoNames(Duration span) {
-    env.aerospike().mesh().resolveNoNames(world.now().plus(span).toEpochMilli());
+    env.aerospike().mesh().resolveNoNames(engine.now().plus(span).toEpochMilli());
   }
 }

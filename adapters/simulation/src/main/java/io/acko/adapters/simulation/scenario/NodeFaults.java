@@ -23,19 +23,19 @@ final class NodeFaults {
   private static final Duration NOTICED = Duration.ofSeconds(10);
 
   private final SimulationEnvironment env;
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final Map<String, Instant> quotas = new TreeMap<>();
   private Instant effectiveAt = Instant.MIN;
 
   NodeFaults(SimulationEnvironment env) {
     this.env = env;
-    this.world = env.engine();
+    this.engine = env.engine();
     env.kubernetes().store().admit((by, key, _) -> overQuota(by, key));
   }
 
   /** Whether all injected faults have taken full effect. */
   boolean haveTakenEffect() {
-    return !world.now().isBefore(effectiveAt);
+    return !engine.now().isBefore(effectiveAt);
   }
 
   void failNode(StoredObject pod) {
@@ -53,7 +53,7 @@ final class NodeFaults {
   /** Isolates the server from its peers. The operator and clients can still reach it. */
   void cutOff(StoredObject pod, Duration span) {
     takesEffectWithin(span.plus(NOTICED));
-    long until = world.now().plus(span).toEpochMilli();
+    long until = engine.now().plus(span).toEpochMilli();
     env.aerospike().server(pod.key()).ifPresent(one -> env.aerospike().mesh().cutOff(one, until));
   }
 
@@ -74,26 +74,26 @@ final class NodeFaults {
     takesEffectWithin(span);
     for (String host : env.kubernetes().schedulableNodes()) {
       env.kubernetes().setCapacity(host, room);
-      world.after(span, () -> env.kubernetes().setCapacity(host, NodeCapacity.DEFAULT));
+      engine.after(span, () -> env.kubernetes().setCapacity(host, NodeCapacity.DEFAULT));
     }
   }
 
   void delayVolumes(Duration span) {
     takesEffectWithin(span.multipliedBy(2));
     env.kubernetes().delayVolumesBy(span);
-    world.after(span, () -> env.kubernetes().delayVolumesBy(Duration.ZERO));
+    engine.after(span, () -> env.kubernetes().delayVolumesBy(Duration.ZERO));
   }
 
   /** Rejects the creation of objects of a kind, except by the user. */
   void exhaustQuota(String kind, Duration span) {
     takesEffectWithin(span.plus(NOTICED));
-    quotas.put(kind, world.now().plus(span));
+    quotas.put(kind, engine.now().plus(span));
   }
 
   private Optional<WriteResponse.Rejected> overQuota(StoreWriter by, ObjectKey key) {
     boolean over =
         by != StoreWriter.USER
-            && world.now().isBefore(quotas.getOrDefault(key.kind(), Instant.MIN))
+            && engine.now().isBefore(quotas.getOrDefault(key.kind(), Instant.MIN))
             && env.kubernetes().store().get(key).isEmpty();
     return over
         ? Optional.of(WriteResponse.Rejected.because(403, "Forbidden", "exceeded quota"))
@@ -105,7 +105,7 @@ final class NodeFaults {
   }
 
   private void takesEffectWithin(Duration time) {
-    Instant then = world.now().plus(time);
+    Instant then = engine.now().plus(time);
     effectiveAt = then.isAfter(effectiveAt) ? then : effectiveAt;
   }
 

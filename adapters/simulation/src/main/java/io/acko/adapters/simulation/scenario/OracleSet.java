@@ -49,10 +49,10 @@ final class OracleSet {
   private final List<Oracle> all = new ArrayList<>();
 
   OracleSet(SimulationEnvironment env) {
-    SimulationEngine world = env.engine();
+    SimulationEngine engine = env.engine();
     ObjectStore store = env.kubernetes().store();
-    violations = new OracleViolations(world);
-    convergence = new ConvergenceOracle(world, store, violations);
+    violations = new OracleViolations(engine);
+    convergence = new ConvergenceOracle(engine, store, violations);
     idempotence = new IdempotenceOracle(violations);
     ownership = new OwnershipOracle(store, violations);
     revert = new RevertOracle(violations);
@@ -73,7 +73,7 @@ final class OracleSet {
 
   /** Registers the shared listeners first, so that they are up to date for the oracles. */
   private List<Oracle> createOracles(SimulationEnvironment env) {
-    SimulationEngine world = env.engine();
+    SimulationEngine engine = env.engine();
     ObjectStore store = env.kubernetes().store();
     DelayedWriteDetector late = new DelayedWriteDetector();
     ReconcileObservations views = new ReconcileObservations();
@@ -85,14 +85,14 @@ final class OracleSet {
         ownership,
         new PermanentFailureOracle(env.operator().clock(), views, violations),
         new TransientFailureOracle(env.operator().clock(), late, views, violations),
-        new BreakerExitOracle(world, store, views, violations),
-        new EventDedupOracle(world, violations),
+        new BreakerExitOracle(engine, store, views, violations),
+        new EventDedupOracle(engine, violations),
         new NoExceptionOracle(violations),
         new OneDisruptionOracle(store, violations),
         new AvailabilityOracle(store, env.aerospike(), late, violations),
         writeBudget,
-        new ApiBudgetOracle(world, env.operator().clock(), env.kubernetes(), late, violations),
-        new ConfirmationOracle(world, store, env.operator().clock(), late, violations),
+        new ApiBudgetOracle(engine, env.operator().clock(), env.kubernetes(), late, violations),
+        new ConfirmationOracle(engine, store, env.operator().clock(), late, violations),
         new NoDisruptionOnUnknownOracle(violations),
         new StatusAccuracyOracle(store, views, violations),
         new PdbOracle(store, violations),

@@ -33,7 +33,7 @@ final class PodFaults {
   private static final Duration LONGEST_SILENCE = Duration.ofSeconds(90);
 
   private final SimulationEnvironment env;
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final TrueClusterHealth health;
   private final ReconcileInProgress reconcileRun;
   private final RandomStream random;
@@ -55,10 +55,10 @@ final class PodFaults {
 
   PodFaults(SimulationEnvironment env) {
     this.env = env;
-    this.world = env.engine();
+    this.engine = env.engine();
     this.health = new TrueClusterHealth(env);
-    this.random = world.seed().stream("mishaps");
-    this.hosts = world.seed().stream("host-outages");
+    this.random = engine.seed().stream("mishaps");
+    this.hosts = engine.seed().stream("host-outages");
     this.reconcileRun = new ReconcileInProgress(env.operator());
     env.aerospike().mute(pod -> silent.contains(pod.uid().text()));
     env.kubernetes().store().listen(change -> unnoticed = unnoticed && !closesBudget(change));
@@ -91,7 +91,7 @@ final class PodFaults {
 
   /** Whether all injected faults have taken full effect. */
   boolean haveTakenEffect() {
-    return !world.now().isBefore(recoveredAt);
+    return !engine.now().isBefore(recoveredAt);
   }
 
   /** Whether a fault may still be invisible in Kubernetes, which detects a lost host late. */
@@ -107,12 +107,12 @@ final class PodFaults {
     boolean guarded =
         (kind == Kind.POD_EVICTED ? !unnoticed : concurrent) && !env.user().pods().isEmpty();
     if (reconcileRun.isActive() || !(guarded || health.isHealthy())) {
-      world.after(RETRY_DELAY, () -> inject(scheduled));
+      engine.after(RETRY_DELAY, () -> inject(scheduled));
       return;
     }
     StoredObject pod = TargetPod.pod(scheduled, env.user().pods(), random);
     if (kind == Kind.POD_EVICTED && !evict(pod)) {
-      world.after(EVICT_AGAIN, () -> inject(scheduled));
+      engine.after(EVICT_AGAIN, () -> inject(scheduled));
     } else {
       apply(scheduled, kind, pod);
     }
@@ -128,8 +128,8 @@ final class PodFaults {
   private void apply(ScheduledAction scheduled, Kind kind, StoredObject pod) {
     scheduled.markStarted();
     unnoticed = true;
-    world.addTrace("pod fault", kind.name(), pod.key().name());
-    recoveredAt = world.now().plus(MAX_RECOVERY_TIME);
+    engine.addTrace("pod fault", kind.name(), pod.key().name());
+    recoveredAt = engine.now().plus(MAX_RECOVERY_TIME);
     switch (kind) {
       case POD_EVICTED -> {} // Already evicted.
       case POD_DELETED -> env.user().delete(Kinds.POD, pod.key().name());
@@ -145,7 +145,7 @@ final class PodFaults {
         silent.add(pod.uid().text());
         Duration silence =
             scheduled.time("for", () -> random.between(Duration.ofSeconds(1), LONGEST_SILENCE));
-        world.after(silence, () -> silent.remove(pod.uid().text()));
+        engine.after(silence, () -> silent.remove(pod.uid().text()));
       }
     }
   }

@@ -28,7 +28,7 @@ final class RandomSpecChanges {
   private static final Duration MAX_REVERT_DELAY = Duration.ofMinutes(8);
 
   private final SimulationEnvironment env;
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final RandomStream random;
   private String image = "aerospike:ce-8.1.2.0";
   private int turns;
@@ -57,8 +57,8 @@ final class RandomSpecChanges {
 
   RandomSpecChanges(SimulationEnvironment env) {
     this.env = env;
-    this.world = env.engine();
-    this.random = world.seed().stream("wishes");
+    this.engine = env.engine();
+    this.random = engine.seed().stream("wishes");
     env.user().spec().image(image);
   }
 
@@ -79,7 +79,7 @@ final class RandomSpecChanges {
   private void execute(ScheduledAction scheduled) {
     scheduled.markStarted();
     Change change = Change.valueOf(scheduled.name());
-    world.addTrace("spec changes", "change", change.name());
+    engine.addTrace("spec changes", "change", change.name());
     turns++;
     SpecBuilder specBuilder = env.user().spec();
     switch (change) {
@@ -103,11 +103,11 @@ final class RandomSpecChanges {
       }
       case TEMPORARY_BAD_IMAGE -> {
         specBuilder.image(BAD_IMAGE);
-        world.after(revertDelay(scheduled), this::restoreImage);
+        engine.after(revertDelay(scheduled), this::restoreImage);
       }
       case TEMPORARY_PAUSE -> {
         specBuilder.paused(true);
-        world.after(revertDelay(scheduled), this::resume);
+        engine.after(revertDelay(scheduled), this::resume);
       }
       case KILL_OPERATOR -> env.operator().crash();
       case LOSE_LEASE -> loseLease(scheduled);
@@ -156,6 +156,6 @@ final class RandomSpecChanges {
     env.operator().lease().setHeld(false);
     Duration absence =
         scheduled.time("for", () -> random.between(Duration.ofSeconds(5), Duration.ofSeconds(40)));
-    world.after(absence, () -> env.operator().lease().setHeld(true));
+    engine.after(absence, () -> env.operator().lease().setHeld(true));
   }
 }

@@ -24,7 +24,7 @@ final class RevertWorkload {
   private static final int MAX_EDITS = 4;
 
   private final SimulationEnvironment env;
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final FaultScheduler scheduler;
   private final RandomStream random;
   private final SpecBuilder spec;
@@ -49,9 +49,9 @@ final class RevertWorkload {
 
   private RevertWorkload(SimulationEnvironment env) {
     this.env = env;
-    this.world = env.engine();
+    this.engine = env.engine();
     this.scheduler = env.faultScheduler();
-    this.random = world.seed().stream("reverts");
+    this.random = engine.seed().stream("reverts");
     this.spec = env.user().spec();
   }
 
@@ -71,17 +71,17 @@ final class RevertWorkload {
     if (scheduler.flag("cluster", "created too large", random.happens(0.15))) {
       spec.size(room + 1);
       env.user().applySpec();
-      world.run(EDITING);
+      engine.run(EDITING);
       apply(one -> one.size(size));
     } else {
       env.user().applySpec();
-      world.runUntil(new TrueClusterHealth(env)::isHealthy, CREATION);
-      world.run(Duration.ofSeconds(30));
+      engine.runUntil(new TrueClusterHealth(env)::isHealthy, CREATION);
+      engine.run(Duration.ofSeconds(30));
     }
     load.begin();
     scheduler.plan("edits", 1 + random.nextInt(MAX_EDITS), this::drawn, this::execute);
-    world.run(EDITING);
-    world.runUntil(() -> awaitedReverts == 0, LONGEST_EDIT);
+    engine.run(EDITING);
+    engine.runUntil(() -> awaitedReverts == 0, LONGEST_EDIT);
     new StatusFollower(env).start();
   }
 
@@ -107,7 +107,7 @@ final class RevertWorkload {
 
   private void execute(ScheduledAction scheduled) {
     scheduled.markStarted();
-    world.addTrace("edits", "edit", scheduled.name());
+    engine.addTrace("edits", "edit", scheduled.name());
     turns++;
     switch (Edit.valueOf(scheduled.name())) {
       case SCALE_UP -> scaleUp(scheduled);
@@ -173,7 +173,7 @@ final class RevertWorkload {
       ScheduledAction scheduled, Consumer<SpecBuilder> edit, Consumer<SpecBuilder> revert) {
     apply(edit);
     awaitedReverts++;
-    world.after(
+    engine.after(
         scheduled.time("for", () -> random.between(Duration.ZERO, LONGEST_EDIT)),
         () -> {
           apply(revert);

@@ -26,7 +26,7 @@ final class RuntimeErrors {
   private static final String FOREIGN_ADDRESS = "10.255.255.1";
 
   private final SimulationEnvironment env;
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final RandomStream random;
   private final List<ObjectKey> failing = new ArrayList<>();
   private boolean over;
@@ -40,8 +40,8 @@ final class RuntimeErrors {
 
   RuntimeErrors(SimulationEnvironment env) {
     this.env = env;
-    this.world = env.engine();
-    this.random = world.seed().stream("runtime errors");
+    this.engine = env.engine();
+    this.random = engine.seed().stream("runtime errors");
   }
 
   /** Schedules up to two errors in some of the runs. Each lasts for at most {@code within}. */
@@ -74,7 +74,7 @@ final class RuntimeErrors {
       return;
     }
     scheduled.markStarted();
-    world.addTrace("runtime errors", "inject", scheduled.name());
+    engine.addTrace("runtime errors", "inject", scheduled.name());
     Duration span = scheduled.time("for", () -> random.between(Duration.ZERO, longest));
     SpecBuilder spec = env.user().spec();
     switch (Kind.valueOf(scheduled.name())) {
@@ -95,7 +95,7 @@ final class RuntimeErrors {
 
   private void editFor(Duration span, Consumer<String> field, String value) {
     edit(field, value);
-    world.after(span, () -> edit(field, ""));
+    engine.after(span, () -> edit(field, ""));
   }
 
   private void edit(Consumer<String> field, String value) {
@@ -118,7 +118,7 @@ final class RuntimeErrors {
     int index = scheduled.number("object", () -> random.nextInt(objects.size()));
     ObjectKey key = objects.get(index % objects.size());
     failing.add(key);
-    world.after(span, () -> failing.remove(key));
+    engine.after(span, () -> failing.remove(key));
     if (key.kind().equals(Kinds.SERVICE)) {
       env.user().delete(key.kind(), key.name());
     }

@@ -85,8 +85,8 @@ public record Scenario(
   }
 
   /** Slows migrations down, to expose an operator that does not wait for them. */
-  private Scenario withSlowMigrationsIf(boolean laden) {
-    return laden ? withServers(MeshSettings.loaded()) : this;
+  private Scenario withSlowMigrationsIf(boolean slow) {
+    return slow ? withServers(MeshSettings.loaded()) : this;
   }
 
   /** Returns the default scenario of a profile. */

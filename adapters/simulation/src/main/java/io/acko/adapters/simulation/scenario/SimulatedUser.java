@@ -25,19 +25,19 @@ import java.util.function.Consumer;
 public final class SimulatedUser {
   private static final String FORCE = "acko.io/force-reconcile";
 
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final ObjectStore store;
   private final ClusterKey key;
   private final SpecBuilder specBuilder;
   private final DataLossApprovals approvals;
 
   public SimulatedUser(
-      SimulationEngine world, ObjectStore store, ClusterKey key, SpecBuilder specBuilder) {
-    this.world = world;
+      SimulationEngine engine, ObjectStore store, ClusterKey key, SpecBuilder specBuilder) {
+    this.engine = engine;
     this.store = store;
     this.key = key;
     this.specBuilder = specBuilder;
-    approvals = new DataLossApprovals(world, store, key);
+    approvals = new DataLossApprovals(engine, store, key);
     store.listen(approvals);
   }
 
@@ -47,7 +47,7 @@ public final class SimulatedUser {
 
   /** Creates the cluster or updates it to the current spec. */
   public void applySpec() {
-    world.addTrace("user", "applies", key.toString());
+    engine.addTrace("user", "applies", key.toString());
     ObjectKey at = ObjectKey.of(key);
     if (store.get(at).isEmpty()) {
       JsonObject metadata =
@@ -75,11 +75,11 @@ public final class SimulatedUser {
 
   /** Sets the force-reconcile annotation. */
   public void force() {
-    world.addTrace("user", "forces", key.toString());
+    engine.addTrace("user", "forces", key.toString());
     annotate(FORCE, "true");
   }
 
-  void annotate(String name, String value) {
+  private void annotate(String name, String value) {
     edit(
         whole -> {
           JsonObject metadata = whole.map("metadata");
@@ -89,7 +89,7 @@ public final class SimulatedUser {
   }
 
   public void deleteCluster() {
-    world.addTrace("user", "deletes", key.toString());
+    engine.addTrace("user", "deletes", key.toString());
     store.delete(StoreWriter.USER, ObjectKey.of(key), WriteCondition.ANY);
   }
 
@@ -126,7 +126,7 @@ public final class SimulatedUser {
 
   /** Removes the status, as a restore from a backup does. */
   public void wipeStatus() {
-    world.addTrace("user", "wipes the status of", key.toString());
+    engine.addTrace("user", "wipes the status of", key.toString());
     store.updateStatus(
         StoreWriter.USER, ObjectKey.of(key), WriteCondition.ANY, ObjectStatus.OfCluster.EMPTY);
   }
@@ -140,13 +140,13 @@ public final class SimulatedUser {
   }
 
   public void delete(String kind, String name) {
-    world.addTrace("user", "deletes", kind + "/" + name);
+    engine.addTrace("user", "deletes", kind + "/" + name);
     store.delete(StoreWriter.USER, new ObjectKey(kind, key.namespace(), name), WriteCondition.ANY);
   }
 
   /** Corrupts the data of an operator-managed ConfigMap. */
   public void corrupt(String kind, String name) {
-    world.addTrace("user", "meddles", kind + "/" + name);
+    engine.addTrace("user", "edits", kind + "/" + name);
     store.edit(
         StoreWriter.USER,
         new ObjectKey(kind, key.namespace(), name),

@@ -34,7 +34,7 @@ public final class Simulation implements OperatorListener {
   private final SimulationEnvironment env;
   private final OracleSet oracles;
   private final RunCoverage coverage = new RunCoverage();
-  private long passes;
+  private long reconciles;
   private List<String> endState = List.of();
   private List<String> lost = List.of();
 
@@ -52,7 +52,7 @@ public final class Simulation implements OperatorListener {
     env.operator().injectedBug(scenario.injectedBug());
     scenario.crashes().ifPresent(env.operator()::setCrashPlan);
     if (scenario.lostResponse() > 0) {
-      env.kubernetes().api().add(this::unheard);
+      env.kubernetes().api().add(this::loseResponse);
     }
     scenario.setupHook().apply(env);
   }
@@ -73,7 +73,7 @@ public final class Simulation implements OperatorListener {
 
   @Override
   public void onReconcileStart(ClusterKey key) {
-    passes++;
+    reconciles++;
   }
 
   private SimulationResult runScenario() {
@@ -153,8 +153,8 @@ public final class Simulation implements OperatorListener {
 
   /** Waits for the next reconcile, so that the status is up to date. */
   private void settle() {
-    long before = passes;
-    env.engine().runUntil(() -> passes > before, SETTLING);
+    long before = reconciles;
+    env.engine().runUntil(() -> reconciles > before, SETTLING);
     env.engine().run(RECONCILE_TIME);
   }
 
@@ -180,27 +180,26 @@ public final class Simulation implements OperatorListener {
     return env.user().cluster().filter(cluster -> cluster.terminating()).isPresent();
   }
 
-  private Optional<ApiFault> unheard(FaultInjectingApi.Verb verb, ObjectKey key) {
+  private Optional<ApiFault> loseResponse(FaultInjectingApi.Verb verb, ObjectKey key) {
     return env.kubernetes().api().calls() == scenario.lostResponse()
         ? Optional.of(ApiFault.timeout().butApplied())
         : Optional.empty();
   }
 
   private SimulationResult outcome() {
-    SimulationEngine world = env.engine();
+    SimulationEngine engine = env.engine();
     return new SimulationResult(
         scenario.seed(),
         scenario.profile(),
         oracles.violations().all(),
         env.faultScheduler().fired(),
-        world.trace().hash(),
-        world.clock().elapsed(),
+        engine.trace().hash(),
+        engine.clock().elapsed(),
         env.kubernetes().api().calls(),
-        passes,
         endState,
         coverage.counts(env),
         oracles.writeBudget().counts(),
         lost,
-        world.trace().latest());
+        engine.trace().latest());
   }
 }

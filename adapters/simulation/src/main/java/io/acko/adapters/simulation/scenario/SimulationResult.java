@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
  *
  * @param firedChoices the random choices that took effect, in order
  * @param writes the operator's API server writes, including events
- * @param reconciles the number of reconciles
  * @param endState the end state, one line per object
  * @param coverage how often each situation of interest occurred
  * @param writeCounts how often the operator created and deleted each object
@@ -31,7 +30,6 @@ public record SimulationResult(
     long traceHash,
     Duration elapsed,
     long writes,
-    long reconciles,
     List<String> endState,
     SortedMap<String, Integer> coverage,
     SortedMap<String, Integer> writeCounts,

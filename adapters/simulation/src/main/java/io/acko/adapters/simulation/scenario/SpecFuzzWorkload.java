@@ -16,14 +16,14 @@ final class SpecFuzzWorkload {
   private static final int MOST_TURNS = 6;
 
   private final SimulationEnvironment env;
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final RandomStream random;
   private boolean faultsEnabled = true;
 
   private SpecFuzzWorkload(SimulationEnvironment env) {
     this.env = env;
-    this.world = env.engine();
-    this.random = world.seed().stream("driver-course");
+    this.engine = env.engine();
+    this.random = engine.seed().stream("driver-course");
   }
 
   static void run(SimulationEnvironment env) {
@@ -32,18 +32,18 @@ final class SpecFuzzWorkload {
 
   private void run() {
     SpecFuzzer fuzzer = new SpecFuzzer(env);
-    SwarmFaults faults = new SwarmFaults(world.seed(), env.faultScheduler());
+    SwarmFaults faults = new SwarmFaults(engine.seed(), env.faultScheduler());
     faults.stop();
     env.kubernetes().api().add(faults);
     env.kubernetes().setPodBehavior(fuzzer);
     env.operator().start();
     fuzzer.begin();
     if (random.happens(0.7)) {
-      world.run(BEGINNING);
+      engine.run(BEGINNING);
     }
     enableFaults(faults);
     fuzzer.plan(1 + random.nextInt(MOST_TURNS), LENGTH.minusMinutes(1));
-    world.run(LENGTH);
+    engine.run(LENGTH);
     faultsEnabled = false;
     faults.stop();
     env.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
@@ -66,7 +66,7 @@ final class SpecFuzzWorkload {
   }
 
   private CrashPlan crashes(double rate) {
-    RandomStream crashes = world.seed().stream("crashes");
+    RandomStream crashes = engine.seed().stream("crashes");
     return _ -> {
       boolean hits = crashes.happens(rate);
       CrashPoint moment = crashes.happens(0.5) ? CrashPoint.BEFORE : CrashPoint.AFTER;

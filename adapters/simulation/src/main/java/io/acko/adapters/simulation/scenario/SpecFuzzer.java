@@ -30,7 +30,7 @@ final class SpecFuzzer implements PodBehavior {
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(3);
 
   private final SimulationEnvironment env;
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final RandomStream random;
   private final ResourceFixtures fixtures;
   private final InitialSpec initialSpec;
@@ -59,11 +59,11 @@ final class SpecFuzzer implements PodBehavior {
 
   SpecFuzzer(SimulationEnvironment env) {
     this.env = env;
-    this.world = env.engine();
-    this.random = world.seed().stream("driver");
+    this.engine = env.engine();
+    this.random = engine.seed().stream("driver");
     this.fixtures = new ResourceFixtures(env);
-    List<InitialSpec> scenes = FIELD_VALUES.initialSpecs();
-    this.initialSpec = scenes.get(random.nextInt(scenes.size()));
+    List<InitialSpec> specs = FIELD_VALUES.initialSpecs();
+    this.initialSpec = specs.get(random.nextInt(specs.size()));
     this.known = FIELD_VALUES.variationsOf(initialSpec);
     this.baseline = initialSpec.cluster();
     this.baselineTemplate = initialSpec.template().orElse(JsonObject.EMPTY);
@@ -79,7 +79,7 @@ final class SpecFuzzer implements PodBehavior {
   void plan(int turns, Duration within) {
     for (int i = 0; i < turns; i++) {
       Action scheduled = Action.values()[random.nextInt(Action.values().length)];
-      world.after(random.between(Duration.ZERO, within), () -> take(scheduled));
+      engine.after(random.between(Duration.ZERO, within), () -> take(scheduled));
     }
   }
 
@@ -112,7 +112,7 @@ final class SpecFuzzer implements PodBehavior {
     if (over) {
       return;
     }
-    world.addTrace("fuzzer", "turn", scheduled.name());
+    engine.addTrace("fuzzer", "turn", scheduled.name());
     switch (scheduled) {
       case EDIT -> edit();
       case EDITS_IN_A_ROW -> inARow(1 + random.nextInt(MOST_IN_A_ROW));
@@ -130,7 +130,7 @@ final class SpecFuzzer implements PodBehavior {
       }
       case FORCE_TWICE -> {
         force();
-        world.after(random.between(Duration.ZERO, IN_A_ROW), this::force);
+        engine.after(random.between(Duration.ZERO, IN_A_ROW), this::force);
       }
       case RECREATE -> {
         cluster = baseline;
@@ -170,7 +170,7 @@ final class SpecFuzzer implements PodBehavior {
       FieldVariation one = known.get(random.nextInt(known.size()));
       if (one.leaf().kind() == CustomResourceDefinitions.CLUSTERS
           && (isApplied() || !isImmutable(one))) {
-        world.addTrace("fuzzer", "writes", one.toString());
+        engine.addTrace("fuzzer", "writes", one.toString());
         cluster = one.applyTo(cluster);
         baseline = one.irreversible() ? one.applyTo(baseline) : baseline;
       }
@@ -195,7 +195,7 @@ final class SpecFuzzer implements PodBehavior {
   private void inARow(int edits) {
     edit();
     if (edits > 1 && !over) {
-      world.after(random.between(Duration.ZERO, IN_A_ROW), () -> inARow(edits - 1));
+      engine.after(random.between(Duration.ZERO, IN_A_ROW), () -> inARow(edits - 1));
     }
   }
 
@@ -207,7 +207,7 @@ final class SpecFuzzer implements PodBehavior {
   private void invalidEdit() {
     InvalidEdit[] all = InvalidEdit.values();
     InvalidEdit one = all[random.nextInt(all.length)];
-    world.addTrace("fuzzer", "invalid edit", one.name());
+    engine.addTrace("fuzzer", "invalid edit", one.name());
     cluster = one.applyTo(cluster);
     apply();
   }
@@ -217,7 +217,7 @@ final class SpecFuzzer implements PodBehavior {
   }
 
   private void later(Runnable change) {
-    world.after(
+    engine.after(
         random.between(Duration.ZERO, LONGEST_PAUSE),
         () -> {
           if (!over) {
@@ -268,7 +268,7 @@ final class SpecFuzzer implements PodBehavior {
     if (env.user().isGone()) {
       apply();
     } else if (env.user().cluster().orElseThrow().terminating()) {
-      world.after(Duration.ofMillis(500), this::applyWhenGone);
+      engine.after(Duration.ofMillis(500), this::applyWhenGone);
     }
   }
 

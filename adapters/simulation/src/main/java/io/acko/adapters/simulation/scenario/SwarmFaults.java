@@ -37,9 +37,9 @@ final class SwarmFaults implements FaultInjectingApi.FaultSource {
   private void add(Seed seed, String name, ApiFault fault) {
     faults.put(name, fault);
     faults.put(name + APPLIED, fault.butApplied());
-    RandomStream chance = seed.stream("fault-" + name);
-    if (chance.happens(0.5)) {
-      families.add(new FaultRate(chance, chance.logUniform(RAREST, MOST_FREQUENT), name));
+    RandomStream random = seed.stream("fault-" + name);
+    if (random.happens(0.5)) {
+      families.add(new FaultRate(random, random.logUniform(RAREST, MOST_FREQUENT), name));
     }
   }
 
@@ -60,8 +60,8 @@ final class SwarmFaults implements FaultInjectingApi.FaultSource {
     Optional<String> found = Optional.empty();
     for (FaultRate family : families) {
       // Always draw for every type, so that the streams stay independent.
-      boolean hits = family.chance().happens(family.rate());
-      boolean late = family.chance().happens(0.5);
+      boolean hits = family.random().happens(family.rate());
+      boolean late = family.random().happens(0.5);
       if (hits && found.isEmpty()) {
         found = Optional.of(late ? family.name() + APPLIED : family.name());
       }
@@ -69,5 +69,5 @@ final class SwarmFaults implements FaultInjectingApi.FaultSource {
     return found;
   }
 
-  private record FaultRate(RandomStream chance, double rate, String name) {}
+  private record FaultRate(RandomStream random, double rate, String name) {}
 }

@@ -19,7 +19,7 @@ final class SwarmWorkload {
   private static final int MOST_BRIEF_ACTS = 2;
 
   private final SimulationEnvironment env;
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final FaultScheduler scheduler;
   private final Duration length;
   private final int mostActs;
@@ -29,7 +29,7 @@ final class SwarmWorkload {
     this.length = length;
     this.mostActs = mostActs;
     this.env = env;
-    this.world = env.engine();
+    this.engine = env.engine();
     this.scheduler = env.faultScheduler();
   }
 
@@ -43,11 +43,11 @@ final class SwarmWorkload {
   }
 
   private void run(Scenario scenario) {
-    RandomStream random = world.seed().stream("course");
+    RandomStream random = engine.seed().stream("course");
     chooseSpec(random);
     NodeFaults.chooseReplacement(env);
     EnvironmentFaults.installMutatingAdmission(env);
-    SwarmFaults faults = new SwarmFaults(world.seed(), scheduler);
+    SwarmFaults faults = new SwarmFaults(engine.seed(), scheduler);
     env.kubernetes().api().add(faults);
     EnvironmentFaults environmentFaults = new EnvironmentFaults(env, LENGTH.dividedBy(length));
     environmentFaults.begin(List.of(EnvironmentFaults.FaultType.values()));
@@ -56,19 +56,19 @@ final class SwarmWorkload {
       double rate = random.happens(0.5) ? random.logUniform(0.01, 0.2) : 0;
       env.operator().setCrashPlan(OperatorCrashes.random(env, rate, () -> faultsEnabled));
     }
-    world.after(within(random, "operator", "starts after"), env.operator()::start);
-    world.after(within(random, "user", "begins after"), env.user()::applySpec);
+    engine.after(within(random, "operator", "starts after"), env.operator()::start);
+    engine.after(within(random, "user", "begins after"), env.user()::applySpec);
     new ActionRunner(env).plan(random.nextInt(mostActs + 1), length.multipliedBy(4).dividedBy(5));
     RuntimeErrors errors = new RuntimeErrors(env);
     errors.plan(length);
-    world.run(scheduler.time("workload", "length", length, length));
+    engine.run(scheduler.time("workload", "length", length, length));
     faultsEnabled = false;
     faults.stop();
     errors.end();
     environmentFaults.end();
     env.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
     env.operator().start();
-    world.runUntil(environmentFaults::haveTakenEffect, LENGTH);
+    engine.runUntil(environmentFaults::haveTakenEffect, LENGTH);
   }
 
   private Duration within(RandomStream random, String actor, String what) {
@@ -104,7 +104,7 @@ final class SwarmWorkload {
   private void injectDelaysAndTimeouts(RandomStream random) {
     WatchLag.applyRandom(env, random, Duration.ofMillis(1500));
     double timeoutRate = random.happens(0.3) ? random.nextDouble() : 0;
-    RandomStream mutes = world.seed().stream("mutes");
+    RandomStream mutes = engine.seed().stream("mutes");
     FaultPoint queries = scheduler.faultPoint("info query");
     env.aerospike().mute(_ -> queries.fires(faultsEnabled, () -> mutes.happens(timeoutRate)));
     double failureRate = random.happens(0.3) ? random.nextDouble() : 0;
@@ -113,7 +113,7 @@ final class SwarmWorkload {
 
   /** Makes pods crash at startup or fail their probes at random. */
   private final class FlakyPods implements PodBehavior {
-    private final RandomStream random = world.seed().stream("pod-crashes");
+    private final RandomStream random = engine.seed().stream("pod-crashes");
     private final FaultPoint starts = scheduler.faultPoint("pod start");
     private final FaultPoint probes = scheduler.faultPoint("readiness probe");
     private final double failureRate;

@@ -11,7 +11,7 @@ class SimulatedAerospikeTest extends AerospikeInfoReaderContract {
 
   @Override
   protected AerospikeInfoReader probe() {
-    return pods.fabric().nodes();
+    return pods.aerospike().nodes();
   }
 
   @Override

@@ -17,7 +17,7 @@ class SimulatedCommanderTest extends AerospikeCommanderContract {
 
   @Override
   protected AerospikeCommander control() {
-    return pods.fabric().nodes();
+    return pods.aerospike().nodes();
   }
 
   @Override
@@ -36,7 +36,7 @@ class SimulatedCommanderTest extends AerospikeCommanderContract {
   }
 
   private List<ClusterStableResponse> stability() {
-    return pods.fabric().nodes().read(threeServers(), within()).values().stream()
+    return pods.aerospike().nodes().read(threeServers(), within()).values().stream()
         .map(reading -> reading.flatMap(node -> node.membership().stability()))
         .map(reading -> reading.known().orElseThrow())
         .distinct()

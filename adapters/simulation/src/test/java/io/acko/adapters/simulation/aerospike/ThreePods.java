@@ -21,13 +21,13 @@ import java.util.Optional;
 
 /** A simulated, stable cluster of three pods. */
 final class ThreePods {
-  private final SimulationEngine world = new SimulationEngine(new Seed(1));
-  private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
-  private final SimulatedAerospike fabric = new SimulatedAerospike(world, kubernetes.store());
+  private final SimulationEngine engine = new SimulationEngine(new Seed(1));
+  private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(engine);
+  private final SimulatedAerospike aerospike = new SimulatedAerospike(engine, kubernetes.store());
   private final List<String> muted = new ArrayList<>();
 
   ThreePods() {
-    fabric.mute(pod -> muted.contains(pod.key().name()));
+    aerospike.mute(pod -> muted.contains(pod.key().name()));
     ReconcilePlanner reconciliation = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
     var bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
     for (WriteStep step : reconciliation.plan(bare, Clusters.NOON).plan().steps()) {
@@ -39,7 +39,7 @@ final class ThreePods {
                 .apply(StoreWriter.USER, key, ownerless(apply.manifest().body()), Optional.empty());
       }
     }
-    world.run(Duration.ofMinutes(5));
+    engine.run(Duration.ofMinutes(5));
   }
 
   private static boolean isNeeded(ObjectKind kind) {
@@ -51,8 +51,8 @@ final class ThreePods {
     return body.with("metadata", body.map("metadata").without("ownerReferences"));
   }
 
-  SimulatedAerospike fabric() {
-    return fabric;
+  SimulatedAerospike aerospike() {
+    return aerospike;
   }
 
   List<AerospikeEndpoint> servers() {
@@ -61,7 +61,7 @@ final class ThreePods {
 
   /** Advances virtual time. */
   void reconcileRun(Duration time) {
-    world.run(time);
+    engine.run(time);
   }
 
   private static AerospikeEndpoint address(StoredObject pod) {

@@ -35,96 +35,96 @@ class BackupScenarioTest {
 
   @Test
   void restoresABackupByNameIntoARecreatedCluster() {
-    BackupFixture world = withRecords();
-    ObjectKey backup = world.backup("one");
-    ObjectKey restore = world.create(BackupKind.RESTORE, "back", "\"backupName\":\"one\"");
-    world.await(backup, BackupPhase.COMPLETED);
-    world.await(restore, BackupPhase.FAILED);
-    assertThat(world.status(backup, "backup", "records")).isEqualTo("40");
+    BackupFixture fixture = withRecords();
+    ObjectKey backup = fixture.backup("one");
+    ObjectKey restore = fixture.create(BackupKind.RESTORE, "back", "\"backupName\":\"one\"");
+    fixture.await(backup, BackupPhase.COMPLETED);
+    fixture.await(restore, BackupPhase.FAILED);
+    assertThat(fixture.status(backup, "backup", "records")).isEqualTo("40");
 
-    world.env.user().deleteCluster();
-    world.await(world.env.user()::isGone);
-    world.deleteAll(Kinds.PVC);
-    world.force(restore);
-    world.awaitReason(restore, "ClusterNotFound");
-    world.createCluster();
-    world.await(restore, BackupPhase.COMPLETED);
+    fixture.env.user().deleteCluster();
+    fixture.await(fixture.env.user()::isGone);
+    fixture.deleteAll(Kinds.PVC);
+    fixture.force(restore);
+    fixture.awaitReason(restore, "ClusterNotFound");
+    fixture.createCluster();
+    fixture.await(restore, BackupPhase.COMPLETED);
 
-    assertThat(world.ready(restore)).contains("40 records written");
-    assertThat(world.read("key-7")).contains("key-7");
-    assertThat(world.violations).isEmpty();
+    assertThat(fixture.ready(restore)).contains("40 records written");
+    assertThat(fixture.read("key-7")).contains("key-7");
+    assertThat(fixture.violations).isEmpty();
   }
 
   @Test
   void wrongCredentialsAreReportedOnceAndRetriedOnlyByForce() {
-    BackupFixture world = withRecords();
-    world.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
-    ObjectKey backup = world.backup("one");
-    world.await(backup, BackupPhase.FAILED);
-    world.engine.run(Duration.ofMinutes(1));
-    world.killOperator();
+    BackupFixture fixture = withRecords();
+    fixture.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
+    ObjectKey backup = fixture.backup("one");
+    fixture.await(backup, BackupPhase.FAILED);
+    fixture.engine.run(Duration.ofMinutes(1));
+    fixture.killOperator();
 
-    assertThat(world.changesWithin(HOURS)).isZero();
-    assertThat(world.warnings(backup)).containsExactly("StoreAccessDenied");
-    assertThat(world.ready(backup)).contains("kubectl annotate aerospikebackup one -n default");
-    assertThat(world.objects.list(Kinds.JOB_POD)).as("kept for its log").hasSize(1);
+    assertThat(fixture.changesWithin(HOURS)).isZero();
+    assertThat(fixture.warnings(backup)).containsExactly("StoreAccessDenied");
+    assertThat(fixture.ready(backup)).contains("kubectl annotate aerospikebackup one -n default");
+    assertThat(fixture.objects.list(Kinds.JOB_POD)).as("kept for its log").hasSize(1);
 
-    world.store.setOutage(Optional.empty());
-    world.force(backup);
-    world.await(backup, BackupPhase.COMPLETED);
-    assertThat(world.status(backup, "attempts")).isEqualTo("2");
-    assertThat(world.objects.get(backup).orElseThrow().annotation("acko.io/force-reconcile"))
+    fixture.store.setOutage(Optional.empty());
+    fixture.force(backup);
+    fixture.await(backup, BackupPhase.COMPLETED);
+    assertThat(fixture.status(backup, "attempts")).isEqualTo("2");
+    assertThat(fixture.objects.get(backup).orElseThrow().annotation("acko.io/force-reconcile"))
         .isEmpty();
-    world.engine.run(Duration.ofMinutes(1));
-    assertThat(world.changesWithin(HOURS)).isZero();
+    fixture.engine.run(Duration.ofMinutes(1));
+    assertThat(fixture.changesWithin(HOURS)).isZero();
   }
 
   @Test
   void unreachableStoreFailsABackupAfterTenAttempts() {
-    BackupFixture world = withRecords();
-    world.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
-    ObjectKey backup = world.backup("one");
-    Instant start = world.engine.now();
-    world.await(backup, BackupPhase.FAILED);
+    BackupFixture fixture = withRecords();
+    fixture.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
+    ObjectKey backup = fixture.backup("one");
+    Instant start = fixture.engine.now();
+    fixture.await(backup, BackupPhase.FAILED);
 
-    assertThat(world.status(backup, "attempts")).isEqualTo("10");
-    assertThat(Duration.between(start, world.engine.now())).isGreaterThan(Duration.ofMinutes(8));
-    assertThat(world.warnings(backup))
+    assertThat(fixture.status(backup, "attempts")).isEqualTo("10");
+    assertThat(Duration.between(start, fixture.engine.now())).isGreaterThan(Duration.ofMinutes(8));
+    assertThat(fixture.warnings(backup))
         .containsExactlyInAnyOrder("AttemptFailed", "StoreUnavailable");
   }
 
   @Test
   void runningRetryStillNamesTheLastFailure() {
-    BackupFixture world = withRecords();
-    world.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
-    ObjectKey backup = world.backup("one");
-    world.awaitReason(backup, "RetryPending");
-    String cause = world.ready(backup).replaceAll("^RetryPending: |\\. Failure 1 .*", "");
-    world.store.setOutage(Optional.empty());
+    BackupFixture fixture = withRecords();
+    fixture.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
+    ObjectKey backup = fixture.backup("one");
+    fixture.awaitReason(backup, "RetryPending");
+    String cause = fixture.ready(backup).replaceAll("^RetryPending: |\\. Failure 1 .*", "");
+    fixture.store.setOutage(Optional.empty());
 
     for (String state : new String[] {"WaitingForJob", "JobRunning: Started", "JobRunning: Job"}) {
-      world.awaitReason(backup, state);
-      assertThat(world.ready(backup)).contains("The last attempt failed: " + cause);
+      fixture.awaitReason(backup, state);
+      assertThat(fixture.ready(backup)).contains("The last attempt failed: " + cause);
     }
   }
 
   @Test
   void invalidSpecFailsWithoutAJob() {
-    BackupFixture world = withBackup();
-    ObjectKey backup = world.create(BackupKind.BACKUP, "one", "\"destination\":{}");
-    world.await(backup, BackupPhase.FAILED);
+    BackupFixture fixture = withBackup();
+    ObjectKey backup = fixture.create(BackupKind.BACKUP, "one", "\"destination\":{}");
+    fixture.await(backup, BackupPhase.FAILED);
 
-    assertThat(world.ready(backup))
+    assertThat(fixture.ready(backup))
         .startsWith("InvalidSpec: spec.destination")
         .contains("create a new AerospikeBackup")
         .doesNotContain("force-reconcile");
-    assertThat(world.objects.list(Kinds.JOB)).isEmpty();
+    assertThat(fixture.objects.list(Kinds.JOB)).isEmpty();
   }
 
   @Test
   void rejectedJobIsExplainedInTheStatus() {
-    BackupFixture world = withRecords();
-    world
+    BackupFixture fixture = withRecords();
+    fixture
         .env
         .kubernetes()
         .api()
@@ -132,229 +132,230 @@ class BackupScenarioTest {
             (_, key) ->
                 Optional.of(ApiFault.forbidden()).filter(_ -> key.kind().equals(Kinds.JOB)));
 
-    world.awaitReason(world.backup("one"), "Forbidden");
+    fixture.awaitReason(fixture.backup("one"), "Forbidden");
   }
 
   @Test
   void specChangeRestartsTheAttemptWithoutAFailure() {
-    BackupFixture world = withRecords();
-    ObjectKey backup = world.backup("one");
-    world.await(backup, BackupPhase.RUNNING);
-    world.patch(backup, "{\"spec\":{\"job\":{\"parallel\":4}}}");
-    world.await(backup, BackupPhase.COMPLETED);
+    BackupFixture fixture = withRecords();
+    ObjectKey backup = fixture.backup("one");
+    fixture.await(backup, BackupPhase.RUNNING);
+    fixture.patch(backup, "{\"spec\":{\"job\":{\"parallel\":4}}}");
+    fixture.await(backup, BackupPhase.COMPLETED);
 
-    assertThat(world.status(backup, "attempts")).isEqualTo("2");
-    assertThat(world.warnings(backup)).isEmpty();
-    assertThat(world.violations).isEmpty();
+    assertThat(fixture.status(backup, "attempts")).isEqualTo("2");
+    assertThat(fixture.warnings(backup)).isEmpty();
+    assertThat(fixture.violations).isEmpty();
   }
 
   @Test
   void backupWaitsWhileAServerIsDown() {
-    BackupFixture world = withRecords();
-    ObjectKey pod = world.env.user().pods().getLast().key();
-    world.env.kubernetes().failNodeOf(pod, Duration.ofMinutes(4));
-    world.env.aerospike().kill(pod);
-    world.engine.run(Duration.ofSeconds(10));
-    ObjectKey backup = world.backup("one");
-    world.awaitReason(backup, "WaitingForCluster");
-    world.await(backup, BackupPhase.COMPLETED);
-    world.checkStore();
+    BackupFixture fixture = withRecords();
+    ObjectKey pod = fixture.env.user().pods().getLast().key();
+    fixture.env.kubernetes().failNodeOf(pod, Duration.ofMinutes(4));
+    fixture.env.aerospike().kill(pod);
+    fixture.engine.run(Duration.ofSeconds(10));
+    ObjectKey backup = fixture.backup("one");
+    fixture.awaitReason(backup, "WaitingForCluster");
+    fixture.await(backup, BackupPhase.COMPLETED);
+    fixture.checkStore();
 
-    assertThat(world.status(backup, "attempts")).isEqualTo("1");
-    assertThat(world.violations).isEmpty();
+    assertThat(fixture.status(backup, "attempts")).isEqualTo("1");
+    assertThat(fixture.violations).isEmpty();
   }
 
   @Test
   void restoreNeedsOverwriteForANamespaceWithRecords() {
-    BackupFixture world = withBackup();
-    world.write("key-1", "newer");
-    ObjectKey restore = world.restoreNewest("one");
-    world.await(restore, BackupPhase.FAILED);
-    assertThat(world.ready(restore))
+    BackupFixture fixture = withBackup();
+    fixture.write("key-1", "newer");
+    ObjectKey restore = fixture.restoreNewest("one");
+    fixture.await(restore, BackupPhase.FAILED);
+    assertThat(fixture.ready(restore))
         .startsWith("NamespaceNotEmpty: Namespace test already has 1 records");
-    assertThat(world.read("key-2")).isEmpty();
+    assertThat(fixture.read("key-2")).isEmpty();
 
-    world.patch(restore, "{\"spec\":{\"overwrite\":true}}");
-    world.await(restore, BackupPhase.COMPLETED);
-    assertThat(world.read("key-1")).contains("key-1");
+    fixture.patch(restore, "{\"spec\":{\"overwrite\":true}}");
+    fixture.await(restore, BackupPhase.COMPLETED);
+    assertThat(fixture.read("key-1")).contains("key-1");
   }
 
   @Test
   void restoreFailsIfTheClusterLacksANamespace() {
-    BackupFixture world = withBackup();
-    world.store.directories().get(OLD).records().put("other", new TreeMap<>());
+    BackupFixture fixture = withBackup();
+    fixture.store.directories().get(OLD).records().put("other", new TreeMap<>());
 
-    world.awaitReason(world.restoreNewest("one"), "NamespaceNotFound");
-    assertThat(world.read("key-2")).isEmpty();
+    fixture.awaitReason(fixture.restoreNewest("one"), "NamespaceNotFound");
+    assertThat(fixture.read("key-2")).isEmpty();
   }
 
   @Test
   void restoreFailsIfTheBackupDoesNotFit() {
-    BackupFixture world = withBackup();
-    world.store.setRecordBytes(1L << 30);
+    BackupFixture fixture = withBackup();
+    fixture.store.setRecordBytes(1L << 30);
 
-    world.awaitReason(world.restoreNewest("one"), "NamespaceTooSmall");
-    assertThat(world.read("key-2")).isEmpty();
+    fixture.awaitReason(fixture.restoreNewest("one"), "NamespaceTooSmall");
+    assertThat(fixture.read("key-2")).isEmpty();
   }
 
   @Test
   void emptyStoreIsAnErrorUnlessTheSpecAllowsIt() {
-    BackupFixture world = withRecords();
-    ObjectKey restore = world.restoreNewest("one");
-    world.awaitReason(restore, "BackupNotFound");
+    BackupFixture fixture = withRecords();
+    ObjectKey restore = fixture.restoreNewest("one");
+    fixture.awaitReason(restore, "BackupNotFound");
 
-    world.patch(restore, "{\"spec\":{\"allowNoBackup\":true}}");
-    world.await(restore, BackupPhase.COMPLETED);
-    assertThat(world.ready(restore)).startsWith("NoBackupFound");
+    fixture.patch(restore, "{\"spec\":{\"allowNoBackup\":true}}");
+    fixture.await(restore, BackupPhase.COMPLETED);
+    assertThat(fixture.ready(restore)).startsWith("NoBackupFound");
   }
 
   @Test
   void bootstrapRestoreOutlastsALongOutageOfTheStore() {
-    BackupFixture world = withBackup();
-    world.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
-    ObjectKey restore = world.restoreNewest("one");
-    world.patch(restore, "{\"metadata\":{\"labels\":{\"acko.io/cluster-uid\":\"any\"}}}");
-    world.await(restore, BackupPhase.FAILED);
-    world.store.setOutage(Optional.empty());
+    BackupFixture fixture = withBackup();
+    fixture.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
+    ObjectKey restore = fixture.restoreNewest("one");
+    fixture.patch(restore, "{\"metadata\":{\"labels\":{\"acko.io/cluster-uid\":\"any\"}}}");
+    fixture.await(restore, BackupPhase.FAILED);
+    fixture.store.setOutage(Optional.empty());
 
-    world.awaitReason(restore, "Restored");
+    fixture.awaitReason(restore, "Restored");
   }
 
   @Test
   void backupThatVanishedBeforeTheFirstWriteLeavesNoPartialRestore() {
-    BackupFixture world = withBackup();
+    BackupFixture fixture = withBackup();
 
-    ObjectKey restore = world.restoreNewest("one");
-    world.await(restore, BackupPhase.RUNNING);
-    world.store.directories().pollLastEntry();
-    world.await(restore, BackupPhase.FAILED);
-    assertThat(world.status(restore, "clusterUID")).isEmpty();
+    ObjectKey restore = fixture.restoreNewest("one");
+    fixture.await(restore, BackupPhase.RUNNING);
+    fixture.store.directories().pollLastEntry();
+    fixture.await(restore, BackupPhase.FAILED);
+    assertThat(fixture.status(restore, "clusterUID")).isEmpty();
 
-    world.await(world.backup("one"), BackupPhase.COMPLETED);
+    fixture.await(fixture.backup("one"), BackupPhase.COMPLETED);
   }
 
   @Test
   void partlyRestoredClusterIsNotBackedUp() {
-    BackupFixture world = withBackup();
-    ObjectKey restore = world.restoreNewest("one");
-    world.await(() -> world.read(BackupFixture.KEYS.getFirst()).isPresent());
-    world.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
-    world.await(restore, BackupPhase.FAILED);
-    world.store.setOutage(Optional.empty());
-    ObjectKey backup = world.backup("one");
-    world.engine.run(Duration.ofMinutes(10));
-    assertThat(world.ready(backup)).startsWith("WaitingForRestore");
+    BackupFixture fixture = withBackup();
+    ObjectKey restore = fixture.restoreNewest("one");
+    fixture.await(() -> fixture.read(BackupFixture.KEYS.getFirst()).isPresent());
+    fixture.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
+    fixture.await(restore, BackupPhase.FAILED);
+    fixture.store.setOutage(Optional.empty());
+    ObjectKey backup = fixture.backup("one");
+    fixture.engine.run(Duration.ofMinutes(10));
+    assertThat(fixture.ready(backup)).startsWith("WaitingForRestore");
 
-    world.force(restore);
-    world.await(backup, BackupPhase.COMPLETED);
-    assertThat(world.ready(restore)).contains("20 records written, 20 already existed");
-    assertThat(world.status(backup, "backup", "records")).isEqualTo("40");
+    fixture.force(restore);
+    fixture.await(backup, BackupPhase.COMPLETED);
+    assertThat(fixture.ready(restore)).contains("20 records written, 20 already existed");
+    assertThat(fixture.status(backup, "backup", "records")).isEqualTo("40");
   }
 
   @Test
   void secondOfTwoRestoresFindsTheNamespaceFilled() {
-    BackupFixture world = withBackup();
-    ObjectKey first = world.restoreNewest("a");
-    ObjectKey second = world.restoreNewest("b");
+    BackupFixture fixture = withBackup();
+    ObjectKey first = fixture.restoreNewest("a");
+    ObjectKey second = fixture.restoreNewest("b");
 
-    world.awaitReason(second, "NamespaceNotEmpty");
-    world.awaitReason(first, "Restored");
+    fixture.awaitReason(second, "NamespaceNotEmpty");
+    fixture.awaitReason(first, "Restored");
   }
 
   @Test
   void scheduleKeepsItsNewestBackupsAndNoOthers() {
-    BackupFixture world = withRecords();
-    world.addBackup(OLD, "owner.default.another");
-    ObjectKey schedule = world.schedule();
-    world.engine.run(Duration.ofMinutes(4 * 60 + 30));
+    BackupFixture fixture = withRecords();
+    fixture.addBackup(OLD, "owner.default.another");
+    ObjectKey schedule = fixture.schedule();
+    fixture.engine.run(Duration.ofMinutes(4 * 60 + 30));
 
-    assertThat(world.objects.list(BackupKind.BACKUP.kind()))
+    assertThat(fixture.objects.list(BackupKind.BACKUP.kind()))
         .extracting(one -> one.key().name())
         .containsExactly("hourly-202601010300", "hourly-202601010400");
-    assertThat(world.store.complete()).hasSize(3).startsWith(OLD);
-    assertThat(world.ready(schedule))
+    assertThat(fixture.store.complete()).hasSize(3).startsWith(OLD);
+    assertThat(fixture.ready(schedule))
         .isEqualTo("Scheduled: The next backup is at 2026-01-01T05:00:00Z");
-    assertThat(world.changesWithin(Duration.ofMinutes(20))).isZero();
+    assertThat(fixture.changesWithin(Duration.ofMinutes(20))).isZero();
 
-    world.delete(schedule);
-    world.env.user().deleteCluster();
-    world.engine.run(HOURS);
-    assertThat(world.store.complete()).hasSize(3);
-    assertThat(world.objects.list(BackupKind.BACKUP.kind())).hasSize(2);
-    assertThat(world.violations).isEmpty();
+    fixture.delete(schedule);
+    fixture.env.user().deleteCluster();
+    fixture.engine.run(HOURS);
+    assertThat(fixture.store.complete()).hasSize(3);
+    assertThat(fixture.objects.list(BackupKind.BACKUP.kind())).hasSize(2);
+    assertThat(fixture.violations).isEmpty();
   }
 
   @Test
   void resumedScheduleMakesUpOnlyForTheLastMissedBackup() {
-    BackupFixture world = withRecords();
-    ObjectKey schedule = world.schedule();
-    world.patch(schedule, "{\"spec\":{\"suspend\":true}}");
-    world.engine.run(HOURS);
-    assertThat(world.ready(schedule)).startsWith("Suspended");
+    BackupFixture fixture = withRecords();
+    ObjectKey schedule = fixture.schedule();
+    fixture.patch(schedule, "{\"spec\":{\"suspend\":true}}");
+    fixture.engine.run(HOURS);
+    assertThat(fixture.ready(schedule)).startsWith("Suspended");
 
-    world.patch(schedule, "{\"spec\":{\"suspend\":false}}");
-    world.engine.run(Duration.ofMinutes(10));
-    assertThat(world.objects.list(BackupKind.BACKUP.kind()))
+    fixture.patch(schedule, "{\"spec\":{\"suspend\":false}}");
+    fixture.engine.run(Duration.ofMinutes(10));
+    assertThat(fixture.objects.list(BackupKind.BACKUP.kind()))
         .extracting(one -> one.key().name())
         .containsExactly("hourly-202601010500");
   }
 
   @Test
   void failingScheduleKeepsThreeFailuresAndEveryBackup() {
-    BackupFixture world = withRecords();
+    BackupFixture fixture = withRecords();
     IntStream.rangeClosed(1, 3)
         .forEach(
-            day -> world.addBackup("2020010" + day + "T000000Z-hourly-1", "owner.default.hourly"));
-    world.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
-    ObjectKey schedule = world.schedule();
-    world.engine.run(HOURS.plusMinutes(10));
+            day ->
+                fixture.addBackup("2020010" + day + "T000000Z-hourly-1", "owner.default.hourly"));
+    fixture.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
+    ObjectKey schedule = fixture.schedule();
+    fixture.engine.run(HOURS.plusMinutes(10));
 
-    assertThat(world.ready(schedule))
+    assertThat(fixture.ready(schedule))
         .startsWith("BackupFailed: AerospikeBackup hourly-202601010500 is Failed");
-    assertThat(world.objects.list(BackupKind.BACKUP.kind())).hasSize(3);
-    assertThat(world.store.complete()).hasSize(3);
+    assertThat(fixture.objects.list(BackupKind.BACKUP.kind())).hasSize(3);
+    assertThat(fixture.store.complete()).hasSize(3);
   }
 
   @Test
   void retentionKeepsABackupThatARestoreStillNeeds() {
-    BackupFixture world = withRecords();
-    world.addBackup(OLD, "owner.default.hourly");
-    world.awaitReason(world.restoreNewest("one"), "NamespaceNotEmpty");
-    world.schedule();
-    world.engine.run(HOURS.plusMinutes(10));
+    BackupFixture fixture = withRecords();
+    fixture.addBackup(OLD, "owner.default.hourly");
+    fixture.awaitReason(fixture.restoreNewest("one"), "NamespaceNotEmpty");
+    fixture.schedule();
+    fixture.engine.run(HOURS.plusMinutes(10));
 
-    assertThat(world.store.complete()).hasSize(3).startsWith(OLD);
+    assertThat(fixture.store.complete()).hasSize(3).startsWith(OLD);
   }
 
   @Test
   void failedRetentionDoesNotStopTheBackups() {
-    BackupFixture world = withRecords();
-    ObjectKey schedule = world.schedule();
-    world.await(() -> !world.status(schedule, "activeJob").isEmpty());
-    world.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
-    world.awaitReason(schedule, "RetentionFailed");
-    world.store.setOutage(Optional.empty());
+    BackupFixture fixture = withRecords();
+    ObjectKey schedule = fixture.schedule();
+    fixture.await(() -> !fixture.status(schedule, "activeJob").isEmpty());
+    fixture.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
+    fixture.awaitReason(schedule, "RetentionFailed");
+    fixture.store.setOutage(Optional.empty());
 
-    world.awaitReason(schedule, "Scheduled");
-    assertThat(world.store.complete()).hasSize(2);
+    fixture.awaitReason(schedule, "Scheduled");
+    assertThat(fixture.store.complete()).hasSize(2);
   }
 
   @Test
   void scheduleIsOverdueWhileItsBackupWaits() {
-    BackupFixture world = withRecords();
-    world.env.user().spec().hibernated(true);
-    world.env.user().applySpec();
-    ObjectKey schedule = world.schedule();
-    world.engine.run(HOURS);
+    BackupFixture fixture = withRecords();
+    fixture.env.user().spec().hibernated(true);
+    fixture.env.user().applySpec();
+    ObjectKey schedule = fixture.schedule();
+    fixture.engine.run(HOURS);
 
-    assertThat(world.ready(schedule)).startsWith("BackupOverdue").contains("hibernated");
-    assertThat(world.objects.list(BackupKind.BACKUP.kind())).hasSize(1);
+    assertThat(fixture.ready(schedule)).startsWith("BackupOverdue").contains("hibernated");
+    assertThat(fixture.objects.list(BackupKind.BACKUP.kind())).hasSize(1);
   }
 
   @Test
   void rejectedBackupIsExplainedInTheScheduleStatus() {
-    BackupFixture world = withRecords();
-    world
+    BackupFixture fixture = withRecords();
+    fixture
         .env
         .kubernetes()
         .api()
@@ -363,51 +364,51 @@ class BackupScenarioTest {
                 Optional.of(ApiFault.forbidden())
                     .filter(_ -> key.kind().equals(BackupKind.BACKUP.kind())));
 
-    world.awaitReason(world.schedule(), "Forbidden");
+    fixture.awaitReason(fixture.schedule(), "Forbidden");
   }
 
   @Test
   void scheduledBackupsCopiedWithoutStatusDoNotRunAgain() {
-    BackupFixture world = withRecords();
+    BackupFixture fixture = withRecords();
     List<ObjectKey> copies =
         Stream.of("01", "02", "03")
-            .map(day -> world.backup("hourly-202501" + day + "0000"))
+            .map(day -> fixture.backup("hourly-202501" + day + "0000"))
             .toList();
     copies.forEach(
         copy ->
-            world.patch(
+            fixture.patch(
                 copy, "{\"metadata\":{\"labels\":{\"acko.io/backup-schedule\":\"hourly\"}}}"));
-    world.await(copies.getLast(), BackupPhase.COMPLETED);
-    world.engine.run(Duration.ofMinutes(2));
+    fixture.await(copies.getLast(), BackupPhase.COMPLETED);
+    fixture.engine.run(Duration.ofMinutes(2));
 
-    assertThat(world.ready(copies.getFirst())).startsWith("BackupSuperseded");
-    assertThat(world.store.complete()).hasSize(1);
-    world.force(copies.getFirst());
-    world.await(copies.getFirst(), BackupPhase.COMPLETED);
+    assertThat(fixture.ready(copies.getFirst())).startsWith("BackupSuperseded");
+    assertThat(fixture.store.complete()).hasSize(1);
+    fixture.force(copies.getFirst());
+    fixture.await(copies.getFirst(), BackupPhase.COMPLETED);
   }
 
   @Test
   void restoreDoesNotContinueInARecreatedCluster() {
-    BackupFixture world = withBackup();
-    ObjectKey restore = world.restoreNewest("one");
-    world.await(restore, BackupPhase.RUNNING);
-    world.env.user().deleteCluster();
-    world.await(world.env.user()::isGone);
-    world.createCluster();
-    world.engine.run(Duration.ofMinutes(2));
-    assertThat(world.ready(restore)).startsWith("ClusterDeleted");
-    assertThat(world.read("key-1")).isEmpty();
+    BackupFixture fixture = withBackup();
+    ObjectKey restore = fixture.restoreNewest("one");
+    fixture.await(restore, BackupPhase.RUNNING);
+    fixture.env.user().deleteCluster();
+    fixture.await(fixture.env.user()::isGone);
+    fixture.createCluster();
+    fixture.engine.run(Duration.ofMinutes(2));
+    assertThat(fixture.ready(restore)).startsWith("ClusterDeleted");
+    assertThat(fixture.read("key-1")).isEmpty();
 
-    world.force(restore);
-    world.await(restore, BackupPhase.COMPLETED);
+    fixture.force(restore);
+    fixture.await(restore, BackupPhase.COMPLETED);
   }
 
   @Test
   void retryAfterARefusedJobChecksForRecordsAgain() {
-    BackupFixture world = withBackup();
-    ObjectKey restore = world.restoreNewest("one");
-    world.awaitReason(restore, "BackupFound");
-    world
+    BackupFixture fixture = withBackup();
+    ObjectKey restore = fixture.restoreNewest("one");
+    fixture.awaitReason(restore, "BackupFound");
+    fixture
         .env
         .kubernetes()
         .api()
@@ -417,58 +418,58 @@ class BackupScenarioTest {
                     .filter(
                         _ ->
                             key.kind().equals(Kinds.JOB) && verb == FaultInjectingApi.Verb.CREATE));
-    world.awaitReason(restore, "RetryPending");
-    world.write("key-1", "from a client");
+    fixture.awaitReason(restore, "RetryPending");
+    fixture.write("key-1", "from a client");
 
-    world.awaitReason(restore, "NamespaceNotEmpty");
+    fixture.awaitReason(restore, "NamespaceNotEmpty");
   }
 
   @Test
   void restoreIsRepeatedIfANodeRestartsAlthoughTheCountMatches() {
-    BackupFixture world = withRecords();
-    world.addBackup(OLD, "owner.none");
+    BackupFixture fixture = withRecords();
+    fixture.addBackup(OLD, "owner.none");
     ObjectKey restore =
-        world.create(
+        fixture.create(
             BackupKind.RESTORE,
             "one",
             "\"overwrite\":true,\"source\":" + BackupFixture.DESTINATION);
-    world.await(() -> world.ready(restore).contains("step restore"));
-    world.await(
+    fixture.await(() -> fixture.ready(restore).contains("step restore"));
+    fixture.await(
         () ->
-            world.objects.list(Kinds.JOB_POD).stream()
-                .anyMatch(pod -> world.status(pod.key(), "phase").equals("Succeeded")));
-    world.env.kubernetes().crash(world.env.user().pods().getLast().key());
-    world.await(restore, BackupPhase.COMPLETED);
+            fixture.objects.list(Kinds.JOB_POD).stream()
+                .anyMatch(pod -> fixture.status(pod.key(), "phase").equals("Succeeded")));
+    fixture.env.kubernetes().crash(fixture.env.user().pods().getLast().key());
+    fixture.await(restore, BackupPhase.COMPLETED);
 
-    assertThat(world.status(restore, "attempts")).isEqualTo("3");
+    assertThat(fixture.status(restore, "attempts")).isEqualTo("3");
   }
 
   @Test
   void emptyBackupsDisplaceNoOtherBackup() {
-    BackupFixture world = withBackup();
-    world.addBackup(OLD, "owner.default.hourly");
-    world.schedule();
-    world.engine.run(Duration.ofMinutes(130));
-    assertThat(world.store.complete()).hasSize(3);
+    BackupFixture fixture = withBackup();
+    fixture.addBackup(OLD, "owner.default.hourly");
+    fixture.schedule();
+    fixture.engine.run(Duration.ofMinutes(130));
+    assertThat(fixture.store.complete()).hasSize(3);
 
-    world.write("key-1", "first record after the loss");
-    world.engine.run(Duration.ofHours(1));
-    assertThat(world.store.complete()).hasSize(2).startsWith(OLD);
+    fixture.write("key-1", "first record after the loss");
+    fixture.engine.run(Duration.ofHours(1));
+    assertThat(fixture.store.complete()).hasSize(2).startsWith(OLD);
   }
 
   @Test
   void jobThatCannotBeDeletedDoesNotStopTheSchedule() {
-    BackupFixture world = withRecords();
-    world.schedule();
-    world.await(() -> !world.objects.list(Kinds.JOB_POD).isEmpty());
-    world.patch(
-        world.objects.list(Kinds.JOB).iterator().next().key(),
+    BackupFixture fixture = withRecords();
+    fixture.schedule();
+    fixture.await(() -> !fixture.objects.list(Kinds.JOB_POD).isEmpty());
+    fixture.patch(
+        fixture.objects.list(Kinds.JOB).iterator().next().key(),
         "{\"metadata\":{\"finalizers\":[\"foregroundDeletion\"]}}");
-    world.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
-    world.engine.run(Duration.ofMinutes(1));
-    world.store.setOutage(Optional.empty());
-    world.engine.run(Duration.ofMinutes(65));
+    fixture.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
+    fixture.engine.run(Duration.ofMinutes(1));
+    fixture.store.setOutage(Optional.empty());
+    fixture.engine.run(Duration.ofMinutes(65));
 
-    assertThat(world.store.complete()).singleElement().asString().contains("hourly-202601010200");
+    assertThat(fixture.store.complete()).singleElement().asString().contains("hourly-202601010200");
   }
 }

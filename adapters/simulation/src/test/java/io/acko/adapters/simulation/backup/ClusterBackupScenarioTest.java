@@ -32,24 +32,24 @@ class ClusterBackupScenarioTest {
   private static final ObjectKey RESTORE =
       new ObjectKey(BackupKind.RESTORE.kind(), CLUSTER.namespace(), "demo-bootstrap");
 
-  private BackupFixture world = withBackup();
+  private BackupFixture fixture = withBackup();
 
   @Test
   void scheduleResumesOnlyAfterTheBootstrapHasOutlastedAnOutage() {
-    world.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
+    fixture.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
     recreateWithBootstrap();
-    world.schedule();
-    world.engine.run(Duration.ofMinutes(70));
+    fixture.schedule();
+    fixture.engine.run(Duration.ofMinutes(70));
     assertThat(isReady()).isFalse();
-    assertThat(world.objects.list(BackupKind.BACKUP.kind()))
-        .extracting(backup -> world.status(backup.key(), "phase"))
+    assertThat(fixture.objects.list(BackupKind.BACKUP.kind()))
+        .extracting(backup -> fixture.status(backup.key(), "phase"))
         .containsExactly("Pending");
 
-    world.store.setOutage(Optional.empty());
+    fixture.store.setOutage(Optional.empty());
     awaitRestored();
-    world.await(() -> status().lastBackup().isPresent());
-    world.checkStore();
-    assertThat(world.violations).isEmpty();
+    fixture.await(() -> status().lastBackup().isPresent());
+    fixture.checkStore();
+    assertThat(fixture.violations).isEmpty();
   }
 
   @Tag("slow")
@@ -67,20 +67,20 @@ class ClusterBackupScenarioTest {
   void endedBootstrapIsIdleAndSurvivesTheLossOfItsRecords() {
     recreateWithBootstrap();
     awaitRestored();
-    world.engine.run(Duration.ofMinutes(2));
-    assertThat(world.changesWithin(Duration.ofMinutes(10))).isZero();
+    fixture.engine.run(Duration.ofMinutes(2));
+    assertThat(fixture.changesWithin(Duration.ofMinutes(10))).isZero();
 
-    world.delete(RESTORE);
-    world.env.user().wipeStatus();
-    world.await(this::isReady);
-    assertThat(world.objects.get(RESTORE)).isEmpty();
+    fixture.delete(RESTORE);
+    fixture.env.user().wipeStatus();
+    fixture.await(this::isReady);
+    assertThat(fixture.objects.get(RESTORE)).isEmpty();
   }
 
   @Test
   void recordsOfAnEarlyClientNeedOverwrite() {
     failOnRecordOfEarlyClient();
 
-    world.patch(RESTORE, "{\"spec\":{\"overwrite\":true}}");
+    fixture.patch(RESTORE, "{\"spec\":{\"overwrite\":true}}");
     awaitRestored();
   }
 
@@ -88,40 +88,40 @@ class ClusterBackupScenarioTest {
   void skippedBootstrapKeepsThePresentDataAndAllowsBackups() {
     failOnRecordOfEarlyClient();
 
-    String uid = world.env.user().cluster().orElseThrow().uid().text();
-    world.patch(
+    String uid = fixture.env.user().cluster().orElseThrow().uid().text();
+    fixture.patch(
         CLUSTER,
         "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}".formatted(BootstrapState.SKIP, uid));
-    world.await(world.backup("one"), BackupPhase.COMPLETED);
+    fixture.await(fixture.backup("one"), BackupPhase.COMPLETED);
     assertThat(isReady()).isTrue();
-    assertThat(world.objects.get(RESTORE)).isEmpty();
-    assertThat(world.read("key-7")).contains("early");
+    assertThat(fixture.objects.get(RESTORE)).isEmpty();
+    assertThat(fixture.read("key-7")).contains("early");
   }
 
   @Test
   void restartWaitsForTheRunningBackup() {
-    world = BackupFixture.withRecords(UnaryOperator.identity());
-    List<StoredObject> pods = world.env.user().pods();
-    ObjectKey backup = world.backup("one");
-    world.await(backup, BackupPhase.RUNNING);
-    world.env.user().spec().operation("PodRestart", "now", "demo-0-1");
-    world.env.user().applySpec();
+    fixture = BackupFixture.withRecords(UnaryOperator.identity());
+    List<StoredObject> pods = fixture.env.user().pods();
+    ObjectKey backup = fixture.backup("one");
+    fixture.await(backup, BackupPhase.RUNNING);
+    fixture.env.user().spec().operation("PodRestart", "now", "demo-0-1");
+    fixture.env.user().applySpec();
 
-    world.env.user().allowDataLoss(List.of("test"));
-    world.await(() -> reason(ConditionType.DISRUPTION_BLOCKED).equals("BackupInProgress"));
-    world.await(backup, BackupPhase.COMPLETED);
-    assertThat(world.env.user().pods()).isEqualTo(pods);
-    world.await(() -> !status().restarts().isEmpty());
-    assertThat(world.status(backup, "attempts")).isEqualTo("1");
+    fixture.env.user().allowDataLoss(List.of("test"));
+    fixture.await(() -> reason(ConditionType.DISRUPTION_BLOCKED).equals("BackupInProgress"));
+    fixture.await(backup, BackupPhase.COMPLETED);
+    assertThat(fixture.env.user().pods()).isEqualTo(pods);
+    fixture.await(() -> !status().restarts().isEmpty());
+    assertThat(fixture.status(backup, "attempts")).isEqualTo("1");
     assertThat(status().lastBackup().map(LastBackup::name)).contains("one");
   }
 
   /** Returns the number of writes of the cluster's reconcile. */
   private int bootstrap(int crashAt, CrashPoint moment) {
-    world = withBackup();
+    fixture = withBackup();
     recreateWithBootstrap();
     AtomicInteger writes = new AtomicInteger();
-    world
+    fixture
         .env
         .operator()
         .setCrashPlan(_ -> writes.incrementAndGet() == crashAt ? moment : CrashPoint.NOT_NOW);
@@ -130,31 +130,31 @@ class ClusterBackupScenarioTest {
   }
 
   private void failOnRecordOfEarlyClient() {
-    world.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
+    fixture.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
     recreateWithBootstrap();
-    world.await(() -> status().appliedSpec().isPresent());
-    world.write("key-7", "early");
-    world.store.setOutage(Optional.empty());
-    world.await(() -> reason(ConditionType.STALLED).equals("BootstrapFailed"));
+    fixture.await(() -> status().appliedSpec().isPresent());
+    fixture.write("key-7", "early");
+    fixture.store.setOutage(Optional.empty());
+    fixture.await(() -> reason(ConditionType.STALLED).equals("BootstrapFailed"));
     assertThat(isReady()).isFalse();
   }
 
   /** The records must be there at the first moment at which the cluster is Ready. */
   private void awaitRestored() {
-    world.await(this::isReady);
+    fixture.await(this::isReady);
     assertThat(reason(ConditionType.BOOTSTRAPPED)).isEqualTo("Restored");
-    assertThat(BackupFixture.KEYS).allSatisfy(key -> assertThat(world.read(key)).contains(key));
-    assertThat(world.violations).isEmpty();
+    assertThat(BackupFixture.KEYS).allSatisfy(key -> assertThat(fixture.read(key)).contains(key));
+    assertThat(fixture.violations).isEmpty();
   }
 
   private void recreateWithBootstrap() {
-    world.env.user().deleteCluster();
-    world.await(() -> world.objects.list(Kinds.POD).isEmpty());
-    SpecBuilder spec = world.env.user().spec();
+    fixture.env.user().deleteCluster();
+    fixture.await(() -> fixture.objects.list(Kinds.POD).isEmpty());
+    SpecBuilder spec = fixture.env.user().spec();
     JsonObject bootstrap =
         JsonObject.of("restoreFrom", JsonParser.parse(BackupFixture.DESTINATION).orElseThrow());
     spec.override(spec.build().with("bootstrap", bootstrap));
-    world.env.user().applySpec();
+    fixture.env.user().applySpec();
   }
 
   private static BackupFixture withBackup() {
@@ -170,6 +170,6 @@ class ClusterBackupScenarioTest {
   }
 
   private ClusterStatus status() {
-    return world.env.user().cluster().orElseThrow().clusterStatus();
+    return fixture.env.user().cluster().orElseThrow().clusterStatus();
   }
 }

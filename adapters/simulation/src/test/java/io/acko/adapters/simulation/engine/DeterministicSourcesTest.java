@@ -26,7 +26,7 @@ class DeterministicSourcesTest {
 
   @Test
   void usesNoWallClockThreadsHashOrderOrSharedRandom() throws IOException {
-    assertThat(offences()).isEmpty();
+    assertThat(violations()).isEmpty();
   }
 
   @Test
@@ -36,7 +36,7 @@ class DeterministicSourcesTest {
     assertThat(FORBIDDEN.matcher("new TreeMap<>()").find()).isFalse();
   }
 
-  private static List<String> offences() throws IOException {
+  private static List<String> violations() throws IOException {
     try (Stream<Path> files = Files.walk(SOURCES)) {
       List<Path> all =
           files
@@ -45,11 +45,11 @@ class DeterministicSourcesTest {
               .sorted()
               .toList();
       assertThat(all).hasSizeGreaterThan(100);
-      return all.stream().flatMap(DeterministicSourcesTest::offences).toList();
+      return all.stream().flatMap(DeterministicSourcesTest::violations).toList();
     }
   }
 
-  private static Stream<String> offences(Path file) {
+  private static Stream<String> violations(Path file) {
     try {
       return Files.readAllLines(file).stream()
           .filter(line -> FORBIDDEN.matcher(line).find())

@@ -23,7 +23,7 @@ final class RecordedInfoReader implements AerospikeInfoReader {
   @Override
   public SortedMap<String, Reading<AerospikeNodeInfo>> read(
       List<AerospikeEndpoint> nodes, Duration within) {
-    NodeInfoQuery inquiry = new NodeInfoQuery(nodes.size());
+    NodeInfoQuery query = new NodeInfoQuery(nodes.size());
     SortedMap<String, Reading<AerospikeNodeInfo>> readings = new TreeMap<>();
     for (AerospikeEndpoint node : nodes) {
       readings.put(
@@ -33,7 +33,7 @@ final class RecordedInfoReader implements AerospikeInfoReader {
               .<Reading<AerospikeNodeInfo>>map(
                   answers ->
                       new Reading.Known<>(
-                          inquiry.of(command -> answers.getOrDefault(command, NEVER_ASKED))))
+                          query.of(command -> answers.getOrDefault(command, NEVER_ASKED))))
               .orElseGet(() -> new Reading.Unknown<>("no recording of " + node.pod())));
     }
     return readings;

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 class SimulatedStoreTest {
   private static final ObjectKey KEY = new ObjectKey("ConfigMap", "default", "settings");
 
-  private final SimulationEngine world = new SimulationEngine(new Seed(1));
-  private final ObjectStore store = new ObjectStore(world);
+  private final SimulationEngine engine = new SimulationEngine(new Seed(1));
+  private final ObjectStore store = new ObjectStore(engine);
 
   @Test
   void resourceVersionsShareOneCounter() {
@@ -160,12 +160,16 @@ class SimulatedStoreTest {
   @Test
   void unforcedApplyConflictsWithOtherManager() {
     accepted(store.create(StoreWriter.USER, KEY, data("a", "1")));
-    ObjectStore.ApplyRequest mild = new ObjectStore.ApplyRequest("other", false, data("a", "2"));
+    ObjectStore.ApplyRequest unforcedApply =
+        new ObjectStore.ApplyRequest("other", false, data("a", "2"));
 
-    assertThat(rejected(store.apply(StoreWriter.USER, mild, KEY, WriteCondition.ANY)).reason())
+    assertThat(
+            rejected(store.apply(StoreWriter.USER, unforcedApply, KEY, WriteCondition.ANY))
+                .reason())
         .isEqualTo(FieldOwners.CONFLICT);
-    ObjectStore.ApplyRequest firm = new ObjectStore.ApplyRequest("other", true, data("a", "2"));
-    accepted(store.apply(StoreWriter.USER, firm, KEY, WriteCondition.ANY));
+    ObjectStore.ApplyRequest forcedApply =
+        new ObjectStore.ApplyRequest("other", true, data("a", "2"));
+    accepted(store.apply(StoreWriter.USER, forcedApply, KEY, WriteCondition.ANY));
     assertThat(current().written().map("data").text("a")).contains("2");
   }
 
@@ -213,38 +217,38 @@ class SimulatedStoreTest {
 
   @Test
   void watchDeliversInOrderWithDelay() {
-    WatchHub hub = new WatchHub(world, store);
-    List<String> heard = new ArrayList<>();
+    WatchHub hub = new WatchHub(engine, store);
+    List<String> received = new ArrayList<>();
     accepted(store.create(StoreWriter.USER, KEY, data("a", "0")));
     hub.watch(
         "ConfigMap",
         new WatchHub.Watcher() {
           @Override
           public void listed(String kind, Collection<StoredObject> objects, long version) {
-            heard.add("listed " + objects.size());
+            received.add("listed " + objects.size());
           }
 
           @Override
           public void changed(StoreChange change) {
-            heard.add(change.after().written().text("data", "a").orElse(""));
+            received.add(change.after().written().text("data", "a").orElse(""));
           }
         });
-    world.run(Duration.ofSeconds(1));
+    engine.run(Duration.ofSeconds(1));
     for (int i = 1; i <= 50; i++) {
       String value = String.valueOf(i);
       accepted(store.edit(StoreWriter.USER, KEY, WriteCondition.ANY, _ -> data("a", value)));
     }
-    assertThat(heard).containsExactly("listed 1");
-    world.run(Duration.ofSeconds(1));
+    assertThat(received).containsExactly("listed 1");
+    engine.run(Duration.ofSeconds(1));
 
-    assertThat(heard).hasSize(51);
-    assertThat(heard.subList(1, 51))
+    assertThat(received).hasSize(51);
+    assertThat(received.subList(1, 51))
         .isSortedAccordingTo((a, b) -> Integer.compare(number(a), number(b)));
   }
 
   @Test
   void collectsOrphansByOwnerUid() {
-    SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
+    SimulatedKubernetes kubernetes = new SimulatedKubernetes(engine);
     ObjectKey ownerKey = KEY.sibling("ConfigMap", "owner");
     StoredObject owner =
         accepted(kubernetes.store().create(StoreWriter.USER, ownerKey, data("a", "1")));
@@ -252,7 +256,7 @@ class SimulatedStoreTest {
 
     accepted(kubernetes.store().delete(StoreWriter.USER, ownerKey, WriteCondition.ANY));
     accepted(kubernetes.store().create(StoreWriter.USER, ownerKey, data("a", "1")));
-    world.run(Duration.ofSeconds(2));
+    engine.run(Duration.ofSeconds(2));
 
     assertThat(kubernetes.store().get(KEY)).isEmpty();
     assertThat(kubernetes.store().get(ownerKey)).isPresent();

@@ -16,8 +16,8 @@ class StatefulSetControllerTest {
   private static final ObjectKey KEY = new ObjectKey(Kinds.STATEFUL_SET, "default", "db");
   private static final Duration LONG = Duration.ofMinutes(10);
 
-  private final SimulationEngine world = new SimulationEngine(new Seed(7));
-  private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
+  private final SimulationEngine engine = new SimulationEngine(new Seed(7));
+  private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(engine);
   private final ObjectStore store = kubernetes.store();
   private final List<String> events = new ArrayList<>();
 
@@ -28,7 +28,7 @@ class StatefulSetControllerTest {
   @Test
   void orderedReadyWaitsForPreviousPod() {
     create("OrderedReady", "OnDelete", 3);
-    world.run(LONG);
+    engine.run(LONG);
 
     assertThat(events)
         .containsExactly(
@@ -38,7 +38,7 @@ class StatefulSetControllerTest {
   @Test
   void parallelCreatesAllPodsAtOnce() {
     create("Parallel", "OnDelete", 3);
-    world.run(LONG);
+    engine.run(LONG);
 
     assertThat(events.subList(0, 3)).containsExactly("made db-0", "made db-1", "made db-2");
     assertThat(ready()).isEqualTo(3);
@@ -47,10 +47,10 @@ class StatefulSetControllerTest {
   @Test
   void orderedReadyDeletesHighestOrdinalFirst() {
     create("OrderedReady", "OnDelete", 3);
-    world.run(LONG);
+    engine.run(LONG);
     events.clear();
     scale(1);
-    world.run(LONG);
+    engine.run(LONG);
 
     assertThat(events).containsExactly("gone db-2", "gone db-1");
   }
@@ -58,14 +58,14 @@ class StatefulSetControllerTest {
   @Test
   void onDeleteNothingIsReplacedUntilItIsDeleted() {
     create("Parallel", "OnDelete", 2);
-    world.run(LONG);
+    engine.run(LONG);
     events.clear();
     image("second");
-    world.run(LONG);
+    engine.run(LONG);
     assertThat(events).isEmpty();
 
     store.delete(StoreWriter.USER, KEY.sibling(Kinds.POD, "db-0"), WriteCondition.ANY);
-    world.run(LONG);
+    engine.run(LONG);
     assertThat(events).containsExactly("gone db-0", "made db-0", "ready db-0");
     assertThat(imageOf("db-0")).isEqualTo("second");
     assertThat(imageOf("db-1")).isEqualTo("first");
@@ -74,7 +74,7 @@ class StatefulSetControllerTest {
   @Test
   void rollingUpdateStopsAtPartition() {
     create("Parallel", "RollingUpdate", 3);
-    world.run(LONG);
+    engine.run(LONG);
     events.clear();
     edit(
         spec ->
@@ -85,24 +85,24 @@ class StatefulSetControllerTest {
                     .put("rollingUpdate", JsonObject.build().put("partition", 1).build())
                     .build()));
     image("second");
-    world.run(LONG);
+    engine.run(LONG);
 
     assertThat(events)
         .containsExactly(
             "gone db-2", "made db-2", "ready db-2", "gone db-1", "made db-1", "ready db-1");
     store.delete(StoreWriter.USER, KEY.sibling(Kinds.POD, "db-0"), WriteCondition.ANY);
-    world.run(LONG);
+    engine.run(LONG);
     assertThat(imageOf("db-0")).isEqualTo("first");
   }
 
   @Test
   void aRollingUpdateWaitsForAPodThatDoesNotBecomeReady() {
     create("Parallel", "RollingUpdate", 3);
-    world.run(LONG);
+    engine.run(LONG);
     events.clear();
     kubernetes.setPodBehavior(new Mute());
     image("second");
-    world.run(LONG);
+    engine.run(LONG);
 
     assertThat(events).containsExactly("gone db-2", "made db-2");
   }
@@ -110,12 +110,12 @@ class StatefulSetControllerTest {
   @Test
   void retainsPvcsAfterScaleDown() {
     create("Parallel", "OnDelete", 2);
-    world.run(LONG);
+    engine.run(LONG);
     assertThat(store.list(Kinds.PVC))
         .extracting(claim -> claim.key().name())
         .containsExactly("data-db-0", "data-db-1");
     scale(1);
-    world.run(LONG);
+    engine.run(LONG);
 
     assertThat(store.list(Kinds.PVC)).hasSize(2);
     assertThat(store.list(Kinds.POD)).hasSize(1);
@@ -124,15 +124,15 @@ class StatefulSetControllerTest {
   @Test
   void protectsPvcInUse() {
     create("Parallel", "OnDelete", 1);
-    world.run(LONG);
+    engine.run(LONG);
     ObjectKey claim = KEY.sibling(Kinds.PVC, "data-db-0");
     store.delete(StoreWriter.USER, claim, WriteCondition.ANY);
-    world.run(LONG);
+    engine.run(LONG);
     assertThat(store.get(claim).map(StoredObject::terminating)).contains(true);
 
     String before = store.get(claim).orElseThrow().uid().text();
     store.delete(StoreWriter.USER, KEY.sibling(Kinds.POD, "db-0"), WriteCondition.ANY);
-    world.run(LONG);
+    engine.run(LONG);
     assertThat(store.get(claim).map(now -> now.uid().text()))
         .isPresent()
         .get()
@@ -145,13 +145,13 @@ class StatefulSetControllerTest {
     kubernetes.setNodes(List.of("host"));
     kubernetes.cordon("host", true);
     create("Parallel", "OnDelete", 1);
-    world.run(LONG);
+    engine.run(LONG);
     ObjectKey claim = KEY.sibling(Kinds.PVC, "data-db-0");
     String before = store.get(claim).orElseThrow().uid().text();
 
     store.delete(StoreWriter.USER, claim, WriteCondition.ANY);
     kubernetes.cordon("host", false);
-    world.run(LONG);
+    engine.run(LONG);
 
     assertThat(store.get(claim).orElseThrow().uid().text()).isNotEqualTo(before);
     assertThat(ready()).isEqualTo(1);
@@ -161,11 +161,11 @@ class StatefulSetControllerTest {
   void crashLoopingPodRecovers() {
     kubernetes.setPodBehavior(new Crashing());
     create("Parallel", "OnDelete", 1);
-    world.run(Duration.ofMinutes(2));
+    engine.run(Duration.ofMinutes(2));
     assertThat(pod("db-0").pod().waitingReason()).startsWith("CrashLoopBackOff");
 
     kubernetes.setPodBehavior(PodBehavior.HEALTHY);
-    world.run(LONG);
+    engine.run(LONG);
     assertThat(pod("db-0").pod().ready()).isTrue();
   }
 
@@ -177,7 +177,7 @@ class StatefulSetControllerTest {
                 "readinessGates",
                 JsonArray.of(
                     JsonObject.build().put("conditionType", "acko.io/aerospike-ready").build())));
-    world.run(LONG);
+    engine.run(LONG);
     assertThat(ready()).isZero();
 
     kubernetes.setReadinessGate(KEY.sibling(Kinds.POD, "db-0"), true);

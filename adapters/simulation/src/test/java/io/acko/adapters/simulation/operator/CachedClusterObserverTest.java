@@ -5,12 +5,12 @@ import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.ClusterObserverContract;
 
 class CachedClusterObserverTest extends ClusterObserverContract {
-  private final StoreContractWorld world = new StoreContractWorld();
-  private final ClusterObserver tested = world.process().observer();
+  private final StoreContractEnvironment environment = new StoreContractEnvironment();
+  private final ClusterObserver tested = environment.process().observer();
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override

@@ -5,15 +5,15 @@ import io.acko.application.port.kubernetes.BackupClient;
 import io.acko.application.port.kubernetes.BackupClientContract;
 
 class StoreBackupClientTest extends BackupClientContract {
-  private final StoreContractWorld world = new StoreContractWorld();
+  private final StoreContractEnvironment environment = new StoreContractEnvironment();
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override
   protected BackupClient client() {
-    return new StoreBackupClient(world.store());
+    return new StoreBackupClient(environment.store());
   }
 }

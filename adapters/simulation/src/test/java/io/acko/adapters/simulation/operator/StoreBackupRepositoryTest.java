@@ -18,10 +18,10 @@ import java.util.function.BooleanSupplier;
 
 class StoreBackupRepositoryTest extends BackupRepositoryContract {
 
-  private final SimulationEngine world = new SimulationEngine(new Seed(1));
-  private final SimulatedKubernetes kubernetes = SimulatedKubernetes.withoutControllers(world);
+  private final SimulationEngine engine = new SimulationEngine(new Seed(1));
+  private final SimulatedKubernetes kubernetes = SimulatedKubernetes.withoutControllers(engine);
   private final BackupRepository repository =
-      new StoreBackupRepository(world, kubernetes.api(), Duration.ofSeconds(1), _ -> {});
+      new StoreBackupRepository(engine, kubernetes.api(), Duration.ofSeconds(1), _ -> {});
 
   @Override
   protected BackupRepository repository() {
@@ -55,6 +55,6 @@ class StoreBackupRepositoryTest extends BackupRepositoryContract {
 
   @Override
   protected void eventually(BooleanSupplier condition) {
-    assertThat(world.runUntil(condition::getAsBoolean, Duration.ofMinutes(1))).isTrue();
+    assertThat(engine.runUntil(condition::getAsBoolean, Duration.ofMinutes(1))).isTrue();
   }
 }

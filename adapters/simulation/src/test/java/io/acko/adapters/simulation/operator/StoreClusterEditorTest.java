@@ -5,12 +5,12 @@ import io.acko.application.port.kubernetes.ClusterEditor;
 import io.acko.application.port.kubernetes.ClusterEditorContract;
 
 class StoreClusterEditorTest extends ClusterEditorContract {
-  private final StoreContractWorld world = new StoreContractWorld();
-  private final OperatorProcess process = world.process();
+  private final StoreContractEnvironment environment = new StoreContractEnvironment();
+  private final OperatorProcess process = environment.process();
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override

@@ -6,12 +6,12 @@ import io.acko.application.port.kubernetes.ClusterReaderContract;
 import io.acko.application.port.kubernetes.EventRecorder;
 
 class StoreClusterReaderTest extends ClusterReaderContract {
-  private final StoreContractWorld world = new StoreContractWorld();
-  private final OperatorProcess process = world.process();
+  private final StoreContractEnvironment environment = new StoreContractEnvironment();
+  private final OperatorProcess process = environment.process();
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override
@@ -20,7 +20,7 @@ class StoreClusterReaderTest extends ClusterReaderContract {
   }
 
   @Override
-  protected EventRecorder board() {
+  protected EventRecorder recorder() {
     return process.eventRecorder();
   }
 }

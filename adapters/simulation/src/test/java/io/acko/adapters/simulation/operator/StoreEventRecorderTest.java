@@ -5,16 +5,16 @@ import io.acko.application.port.kubernetes.EventRecorder;
 import io.acko.application.port.kubernetes.EventRecorderContract;
 
 class StoreEventRecorderTest extends EventRecorderContract {
-  private final StoreContractWorld world = new StoreContractWorld();
-  private final EventRecorder tested = world.process().eventRecorder();
+  private final StoreContractEnvironment environment = new StoreContractEnvironment();
+  private final EventRecorder tested = environment.process().eventRecorder();
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override
-  protected EventRecorder board() {
+  protected EventRecorder recorder() {
     return tested;
   }
 }

@@ -5,12 +5,12 @@ import io.acko.application.port.kubernetes.ForceRetryRequester;
 import io.acko.application.port.kubernetes.ForceRetryRequesterContract;
 
 class StoreForceRetryRequesterTest extends ForceRetryRequesterContract {
-  private final StoreContractWorld world = new StoreContractWorld();
-  private final ForceRetryRequester tested = world.process().annotator();
+  private final StoreContractEnvironment environment = new StoreContractEnvironment();
+  private final ForceRetryRequester tested = environment.process().annotator();
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override

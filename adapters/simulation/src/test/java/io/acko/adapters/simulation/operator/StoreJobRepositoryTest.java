@@ -22,17 +22,17 @@ import java.util.function.BooleanSupplier;
 
 class StoreJobRepositoryTest extends JobRepositoryContract {
 
-  private final SimulationEngine world = new SimulationEngine(new Seed(1));
-  private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
+  private final SimulationEngine engine = new SimulationEngine(new Seed(1));
+  private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(engine);
   private final ObjectKey owner = new ObjectKey(BackupKind.BACKUP.kind(), namespace(), "owner");
 
   StoreJobRepositoryTest() {
     ObjectStore store = kubernetes.store();
     var _ =
         new SimulatedJobs(
-            world,
+            engine,
             store,
-            new SimulatedAerospike(world, store),
+            new SimulatedAerospike(engine, store),
             new SimulatedBackupStore(),
             List.of());
     store.create(StoreWriter.USER, owner, owner.with(JsonObject.EMPTY));
@@ -56,6 +56,6 @@ class StoreJobRepositoryTest extends JobRepositoryContract {
 
   @Override
   protected void eventually(BooleanSupplier condition) {
-    assertThat(world.runUntil(condition::getAsBoolean, Duration.ofMinutes(1))).isTrue();
+    assertThat(engine.runUntil(condition::getAsBoolean, Duration.ofMinutes(1))).isTrue();
   }
 }

@@ -5,15 +5,15 @@ import io.acko.application.port.kubernetes.LiveVersionReader;
 import io.acko.application.port.kubernetes.LiveVersionReaderContract;
 
 class StoreLiveVersionReaderTest extends LiveVersionReaderContract {
-  private final StoreContractWorld world = new StoreContractWorld();
+  private final StoreContractEnvironment environment = new StoreContractEnvironment();
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override
   protected LiveVersionReader latest() {
-    return world.process().versionReader();
+    return environment.process().versionReader();
   }
 }

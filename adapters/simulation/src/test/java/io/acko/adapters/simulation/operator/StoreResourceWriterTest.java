@@ -5,12 +5,12 @@ import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.application.port.kubernetes.ResourceWriterContract;
 
 class StoreResourceWriterTest extends ResourceWriterContract {
-  private final StoreContractWorld world = new StoreContractWorld();
-  private final ResourceWriter tested = world.process().writer();
+  private final StoreContractEnvironment environment = new StoreContractEnvironment();
+  private final ResourceWriter tested = environment.process().writer();
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override

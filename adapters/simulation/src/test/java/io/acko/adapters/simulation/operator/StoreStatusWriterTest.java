@@ -5,12 +5,12 @@ import io.acko.application.port.kubernetes.StatusWriter;
 import io.acko.application.port.kubernetes.StatusWriterContract;
 
 class StoreStatusWriterTest extends StatusWriterContract {
-  private final StoreContractWorld world = new StoreContractWorld();
-  private final StatusWriter tested = world.process().statusWriter();
+  private final StoreContractEnvironment environment = new StoreContractEnvironment();
+  private final StatusWriter tested = environment.process().statusWriter();
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override

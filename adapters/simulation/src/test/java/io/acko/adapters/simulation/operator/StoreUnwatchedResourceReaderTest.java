@@ -5,16 +5,16 @@ import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.kubernetes.UnwatchedResourceReaderContract;
 
 class StoreUnwatchedResourceReaderTest extends UnwatchedResourceReaderContract {
-  private final StoreContractWorld world = new StoreContractWorld();
-  private final UnwatchedResourceReader tested = world.process().unwatchedReader();
+  private final StoreContractEnvironment environment = new StoreContractEnvironment();
+  private final UnwatchedResourceReader tested = environment.process().unwatchedReader();
 
   @Override
-  protected ContractEnvironment world() {
-    return world;
+  protected ContractEnvironment environment() {
+    return environment;
   }
 
   @Override
-  protected UnwatchedResourceReader surveyor() {
+  protected UnwatchedResourceReader reader() {
     return tested;
   }
 }

@@ -66,10 +66,10 @@ class SimulationReportTest {
         .chart()
         .pods()
         .forEach(
-            lane ->
-                assertThat(stays(picture(document, lane.pod())))
-                    .as(lane.pod())
-                    .isEqualTo(lane.intervals().size()));
+            podTimeline ->
+                assertThat(stays(picture(document, podTimeline.pod())))
+                    .as(podTimeline.pod())
+                    .isEqualTo(podTimeline.intervals().size()));
     assertThat(picture(document, "breaker")).isNotNull();
     assertThat(picture(document, "phase")).isNotNull();
   }

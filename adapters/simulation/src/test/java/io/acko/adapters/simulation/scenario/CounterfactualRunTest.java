@@ -16,7 +16,7 @@ class CounterfactualRunTest {
   }
 
   /** A rolling restart in which all pods are deleted when the operator modifies the given kind. */
-  private static Scenario ruinedAt(String kind) {
+  private static Scenario losingDataAt(String kind) {
     return Scenario.change(1, Scenario.Profile.ROLL)
         .with(
             env ->
@@ -28,18 +28,18 @@ class CounterfactualRunTest {
                               && change.isOf(kind)
                               && !change.after().isPreflightPod()
                               && change.kind() == StoreChange.Kind.MODIFIED) {
-                            env.engine().after(Duration.ZERO, () -> ruin(env));
+                            env.engine().after(Duration.ZERO, () -> loseData(env));
                           }
                         }));
   }
 
-  private static void ruin(SimulationEnvironment env) {
+  private static void loseData(SimulationEnvironment env) {
     env.user().pods().forEach(pod -> env.user().delete(Kinds.POD, pod.key().name()));
   }
 
   @Test
   void lossFromDisruptionDisappears() {
-    CounterfactualRun second = of(ruinedAt(Kinds.POD)).orElseThrow();
+    CounterfactualRun second = of(losingDataAt(Kinds.POD)).orElseThrow();
 
     assertThat(second.spared()).hasSize(second.lost());
     assertThat(second.text()).contains(" 0 are also lost");
@@ -47,7 +47,7 @@ class CounterfactualRunTest {
 
   @Test
   void externalLossRemains() {
-    assertThat(of(ruinedAt(Kinds.STATEFUL_SET)).orElseThrow().spared()).isEmpty();
+    assertThat(of(losingDataAt(Kinds.STATEFUL_SET)).orElseThrow().spared()).isEmpty();
   }
 
   @Test

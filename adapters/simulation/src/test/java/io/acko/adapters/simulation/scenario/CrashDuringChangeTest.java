@@ -46,10 +46,10 @@ class CrashDuringChangeTest {
                 count.begun.map(at -> crash(change, at, CrashPoint.BEFORE)),
                 count.begun.map(at -> crash(change, at, CrashPoint.AFTER)),
                 count.calls.map(at -> Scenario.change(SEED, change).withLostResponse(at)),
-                count.orders.map(at -> Scenario.change(SEED, change).with(unheard(at))),
+                count.requests.map(at -> Scenario.change(SEED, change).with(loseResponse(at))),
                 count
-                    .orders
-                    .map(at -> torn(change, at, count.parts.get((int) at - 1)))
+                    .requests
+                    .map(at -> crashBetweenCommands(change, at, count.parts.get((int) at - 1)))
                     .flatMap(one -> one))
             .flatMap(one -> one)
             .toList();
@@ -82,22 +82,24 @@ class CrashDuringChangeTest {
   }
 
   /** Executes the n-th Aerospike request but drops its response. */
-  private static SetupHook unheard(long order) {
+  private static SetupHook loseResponse(long request) {
     return env ->
         env.operator()
             .injectedBug(
                 new LostResponse(
-                    order, Integer.MAX_VALUE, () -> env.engine().addTrace("test", "unheard", "")));
+                    request,
+                    Integer.MAX_VALUE,
+                    () -> env.engine().addTrace("test", "unheard", "")));
   }
 
   /** Crashes after each command to each node within the n-th Aerospike request. */
-  private static Stream<Scenario> torn(Profile change, long order, int parts) {
+  private static Stream<Scenario> crashBetweenCommands(Profile change, long request, int parts) {
     return IntStream.range(1, parts)
         .<SetupHook>mapToObj(
             sent ->
                 env ->
                     env.operator()
-                        .injectedBug(new LostResponse(order, sent, env.operator()::crash)))
+                        .injectedBug(new LostResponse(request, sent, env.operator()::crash)))
         .map(Scenario.change(SEED, change)::with);
   }
 
@@ -105,12 +107,12 @@ class CrashDuringChangeTest {
     WriteStep.SendInfoCommands step = call.step();
     return step.commands().stream()
         .flatMap(
-            order ->
+            request ->
                 step.nodes().stream()
                     .map(
                         node ->
                             new WriteStep.SendInfoCommands(
-                                step.target(), List.of(node), List.of(order))))
+                                step.target(), List.of(node), List.of(request))))
         .<IoRequest>map(part -> new IoRequest.SendCommands(part, call.timeout()))
         .toList();
   }
@@ -121,8 +123,8 @@ class CrashDuringChangeTest {
     private final Runnable then;
     private long ahead;
 
-    LostResponse(long order, int sent, Runnable then) {
-      this.ahead = order;
+    LostResponse(long request, int sent, Runnable then) {
+      this.ahead = request;
       this.sent = sent;
       this.then = then;
     }
@@ -137,8 +139,8 @@ class CrashDuringChangeTest {
 
     @Override
     public List<IoRequest> extraRequests(IoRequest call) {
-      return call instanceof IoRequest.SendCommands order && ahead == 0
-          ? parts(order).stream().limit(sent).toList()
+      return call instanceof IoRequest.SendCommands request && ahead == 0
+          ? parts(request).stream().limit(sent).toList()
           : List.of();
     }
 
@@ -155,11 +157,11 @@ class CrashDuringChangeTest {
   private static final class Count {
     private final WriteRange begun = new WriteRange();
     private final WriteRange calls = new WriteRange();
-    private final WriteRange orders = new WriteRange();
+    private final WriteRange requests = new WriteRange();
     private final List<Integer> parts = new ArrayList<>();
 
     Scenario counting(Scenario scenario) {
-      return scenario.withCrash(this::begun).with(orders()).with(this::listen);
+      return scenario.withCrash(this::begun).with(requests()).with(this::listen);
     }
 
     private CrashPoint begun(long write) {
@@ -167,13 +169,13 @@ class CrashDuringChangeTest {
       return CrashPoint.NOT_NOW;
     }
 
-    private InjectedBug orders() {
+    private InjectedBug requests() {
       return new InjectedBug() {
         @Override
         public IoRequest onRequest(IoRequest call) {
-          if (call instanceof IoRequest.SendCommands order) {
-            orders.now++;
-            parts.add(parts(order).size());
+          if (call instanceof IoRequest.SendCommands request) {
+            requests.now++;
+            parts.add(parts(request).size());
           }
           return call;
         }
@@ -190,13 +192,13 @@ class CrashDuringChangeTest {
           && change.by() == StoreWriter.USER
           && change.kind() != StoreChange.Kind.ADDED) {
         boolean goes = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;
-        Stream.of(begun, calls, orders).forEach(one -> one.mark(goes));
+        Stream.of(begun, calls, requests).forEach(one -> one.mark(goes));
       }
     }
 
     @Override
     public String toString() {
-      return begun.size() + " writes, " + orders.size() + " of them to servers";
+      return begun.size() + " writes, " + requests.size() + " of them to servers";
     }
   }
 

@@ -25,7 +25,7 @@ final class FieldRoundTrip {
   private static final Duration TIMEOUT = Duration.ofMinutes(45);
   private static final int TRACE_KEPT = 200;
   private static final String OVERRIDES = "spec.overrides";
-  private static final String NO_WAY_BACK = "claim-changed";
+  private static final String IRREVERSIBLE_RULE = "claim-changed";
 
   private static final Set<ClusterPhase> UP_TO_DATE =
       EnumSet.of(ClusterPhase.COMPLETED, ClusterPhase.HIBERNATED);
@@ -56,10 +56,10 @@ final class FieldRoundTrip {
   }
 
   static Result of(FieldVariation variation) {
-    return new FieldRoundTrip(variation).walk();
+    return new FieldRoundTrip(variation).run();
   }
 
-  private Result walk() {
+  private Result run() {
     fixtures.begin(initialSpec);
     env.operator().start();
     if (!stabilizes()) {
@@ -74,7 +74,7 @@ final class FieldRoundTrip {
     if (variation.irreversible()) {
       stay(claims);
     } else {
-      back();
+      revert();
       requireLike(before, "after the revert");
     }
     oracles.ended();
@@ -93,7 +93,7 @@ final class FieldRoundTrip {
     resync();
   }
 
-  private void back() {
+  private void revert() {
     fixtures.put(isOfTemplate() ? initialSpec.template().orElseThrow() : initialSpec.cluster());
     resync();
   }
@@ -114,17 +114,17 @@ final class FieldRoundTrip {
       problems.add("no PVC was resized: " + claims);
     }
     List<String> there = ClusterSnapshot.of(env);
-    ChangeEffectRecorder onTheWayBack = new ChangeEffectRecorder(env);
-    back();
+    ChangeEffectRecorder duringRevert = new ChangeEffectRecorder(env);
+    revert();
     env.engine().run(STABLE);
     boolean rejected =
         status().breaker().state() instanceof BreakerOpenState open
             && open.cause() == BreakerOpenCause.PERMANENT_ERROR
-            && open.message().contains(NO_WAY_BACK);
-    if (!rejected || onTheWayBack.effect() != ObservedEffect.STATUS) {
-      problems.add("the revert was not simply rejected: " + onTheWayBack.effect() + " " + status());
+            && open.message().contains(IRREVERSIBLE_RULE);
+    if (!rejected || duringRevert.effect() != ObservedEffect.STATUS) {
+      problems.add("the revert was not simply rejected: " + duringRevert.effect() + " " + status());
     }
-    if (!isOfTemplate() && !AdmissionResults.ofRevert(variation).rejects(NO_WAY_BACK)) {
+    if (!isOfTemplate() && !AdmissionResults.ofRevert(variation).rejects(IRREVERSIBLE_RULE)) {
       problems.add("the webhook accepts the revert");
     }
     change();
@@ -142,10 +142,10 @@ final class FieldRoundTrip {
     if (!isOfTemplate()) {
       return;
     }
-    ChangeEffectRecorder unasked = new ChangeEffectRecorder(env);
+    ChangeEffectRecorder beforeResync = new ChangeEffectRecorder(env);
     env.engine().run(STABLE);
-    if (unasked.effect().compareTo(ObservedEffect.STATUS) < 0) {
-      problems.add("the template was applied without a resync: " + unasked.effect());
+    if (beforeResync.effect().compareTo(ObservedEffect.STATUS) < 0) {
+      problems.add("the template was applied without a resync: " + beforeResync.effect());
     }
     fixtures.annotate(TemplateResolver.RESYNC, "true");
   }

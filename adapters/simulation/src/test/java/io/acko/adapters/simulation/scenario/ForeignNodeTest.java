@@ -98,11 +98,11 @@ class ForeignNodeTest {
 
   @Test
   void foreignNodeBlocksDisruptions() {
-    Server stranger = outside("demo-0-9");
+    Server foreign = outside("demo-0-9");
 
     changeWaits("ClusterSizeMismatch", "cluster size 4, but the cluster has 3 pods");
 
-    env.aerospike().mesh().stop(stranger, true, env.engine().now().toEpochMilli());
+    env.aerospike().mesh().stop(foreign, true, env.engine().now().toEpochMilli());
     SortedSet<String> before = pods();
     env.engine().run(Duration.ofMinutes(1));
     awaitCompleted();
@@ -111,11 +111,11 @@ class ForeignNodeTest {
 
   @Test
   void duplicateNodeIdBlocksDisruptions() {
-    Server twin = outside(FIRST.name());
+    Server duplicate = outside(FIRST.name());
 
     changeWaits("DuplicateNodeId", "demo-0-0 detects two Aerospike nodes with the same node-id");
 
-    env.aerospike().mesh().stop(twin, true, env.engine().now().toEpochMilli());
+    env.aerospike().mesh().stop(duplicate, true, env.engine().now().toEpochMilli());
     env.engine().run(Duration.ofMinutes(1));
     awaitCompleted();
   }

@@ -36,7 +36,7 @@ class IgnorablePodTest {
     assertThat(ready()).hasSize(4);
     load.begin();
     env.engine().run(Duration.ofMinutes(1));
-    strand();
+    makePodPending();
     List<Uid> before = ready();
 
     want(20_000, 0);
@@ -69,7 +69,7 @@ class IgnorablePodTest {
     env.user().applySpec();
   }
 
-  private void strand() {
+  private void makePodPending() {
     ObjectKey claim =
         new ObjectKey(Kinds.PVC, SimulationEnvironment.CLUSTER.namespace(), "data-vol-" + PENDING);
     ObjectStatus unbound = new ObjectStatus.Fields(JsonObject.EMPTY);

@@ -105,18 +105,18 @@ final class InjectedBugs {
   }
 
   /** Hides new generations and annotations. */
-  static InjectedBug blindToChanges() {
+  static InjectedBug ignoringChanges() {
     return new InjectedBug() {
       @Override
       public IoResponse onResponse(IoRequest call, IoResponse response) {
         return response instanceof IoResponse.Observed(ReadResult.Found(ObservedCluster view))
-            ? new IoResponse.Observed(new ReadResult.Found<>(blinded(view)))
+            ? new IoResponse.Observed(new ReadResult.Found<>(withoutChanges(view)))
             : response;
       }
     };
   }
 
-  private static ObservedCluster blinded(ObservedCluster view) {
+  private static ObservedCluster withoutChanges(ObservedCluster view) {
     ClusterResource seen = view.resource();
     return ObservedCluster.of(
             new ClusterResource(
@@ -170,27 +170,27 @@ final class InjectedBugs {
       @Override
       public IoResponse onResponse(IoRequest call, IoResponse response) {
         return response instanceof IoResponse.NodesRead(var nodes)
-            ? new IoResponse.NodesRead(believed(nodes))
+            ? new IoResponse.NodesRead(asKnown(nodes))
             : response;
       }
     };
   }
 
   /** Copies a healthy node's response, with a distinct node ID to pass the duplicate check. */
-  private static SortedMap<String, Reading<AerospikeNodeInfo>> believed(
+  private static SortedMap<String, Reading<AerospikeNodeInfo>> asKnown(
       SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {
-    SortedMap<String, Reading<AerospikeNodeInfo>> heard = new TreeMap<>(nodes);
+    SortedMap<String, Reading<AerospikeNodeInfo>> responses = new TreeMap<>(nodes);
     nodes.values().stream()
         .filter(reading -> reading.known().isPresent())
         .findFirst()
         .ifPresent(
             good ->
-                heard.replaceAll(
+                responses.replaceAll(
                     (pod, reported) ->
                         reported.known().isPresent()
                             ? reported
                             : good.map(one -> named(pod, one))));
-    return heard;
+    return responses;
   }
 
   private static AerospikeNodeInfo named(String name, AerospikeNodeInfo node) {

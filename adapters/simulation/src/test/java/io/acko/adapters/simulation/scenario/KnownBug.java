@@ -27,21 +27,21 @@ enum KnownBug {
   TWO_DISRUPTIONS_IN_ONE_PLAN(SafetyBugs::twoAtOnce, "OneDisruptionOracle", "AvailabilityOracle"),
   PDB_FROZEN_WHILE_OPEN(SafetyBugs::pdbFrozenWhileOpen, "EvictionOracle"),
   FENCE_IGNORED(WritePathBugs::fenceIgnored, "FencingOracle"),
-  NOT_CLOSED_BY_CHANGED_INPUT(WritePathBugs::blindToChangedInput, "BreakerExitOracle"),
+  NOT_CLOSED_BY_CHANGED_INPUT(WritePathBugs::changedInputIgnored, "BreakerExitOracle"),
   EVENT_IN_EVERY_RECONCILE(
       WritePathBugs::eventInEveryReconcile, "EventDedupOracle", "IdempotenceOracle");
 
-  private final Supplier<SetupHook> planting;
+  private final Supplier<SetupHook> factory;
   private final Set<String> oracles;
 
-  KnownBug(Supplier<SetupHook> planting, String... finders) {
-    this.planting = planting;
-    this.oracles = Set.of(finders);
+  KnownBug(Supplier<SetupHook> factory, String... detectingOracles) {
+    this.factory = factory;
+    this.oracles = Set.of(detectingOracles);
   }
 
   /** Returns a new instance, since a bug may have state. */
   SetupHook inject() {
-    return planting.get();
+    return factory.get();
   }
 
   /** The oracles of which at least one must detect the bug. */

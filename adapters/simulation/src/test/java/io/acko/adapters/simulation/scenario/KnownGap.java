@@ -46,7 +46,7 @@ record KnownGap(String leaves, ObservedEffect seen, String reason) {
             "simulated volumes are initialized instantly"));
   }
 
-  boolean covers(FieldRoundTrip.Result walked) {
-    return walked.variation().leaf().name().startsWith(leaves) && walked.effect() == seen;
+  boolean covers(FieldRoundTrip.Result result) {
+    return result.variation().leaf().name().startsWith(leaves) && result.effect() == seen;
   }
 }

@@ -12,23 +12,24 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /**
  * Manual interventions under load, such as scaling a StatefulSet or clearing the status.
  *
- * <p>{@code -Dmeddlings=1000} runs more seeds; {@code -Dmeddling=7} replays one with its trace.
+ * <p>{@code -Dseeds=1000} runs more seeds; {@code -Dseed=7} replays one with its trace.
  */
 @Tag("slow")
 class ManualInterventionTest {
-  private static final int SEEDS = Integer.getInteger("meddlings", 40);
-  private static final int FIRST = Integer.getInteger("meddlings.from", 1);
+  private static final int SEEDS = Integer.getInteger("seeds", 40);
+  private static final int FIRST = Integer.getInteger("seeds.from", 1);
   private static final int WHOLE_TRACE = 1_000_000;
 
   @Test
-  @DisabledIfSystemProperty(named = "meddling", matches = ".+")
+  @DisabledIfSystemProperty(named = "seed", matches = ".+")
   @Tag("B123")
   void convergesWithoutDataLoss() {
     List<String> broken =
         LongStream.range(FIRST, FIRST + SEEDS)
             .parallel()
             .mapToObj(
-                seed -> Simulation.run(Scenario.durability(seed).with(ManualInterventions::meddle)))
+                seed ->
+                    Simulation.run(Scenario.durability(seed).with(ManualInterventions::install)))
             .flatMap(outcome -> outcome.violations().stream().map(f -> outcome.seed() + " " + f))
             .toList();
 
@@ -36,11 +37,11 @@ class ManualInterventionTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "meddling", matches = ".+")
+  @EnabledIfSystemProperty(named = "seed", matches = ".+")
   void replaysOneSeed() {
     SimulationResult outcome =
         Simulation.run(
-            Scenario.durability(Long.getLong("meddling")).with(ManualInterventions::meddle),
+            Scenario.durability(Long.getLong("seed")).with(ManualInterventions::install),
             WHOLE_TRACE);
 
     System.out.println(outcome.text());

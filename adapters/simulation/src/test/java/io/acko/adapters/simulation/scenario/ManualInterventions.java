@@ -46,14 +46,14 @@ final class ManualInterventions {
     this.reconcileRun = new ReconcileInProgress(env.operator());
   }
 
-  static void meddle(SimulationEnvironment env) {
-    ManualInterventions meddler = new ManualInterventions(env);
-    int actions = 1 + meddler.random.nextInt(MAX_ACTIONS);
+  static void install(SimulationEnvironment env) {
+    ManualInterventions interventions = new ManualInterventions(env);
+    int actions = 1 + interventions.random.nextInt(MAX_ACTIONS);
     for (int i = 0; i < actions; i++) {
       Intervention action =
-          Intervention.values()[meddler.random.nextInt(Intervention.values().length)];
-      Duration when = meddler.random.between(FIRST, LAST);
-      env.engine().after(when, () -> meddler.come(action, MOST_TRIES));
+          Intervention.values()[interventions.random.nextInt(Intervention.values().length)];
+      Duration when = interventions.random.between(FIRST, LAST);
+      env.engine().after(when, () -> interventions.come(action, MOST_TRIES));
     }
   }
 
@@ -65,7 +65,7 @@ final class ManualInterventions {
       env.engine().after(RETRY_DELAY, () -> come(action, tries - 1));
       return;
     }
-    env.engine().addTrace("meddler", "deed", action.name());
+    env.engine().addTrace("user", "intervenes", action.name());
     act(action);
   }
 

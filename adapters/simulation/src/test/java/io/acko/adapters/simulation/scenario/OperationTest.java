@@ -98,31 +98,31 @@ class OperationTest {
   @ParameterizedTest
   @EnumSource
   void restartsEveryPodOnce(OperationKind kind) {
-    Run course = new Run();
-    course.ask(kind, "one");
-    course.awaitEnded("one");
+    Run run = new Run();
+    run.ask(kind, "one");
+    run.awaitEnded("one");
 
-    assertThat(course.made).containsExactly("demo-0-2", "demo-0-1", "demo-0-0");
-    assertThat(course.run().orElseThrow().stage()).isEqualTo(OperationState.Stage.COMPLETED);
-    course.assertIdleAndHealthy();
-    assertThat(course.made).hasSize(3);
+    assertThat(run.made).containsExactly("demo-0-2", "demo-0-1", "demo-0-0");
+    assertThat(run.run().orElseThrow().stage()).isEqualTo(OperationState.Stage.COMPLETED);
+    run.assertIdleAndHealthy();
+    assertThat(run.made).hasSize(3);
   }
 
   @Test
   void cancelledOperationStopsAndAllowsNext() {
-    Run course = new Run();
-    course.ask(OperationKind.POD_RESTART, "one");
-    course.env.engine().runUntil(() -> course.made.size() == 1, TIMEOUT);
-    course.env.user().spec().withoutOperation();
-    course.env.user().applySpec();
-    course.env.engine().run(Duration.ofMinutes(5));
+    Run run = new Run();
+    run.ask(OperationKind.POD_RESTART, "one");
+    run.env.engine().runUntil(() -> run.made.size() == 1, TIMEOUT);
+    run.env.user().spec().withoutOperation();
+    run.env.user().applySpec();
+    run.env.engine().run(Duration.ofMinutes(5));
 
-    assertThat(course.run()).isEmpty();
-    assertThat(course.made).containsExactly("demo-0-2");
+    assertThat(run.run()).isEmpty();
+    assertThat(run.made).containsExactly("demo-0-2");
 
-    course.ask(OperationKind.POD_RESTART, "two", "demo-0-0");
-    course.awaitEnded("two");
-    assertThat(course.made).containsExactly("demo-0-2", "demo-0-0");
-    course.assertIdleAndHealthy();
+    run.ask(OperationKind.POD_RESTART, "two", "demo-0-0");
+    run.awaitEnded("two");
+    assertThat(run.made).containsExactly("demo-0-2", "demo-0-0");
+    run.assertIdleAndHealthy();
   }
 }

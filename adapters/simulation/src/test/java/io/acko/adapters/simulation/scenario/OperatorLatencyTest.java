@@ -89,14 +89,14 @@ class OperatorLatencyTest {
     }
 
     /** Returns the latency before each restart and before the Completed phase. */
-    List<Duration> delays(Consumer<SimulationEnvironment> oddity) {
+    List<Duration> delays(Consumer<SimulationEnvironment> setup) {
       env.user().spec().preflight(false);
       env.operator().start();
       env.user().applySpec();
       env.engine().runUntil(() -> isCompleted(), TIMEOUT);
       new ClientLoad(env).begin();
       env.engine().run(Duration.ofMinutes(2));
-      oddity.accept(env);
+      setup.accept(env);
       env.user().spec().image("aerospike:ce-8.1.2.0");
       env.user().applySpec();
       rolling = true;

@@ -68,12 +68,12 @@ class OracleSensitivityTest {
   @Test
   @Tag("B083")
   void detectsIgnoredInputChange() {
-    assertThat(found(InjectedBugs.blindToChanges())).contains("BreakerExitOracle");
+    assertThat(found(InjectedBugs.ignoringChanges())).contains("BreakerExitOracle");
   }
 
   @Test
   void detectsWriteToForeignObject() {
-    SetupHook meddler =
+    SetupHook forbiddenWrite =
         env -> {
           ObjectKey theirs =
               new ObjectKey(Kinds.SERVICE, SimulationEnvironment.CLUSTER.namespace(), "theirs");
@@ -81,7 +81,7 @@ class OracleSensitivityTest {
           InjectedBugs.touchEveryMinute(env, Kinds.SERVICE, "theirs");
         };
 
-    assertThat(found(meddler)).contains("OwnershipOracle");
+    assertThat(found(forbiddenWrite)).contains("OwnershipOracle");
   }
 
   @Test
@@ -96,7 +96,7 @@ class OracleSensitivityTest {
 
   @Test
   void detectsWriteWithoutLease() {
-    SetupHook meddler =
+    SetupHook forbiddenWrite =
         env ->
             env.engine()
                 .after(
@@ -107,7 +107,7 @@ class OracleSensitivityTest {
                       env.operator().lease().setHeld(true);
                     });
 
-    assertThat(found(meddler)).contains("FencingOracle");
+    assertThat(found(forbiddenWrite)).contains("FencingOracle");
   }
 
   @Test
@@ -181,7 +181,7 @@ class OracleSensitivityTest {
 
   @Test
   void detectsUnappliedRuntimeConfig() {
-    InjectedBug untold =
+    InjectedBug commandsNotSent =
         new InjectedBug() {
           @Override
           public Optional<IoResponse> fakeResponse(IoRequest call) {
@@ -193,7 +193,8 @@ class OracleSensitivityTest {
 
     assertThat(
             Simulation.run(
-                    Scenario.change(1, Scenario.Profile.REPLICATION_FACTOR_CHANGE).with(untold))
+                    Scenario.change(1, Scenario.Profile.REPLICATION_FACTOR_CHANGE)
+                        .with(commandsNotSent))
                 .violations())
         .extracting(OracleViolation::oracle)
         .contains("RuntimeConfigOracle");
@@ -202,11 +203,11 @@ class OracleSensitivityTest {
   /** Only one run in five includes the revert check. */
   @Test
   void detectsDifferenceAfterRevert() {
-    SetupHook restless = env -> InjectedBugs.touchEveryMinute(env, Kinds.SERVICE, "demo");
+    SetupHook repeatedWrites = env -> InjectedBugs.touchEveryMinute(env, Kinds.SERVICE, "demo");
 
     assertThat(
             LongStream.rangeClosed(1, 30)
-                .mapToObj(seed -> Simulation.run(Scenario.basic(seed).with(restless)))
+                .mapToObj(seed -> Simulation.run(Scenario.basic(seed).with(repeatedWrites)))
                 .flatMap(outcome -> outcome.violations().stream())
                 .anyMatch(found -> found.oracle().equals("RevertOracle")))
         .isTrue();

@@ -75,10 +75,10 @@ class RepeatedReconcileTest {
     List<?> before;
     int steps = 0;
     do {
-      before = intents(env);
+      before = changesInProgress(env);
       memory = reconcile(process).run(SimulationEnvironment.CLUSTER, memory).memory();
       process.syncCaches();
-    } while (!before.equals(intents(env)) && ++steps < MAX_STEPS);
+    } while (!before.equals(changesInProgress(env)) && ++steps < MAX_STEPS);
     int writesOfFirst = writes.size();
     var _ = reconcile(process).run(SimulationEnvironment.CLUSTER, memory);
     process.close();
@@ -87,7 +87,7 @@ class RepeatedReconcileTest {
   }
 
   /** Returns the recorded intents and the disruptions in progress. */
-  private static List<?> intents(SimulationEnvironment env) {
+  private static List<?> changesInProgress(SimulationEnvironment env) {
     Optional<PersistedOperatorState> operatorState =
         env.user().cluster().map(one -> one.clusterStatus().operatorState());
     return List.of(

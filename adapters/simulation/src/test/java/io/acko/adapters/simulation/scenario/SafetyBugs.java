@@ -37,7 +37,7 @@ import java.util.function.UnaryOperator;
 final class SafetyBugs {
   private SafetyBugs() {}
 
-  private static SetupHook planted(Function<SimulationEnvironment, InjectedBug> fault) {
+  private static SetupHook injected(Function<SimulationEnvironment, InjectedBug> fault) {
     return env -> env.operator().injectedBug(fault.apply(env));
   }
 
@@ -46,7 +46,7 @@ final class SafetyBugs {
    * probe, because the current one would delay the next restart until migrations finish.
    */
   static SetupHook safetyChecksSkipped() {
-    return planted(
+    return injected(
         env -> {
           env.kubernetes().setJoinCheck(_ -> true);
           return new InjectedBug() {
@@ -146,7 +146,7 @@ final class SafetyBugs {
 
   /** Backdates the pending disruption by a minute. */
   static SetupHook confirmationSkipped() {
-    return planted(_ -> atOnce());
+    return injected(_ -> atOnce());
   }
 
   static InjectedBug atOnce() {
@@ -170,7 +170,7 @@ final class SafetyBugs {
 
   /** Never persists the operator state. */
   static SetupHook stateNotPersisted() {
-    return planted(_ -> remembering(_ -> PersistedOperatorState.EMPTY));
+    return injected(_ -> remembering(_ -> PersistedOperatorState.EMPTY));
   }
 
   private static InjectedBug remembering(UnaryOperator<PersistedOperatorState> change) {
@@ -180,7 +180,7 @@ final class SafetyBugs {
 
   /** Deletes a second pod with every restart. */
   static SetupHook twoAtOnce() {
-    return planted(
+    return injected(
         env ->
             new InjectedBug() {
               @Override
@@ -202,7 +202,7 @@ final class SafetyBugs {
 
   /** Scales down by two pods at once. */
   static SetupHook twoFewer() {
-    return planted(
+    return injected(
         _ ->
             new InjectedBug() {
               @Override
@@ -226,25 +226,25 @@ final class SafetyBugs {
   /** Resets the breaker at every operator start. */
   static SetupHook breakerForgottenByNewProcesses() {
     return env -> {
-      Newborn newborn = new Newborn();
-      env.operator().addListener(newborn);
-      env.operator().injectedBug(newborn);
+      NewProcess newProcess = new NewProcess();
+      env.operator().addListener(newProcess);
+      env.operator().injectedBug(newProcess);
     };
   }
 
-  private static final class Newborn implements InjectedBug, OperatorListener {
-    private boolean young = true;
+  private static final class NewProcess implements InjectedBug, OperatorListener {
+    private boolean firstReconcile = true;
 
     @Override
     public void onCrash() {
-      young = true;
+      firstReconcile = true;
     }
 
     @Override
     public IoResponse onResponse(IoRequest call, IoResponse response) {
-      if (young
+      if (firstReconcile
           && response instanceof IoResponse.Observed(ReadResult.Found(ObservedCluster view))) {
-        young = false;
+        firstReconcile = false;
         ClusterStatus status = view.resource().status();
         return new IoResponse.Observed(
             new ReadResult.Found<>(
@@ -261,7 +261,7 @@ final class SafetyBugs {
    * because the current one would prevent the loss.
    */
   static SetupHook pdbFrozenWhileOpen() {
-    return planted(
+    return injected(
         env -> {
           env.kubernetes().setJoinCheck(_ -> true);
           return new InjectedBug() {
@@ -279,7 +279,7 @@ final class SafetyBugs {
 
   /** Halves the backoff. */
   static SetupHook backoffHalved() {
-    return planted(
+    return injected(
         env ->
             InjectedBugs.alteringStatus(
                 status ->

@@ -20,14 +20,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks that random seeds detect bugs in the safety logic. */
 @Tag("slow")
 class SafetyBugsTest {
-  private static final int SEEDS = Integer.getInteger("misdeeds", 100);
+  private static final int SEEDS = Integer.getInteger("seeds", 100);
 
-  private static Stream<Arguments> misdeeds() {
+  private static Stream<Arguments> bugs() {
     return Stream.of(
         inASlowRoll("safety checks skipped", SafetyBugs::safetyChecksSkipped, "LastReplicaOracle"),
         inASlowRoll("safety checks skipped", SafetyBugs::safetyChecksSkipped, "AvailabilityOracle"),
         inUse("confirmation skipped", SafetyBugs::confirmationSkipped, "ConfirmationOracle"),
-        misdeed(
+        bug(
             "state not persisted",
             _ -> Scenario.basic().with(SafetyBugs.stateNotPersisted()),
             "ConvergenceOracle"),
@@ -37,12 +37,12 @@ class SafetyBugsTest {
             "breaker forgotten",
             SafetyBugs::breakerForgottenByNewProcesses,
             "PermanentFailureOracle"),
-        byChance("impatient", SafetyBugs::backoffHalved, "TransientFailureOracle"));
+        byChance("backoff halved", SafetyBugs::backoffHalved, "TransientFailureOracle"));
   }
 
   /** Pods become ready long before migrations finish. */
   private static Arguments inASlowRoll(String name, Supplier<SetupHook> fault, String oracle) {
-    return misdeed(
+    return bug(
         name,
         seed ->
             Scenario.change(seed, Profile.ROLL).withServers(MeshSettings.slow()).with(fault.get()),
@@ -51,23 +51,23 @@ class SafetyBugsTest {
 
   private static Arguments during(
       Profile change, String name, Supplier<SetupHook> fault, String oracle) {
-    return misdeed(name, seed -> Scenario.change(seed, change).with(fault.get()), oracle);
+    return bug(name, seed -> Scenario.change(seed, change).with(fault.get()), oracle);
   }
 
   private static Arguments inUse(String name, Supplier<SetupHook> fault, String oracle) {
-    return misdeed(name, seed -> Scenario.durability(seed).with(fault.get()), oracle);
+    return bug(name, seed -> Scenario.durability(seed).with(fault.get()), oracle);
   }
 
   private static Arguments byChance(String name, Supplier<SetupHook> fault, String oracle) {
-    return misdeed(name, seed -> Scenario.of(seed).with(fault.get()), oracle);
+    return bug(name, seed -> Scenario.of(seed).with(fault.get()), oracle);
   }
 
-  private static Arguments misdeed(String name, LongFunction<Scenario> scenario, String oracle) {
+  private static Arguments bug(String name, LongFunction<Scenario> scenario, String oracle) {
     return arguments(name, scenario, oracle);
   }
 
   @ParameterizedTest(name = "{0} is found by {2}")
-  @MethodSource("misdeeds")
+  @MethodSource("seeds")
   void isDetected(String name, LongFunction<Scenario> scenario, String oracle) {
     Set<String> found = new TreeSet<>();
     int seed = 0;

@@ -30,12 +30,12 @@ class SpecFieldCoverageTest {
   private final List<SpecLeafField> leaves =
       SpecLeafField.all().stream().filter(leaf -> leaf.name().contains(ONLY)).toList();
 
-  private List<Result> walks = List.of();
+  private List<Result> results = List.of();
 
   @BeforeAll
-  void walk() {
+  void runAll() {
     FieldValues fieldValues = new FieldValues();
-    walks =
+    results =
         leaves.stream()
             .flatMap(leaf -> fieldValues.variations(leaf).stream())
             .toList()
@@ -43,15 +43,15 @@ class SpecFieldCoverageTest {
             .map(FieldRoundTrip::of)
             .toList();
     TreeMap<ObservedEffect, Long> seen =
-        walks.stream()
+        results.stream()
             .collect(Collectors.groupingBy(Result::effect, TreeMap::new, Collectors.counting()));
     System.out.printf(
         "%d of %d fields tested with %d variations: %s%n",
-        walked().size(), leaves.size(), walks.size(), seen);
+        walked().size(), leaves.size(), results.size(), seen);
   }
 
   private Set<SpecLeafField> walked() {
-    return walks.stream().map(one -> one.variation().leaf()).collect(Collectors.toSet());
+    return results.stream().map(one -> one.variation().leaf()).collect(Collectors.toSet());
   }
 
   @Test
@@ -62,7 +62,7 @@ class SpecFieldCoverageTest {
   @Test
   void revertRestoresClusterWithoutViolations() {
     assertThat(
-            walks.stream()
+            results.stream()
                 .filter(one -> !one.problems().isEmpty())
                 .map(one -> one.variation() + " " + one.problems()))
         .isEmpty();
@@ -74,7 +74,7 @@ class SpecFieldCoverageTest {
   @Tag("F130")
   void effectMatchesDocumentationOrKnownGap() {
     assertThat(
-            strays()
+            undocumentedEffects()
                 .filter(one -> KnownGap.ALL.stream().noneMatch(gap -> gap.covers(one)))
                 .map(SpecFieldCoverageTest::describe))
         .isEmpty();
@@ -85,7 +85,7 @@ class SpecFieldCoverageTest {
     assertThat(
             KnownGap.ALL.stream()
                 .filter(gap -> gap.leaves().contains(ONLY))
-                .filter(gap -> strays().noneMatch(gap::covers))
+                .filter(gap -> undocumentedEffects().noneMatch(gap::covers))
                 .map(gap -> gap.leaves() + " is fixed; remove it from the known gaps"))
         .isEmpty();
   }
@@ -94,7 +94,7 @@ class SpecFieldCoverageTest {
   @Tag("B051")
   void fieldsWithoutEffectCauseWarnings() {
     Set<String> silent =
-        walks.stream()
+        results.stream()
             .filter(SpecFieldCoverageTest::isSilent)
             .map(one -> one.variation().leaf().name())
             .collect(Collectors.toSet());
@@ -117,8 +117,8 @@ class SpecFieldCoverageTest {
     };
   }
 
-  private Stream<Result> strays() {
-    return walks.stream()
+  private Stream<Result> undocumentedEffects() {
+    return results.stream()
         .filter(one -> !DocumentedEffects.ofLeaf(one.variation().leaf()).contains(one.effect()));
   }
 

@@ -37,16 +37,16 @@ class TemplateTest {
   private static final ObjectKey SMALL = new ObjectKey(Kinds.TEMPLATE, "", "small");
   private static final JsonObject VALUES = Doc.of("{size: 3, image: \"aerospike:ce-8.1.1.1\"}");
 
-  private final SimulationEngine world = new SimulationEngine(new Seed(7));
-  private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
+  private final SimulationEngine engine = new SimulationEngine(new Seed(7));
+  private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(engine);
   private long writes;
 
   @BeforeEach
   void begin() {
-    SimulatedAerospike aerospike = new SimulatedAerospike(world, kubernetes.store());
+    SimulatedAerospike aerospike = new SimulatedAerospike(engine, kubernetes.store());
     kubernetes.setStartupCheck(aerospike::startupFailure);
     kubernetes.store().listen(change -> writes += change.by() == StoreWriter.OPERATOR ? 1 : 0);
-    new SimulatedOperator(world, kubernetes, aerospike).start();
+    new SimulatedOperator(engine, kubernetes, aerospike).start();
   }
 
   private void create(ObjectKey key, JsonObject spec) {
@@ -75,7 +75,7 @@ class TemplateTest {
   }
 
   private void await(String what, Predicate<ClusterStatus> holds) {
-    assertThat(world.runUntil(() -> holds.test(status()), Duration.ofMinutes(20)))
+    assertThat(engine.runUntil(() -> holds.test(status()), Duration.ofMinutes(20)))
         .as(what + ": " + status().phaseReason())
         .isTrue();
   }
@@ -99,7 +99,7 @@ class TemplateTest {
     await("the cluster", status -> isComplete(status, 3));
     assertThat(status().templateSnapshot().orElseThrow().synced()).isTrue();
     List<String> pods = pods();
-    world.run(Duration.ofMinutes(10));
+    engine.run(Duration.ofMinutes(10));
     assertThat(pods()).as("F091: no restart of a brand-new cluster").isEqualTo(pods);
   }
 
@@ -111,10 +111,10 @@ class TemplateTest {
 
     edit(SMALL, template -> template.with("spec", VALUES.with("size", JsonValue.of(4))));
     await("drift reported", status -> !status.templateSnapshot().orElseThrow().synced());
-    world.run(Duration.ofMinutes(5));
+    engine.run(Duration.ofMinutes(5));
     assertThat(status().size()).isEqualTo(3);
     long quiet = writes;
-    world.run(Duration.ofMinutes(30));
+    engine.run(Duration.ofMinutes(30));
     assertThat(writes).as("writes while idle").isEqualTo(quiet);
 
     edit(
@@ -151,7 +151,7 @@ class TemplateTest {
     await("drift reported", status -> !status.templateSnapshot().orElseThrow().synced());
     List<String> pods = pods();
     Optional<TemplateSnapshot> snapshot = status().templateSnapshot();
-    SimulatedUser user = new SimulatedUser(world, kubernetes.store(), CLUSTER, new SpecBuilder());
+    SimulatedUser user = new SimulatedUser(engine, kubernetes.store(), CLUSTER, new SpecBuilder());
 
     if (recreated) {
       user.deleteClusterOrphaningObjects();
@@ -159,7 +159,7 @@ class TemplateTest {
     } else {
       user.wipeStatus();
     }
-    world.run(Duration.ofMinutes(10));
+    engine.run(Duration.ofMinutes(10));
 
     assertThat(isComplete(status(), 3)).as(status().phaseReason()).isTrue();
     assertThat(status().templateSnapshot()).isEqualTo(snapshot);
@@ -176,7 +176,7 @@ class TemplateTest {
 
     var _ = kubernetes.store().delete(StoreWriter.USER, SMALL, WriteCondition.ANY);
     await("drift reported", status -> !status.templateSnapshot().orElseThrow().synced());
-    world.run(Duration.ofMinutes(30));
+    engine.run(Duration.ofMinutes(30));
     assertThat(pods()).isEqualTo(pods);
     assertThat(isComplete(status(), 3)).isTrue();
   }

@@ -69,7 +69,7 @@ class VolumeInitScenarioTest {
     private Optional<Integer> taken = Optional.empty();
     private int waiting;
 
-    Run dyingAt(long write, CrashPoint moment) {
+    Run crashingAt(long write, CrashPoint moment) {
       env.operator()
           .setCrashPlan(
               now -> {
@@ -159,7 +159,7 @@ class VolumeInitScenarioTest {
 
   @Test
   void survivesCrashAtEveryWrite() {
-    Run undisturbed = new Run().dyingAt(0, CrashPoint.NOT_NOW).lived();
+    Run undisturbed = new Run().crashingAt(0, CrashPoint.NOT_NOW).lived();
     assertThat(undisturbed.faults).isEmpty();
     assertThat(undisturbed.writes).isGreaterThan(20);
 
@@ -168,16 +168,17 @@ class VolumeInitScenarioTest {
             .parallel()
             .boxed()
             .flatMap(
-                write -> Stream.of(CrashPoint.BEFORE, CrashPoint.AFTER).map(at -> dying(write, at)))
+                write ->
+                    Stream.of(CrashPoint.BEFORE, CrashPoint.AFTER).map(at -> crashPlan(write, at)))
             .flatMap(List::stream)
             .toList();
 
     assertThat(faults).isEmpty();
   }
 
-  private static List<String> dying(int write, CrashPoint moment) {
+  private static List<String> crashPlan(int write, CrashPoint moment) {
     return new Run()
-        .dyingAt(write, moment).lived().faults.stream()
+        .crashingAt(write, moment).lived().faults.stream()
             .map(fault -> moment + " " + write + ": " + fault)
             .toList();
   }

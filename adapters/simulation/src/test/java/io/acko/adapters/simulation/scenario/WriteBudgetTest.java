@@ -20,12 +20,12 @@ class WriteBudgetTest {
 
   @Test
   void createsClusterWithinWriteBudgetThenStaysIdle() {
-    int dearest =
+    int mostWrites =
         IntStream.rangeClosed(1, SEEDS).parallel().map(WriteBudgetTest::writes).max().orElseThrow();
 
     System.out.println(
-        "a cluster of 3 costs at most " + dearest + " writes over " + SEEDS + " seeds");
-    assertThat(dearest).isLessThanOrEqualTo(MAX_WRITES);
+        "a cluster of 3 costs at most " + mostWrites + " writes over " + SEEDS + " seeds");
+    assertThat(mostWrites).isLessThanOrEqualTo(MAX_WRITES);
   }
 
   private static int writes(int seed) {

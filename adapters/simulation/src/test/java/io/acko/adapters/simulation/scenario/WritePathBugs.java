@@ -35,13 +35,13 @@ import java.util.function.Function;
 final class WritePathBugs {
   private WritePathBugs() {}
 
-  private static SetupHook planted(Function<SimulationEnvironment, InjectedBug> fault) {
+  private static SetupHook injected(Function<SimulationEnvironment, InjectedBug> fault) {
     return env -> env.operator().injectedBug(fault.apply(env));
   }
 
   /** Evicts a pod without preconditions. */
   static SetupHook preconditionSkipped() {
-    return planted(
+    return injected(
         env ->
             new InjectedBug() {
               @Override
@@ -71,20 +71,20 @@ final class WritePathBugs {
   }
 
   static SetupHook conflictCounted() {
-    return planted(_ -> InjectedBugs.countingConflicts());
+    return injected(_ -> InjectedBugs.countingConflicts());
   }
 
   static SetupHook unknownTreatedAsReady() {
-    return planted(_ -> InjectedBugs.ignoringUnknownNodes());
+    return injected(_ -> InjectedBugs.ignoringUnknownNodes());
   }
 
-  static SetupHook blindToChangedInput() {
-    return planted(_ -> InjectedBugs.blindToChanges());
+  static SetupHook changedInputIgnored() {
+    return injected(_ -> InjectedBugs.ignoringChanges());
   }
 
   /** Extends the backoff beyond the jitter limit. */
   static SetupHook jitterWithoutBound() {
-    return planted(
+    return injected(
         env ->
             InjectedBugs.alteringStatus(
                 status ->
@@ -108,7 +108,7 @@ final class WritePathBugs {
 
   /** Writes the status before the objects. */
   static SetupHook statusBeforeEffect() {
-    return planted(
+    return injected(
         env ->
             new InjectedBug() {
               private final List<IoRequest> due = new ArrayList<>();
@@ -141,7 +141,7 @@ final class WritePathBugs {
    * because one that waits for the first migration hides this bug.
    */
   static SetupHook countersWithoutSize() {
-    return planted(
+    return injected(
         env -> {
           env.kubernetes().setJoinCheck(_ -> true);
           return new InjectedBug() {
@@ -164,7 +164,7 @@ final class WritePathBugs {
 
   /** Deletes a pod's PVCs before restarting it. */
   static SetupHook pvcDeletedFirst() {
-    return planted(
+    return injected(
         env ->
             new InjectedBug() {
               @Override
@@ -199,7 +199,7 @@ final class WritePathBugs {
 
   /** Keeps writing after losing the lease. */
   static SetupHook fenceIgnored() {
-    return planted(
+    return injected(
         _ ->
             new InjectedBug() {
               @Override
@@ -211,7 +211,7 @@ final class WritePathBugs {
 
   /** Emits an event in every reconcile. */
   static SetupHook eventInEveryReconcile() {
-    return planted(
+    return injected(
         _ ->
             new InjectedBug() {
               private Optional<ClusterResource> seen = Optional.empty();

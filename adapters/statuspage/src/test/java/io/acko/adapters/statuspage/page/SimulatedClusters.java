@@ -28,14 +28,14 @@ import java.util.function.UnaryOperator;
 final class SimulatedClusters {
   static final String OTHER_IMAGE = "aerospike:ce-8.1.2.0";
 
-  private final SimulationEngine world = new SimulationEngine(new Seed(3));
-  private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
-  private final SimulatedAerospike fabric = new SimulatedAerospike(world, kubernetes.store());
-  private final SimulatedOperator operator = new SimulatedOperator(world, kubernetes, fabric);
+  private final SimulationEngine engine = new SimulationEngine(new Seed(3));
+  private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(engine);
+  private final SimulatedAerospike aerospike = new SimulatedAerospike(engine, kubernetes.store());
+  private final SimulatedOperator operator = new SimulatedOperator(engine, kubernetes, aerospike);
   private final List<ClusterKey> keys = new ArrayList<>();
 
   SimulatedClusters() {
-    kubernetes.setStartupCheck(fabric::startupFailure);
+    kubernetes.setStartupCheck(aerospike::startupFailure);
     operator.start();
   }
 
@@ -81,12 +81,13 @@ final class SimulatedClusters {
   }
 
   void run(Duration time) {
-    world.run(time);
+    engine.run(time);
   }
 
   /** Returns the overview of a leader with synced caches. */
   Overview overview() {
-    OperatorProcess process = new OperatorProcess(world, kubernetes, fabric, () -> true, _ -> {});
+    OperatorProcess process =
+        new OperatorProcess(engine, kubernetes, aerospike, () -> true, _ -> {});
     process.syncCaches();
     List<ObservedCluster> seen = new ArrayList<>();
     for (ClusterKey key : keys) {
@@ -95,7 +96,7 @@ final class SimulatedClusters {
       }
     }
     process.close();
-    return new Overview(seen, true, true, "1.0", world.now());
+    return new Overview(seen, true, true, "1.0", engine.now());
   }
 
   private static JsonObject spec(String sample) {

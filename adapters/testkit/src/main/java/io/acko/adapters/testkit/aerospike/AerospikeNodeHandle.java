@@ -8,12 +8,12 @@ import java.util.function.Function;
 /** A handle on one running Aerospike node of the simulated cluster. */
 public final class AerospikeNodeHandle implements AutoCloseable {
 
-  private final SharedClusterModel fabric;
+  private final SharedClusterModel model;
   private final ServerLaunchSettings profile;
   private final Server process;
 
-  AerospikeNodeHandle(SharedClusterModel fabric, ServerLaunchSettings profile, Server process) {
-    this.fabric = fabric;
+  AerospikeNodeHandle(SharedClusterModel model, ServerLaunchSettings profile, Server process) {
+    this.model = model;
     this.profile = profile;
     this.process = process;
   }
@@ -24,16 +24,16 @@ public final class AerospikeNodeHandle implements AutoCloseable {
 
   /** Reads or writes as a client of this node. Returns empty if the node accepts no clients. */
   public <T> Optional<T> through(String namespace, Function<DataPath, T> use) {
-    return fabric.with(mesh -> mesh.through(process, namespace, mesh.time().now()).map(use));
+    return model.with(mesh -> mesh.through(process, namespace, mesh.time().now()).map(use));
   }
 
   /** Returns whether the node has joined its cluster and has no migration left. */
   public boolean hasJoined() {
-    return fabric.with(mesh -> mesh.hasJoined(process));
+    return model.with(mesh -> mesh.hasJoined(process));
   }
 
-  SharedClusterModel fabric() {
-    return fabric;
+  SharedClusterModel model() {
+    return model;
   }
 
   Server process() {
@@ -43,11 +43,11 @@ public final class AerospikeNodeHandle implements AutoCloseable {
   /** Shuts the node down cleanly. The other nodes notice only after the heartbeat timeout. */
   @Override
   public void close() {
-    fabric.end(process, true);
+    model.end(process, true);
   }
 
   /** Kills the node without flushing its write buffers. */
   public void kill() {
-    fabric.end(process, false);
+    model.end(process, false);
   }
 }

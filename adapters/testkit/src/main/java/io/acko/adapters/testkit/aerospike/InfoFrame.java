@@ -27,7 +27,7 @@ record InfoFrame(int version, int type, long length) {
         header & ((1L << LENGTH_BITS) - 1));
   }
 
-  boolean isSpoken() {
+  boolean isSupported() {
     return version == VERSION && type == INFO;
   }
 

@@ -6,12 +6,12 @@ import java.time.Duration;
 /** Answers info commands from the current state of a simulated Aerospike node. */
 public final class ModelInfoResponder implements InfoResponder {
 
-  private final SharedClusterModel fabric;
+  private final SharedClusterModel model;
   private final InfoHandler handler;
 
   public ModelInfoResponder(AerospikeNodeHandle membership, ConnectionCounters traffic) {
-    this.fabric = membership.fabric();
-    this.handler = fabric.handler(membership, traffic);
+    this.model = membership.model();
+    this.handler = model.handler(membership, traffic);
   }
 
   @Override
@@ -21,6 +21,6 @@ public final class ModelInfoResponder implements InfoResponder {
 
   @Override
   public String answerLate(String command, Duration waited) {
-    return fabric.answer(handler, command, waited);
+    return model.answer(handler, command, waited);
   }
 }

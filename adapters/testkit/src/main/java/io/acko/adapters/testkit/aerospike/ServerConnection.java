@@ -52,7 +52,7 @@ final class ServerConnection implements Runnable, Closeable {
   private boolean serve(DataInputStream in, OutputStream out)
       throws IOException, InterruptedException {
     InfoFrame frame = InfoFrame.read(in);
-    if (!frame.isSpoken()) {
+    if (!frame.isSupported()) {
       close();
       return false;
     }

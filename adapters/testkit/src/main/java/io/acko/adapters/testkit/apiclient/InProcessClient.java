@@ -34,13 +34,13 @@ final class InProcessClient
   private static final JsonMapper READER = new JsonMapper();
   private static final int CUT_OFF = 1006;
 
-  private final SimulatedHttp way;
+  private final SimulatedHttp http;
 
   @SuppressWarnings("unchecked")
   InProcessClient(
       StandardHttpClientBuilder<InProcessClient, SimulatedHttp, ?> builder,
       AtomicBoolean closed,
-      SimulatedHttp way) {
+      SimulatedHttp http) {
     super(
         (StandardHttpClientBuilder<
                 InProcessClient,
@@ -48,7 +48,7 @@ final class InProcessClient
                 StandardHttpClientBuilder<InProcessClient, SimulatedHttp, ?>>)
             builder,
         closed);
-    this.way = way;
+    this.http = http;
   }
 
   @Override
@@ -58,14 +58,14 @@ final class InProcessClient
     // Discovery probes use limit=1 and are repeated only after a long real-time delay.
     boolean list = !asked.query().getOrDefault("limit", "1").equals("1");
     if (list) {
-      way.onRequest(asked);
+      http.onRequest(asked);
     }
-    Optional<TransportFaults.Fault> trouble = way.setFaults().faultFor(asked);
-    if (trouble.isPresent()) {
+    Optional<TransportFaults.Fault> injected = http.faults().faultFor(asked);
+    if (injected.isPresent()) {
       if (list) {
-        way.expectRetry(asked);
+        http.expectRetry(asked);
       }
-      return switch (trouble.get()) {
+      return switch (injected.get()) {
         case TransportFaults.Fault.Answer(Response response) ->
             CompletableFuture.completedFuture(
                 new InProcessHttpResponse(request, response, consumer));
@@ -73,7 +73,7 @@ final class InProcessClient
             CompletableFuture.failedFuture(new IOException(message));
       };
     }
-    return way.handler()
+    return http.handler()
         .answer(asked)
         .<CompletableFuture<HttpResponse<AsyncBody>>>map(
             response ->
@@ -88,11 +88,11 @@ final class InProcessClient
       StandardWebSocketBuilder builder, WebSocket.Listener listener) {
     StandardHttpRequest request = builder.asHttpRequest();
     Request asked = read(request);
-    way.onRequest(asked);
-    Optional<TransportFaults.Fault> trouble = way.setFaults().faultFor(asked);
-    if (trouble.isPresent()) {
-      way.expectRetry(asked);
-      return switch (trouble.get()) {
+    http.onRequest(asked);
+    Optional<TransportFaults.Fault> injected = http.faults().faultFor(asked);
+    if (injected.isPresent()) {
+      http.expectRetry(asked);
+      return switch (injected.get()) {
         case TransportFaults.Fault.Answer(Response response) ->
             CompletableFuture.completedFuture(
                 new WebSocketResponse(
@@ -136,14 +136,14 @@ final class InProcessClient
     }
 
     void follow() {
-      source = way.streams().open(asked, this);
+      source = http.streams().open(asked, this);
     }
 
     @Override
     public void event(JsonObject event) {
       // After a 410 the client relists on a real timer, while hours of virtual time could pass.
       if (!isClosed() && event.get("type").equals(Optional.of(JsonValue.of("ERROR")))) {
-        way.expectRetry(asked);
+        http.expectRetry(asked);
       }
       listener.onMessage(this, JsonPrinter.print(event));
     }
@@ -151,7 +151,7 @@ final class InProcessClient
     @Override
     public void ended() {
       if (!isClosed()) {
-        way.expectRetry(asked);
+        http.expectRetry(asked);
       }
       over = true;
       listener.onClose(this, CUT_OFF, "connection lost");

@@ -20,19 +20,19 @@ public final class SimulatedHttp implements HttpClient.Factory {
 
   private final ApiRequestHandler handler;
   private final WatchStreams streams;
-  private final QueuedExecutor strand;
-  private TransportFaults setFaults = TransportFaults.NONE;
-  private final Set<List<String>> owed = new HashSet<>();
+  private final QueuedExecutor executor;
+  private TransportFaults faults = TransportFaults.NONE;
+  private final Set<List<String>> unanswered = new HashSet<>();
 
-  public SimulatedHttp(ApiRequestHandler handler, WatchStreams streams, QueuedExecutor strand) {
+  public SimulatedHttp(ApiRequestHandler handler, WatchStreams streams, QueuedExecutor executor) {
     this.handler = handler;
     this.streams = streams;
-    this.strand = strand;
+    this.executor = executor;
   }
 
   /** Sets the faults for subsequent requests. */
-  public void setFaults(TransportFaults now) {
-    setFaults = now;
+  public void setFaults(TransportFaults faults) {
+    this.faults = faults;
   }
 
   /** Creates a client with retries disabled, like the operator's. */
@@ -46,13 +46,13 @@ public final class SimulatedHttp implements HttpClient.Factory {
     return new KubernetesClientBuilder()
         .withConfig(config)
         .withHttpClientFactory(this)
-        .withTaskExecutor(strand)
+        .withTaskExecutor(executor)
         .build();
   }
 
   /** Runs the client's tasks until it has reopened all interrupted watches. */
   public void settle() {
-    strand.runUntil(owed::isEmpty);
+    executor.runUntil(unanswered::isEmpty);
   }
 
   ApiRequestHandler handler() {
@@ -63,23 +63,23 @@ public final class SimulatedHttp implements HttpClient.Factory {
     return streams;
   }
 
-  TransportFaults setFaults() {
-    return setFaults;
+  TransportFaults faults() {
+    return faults;
   }
 
   /** Records that the client will retry a failed list or watch. */
   void expectRetry(Request request) {
-    owed.add(request.path());
+    unanswered.add(request.path());
   }
 
   /** Records that the client sent a request. */
   void onRequest(Request request) {
-    owed.remove(request.path());
+    unanswered.remove(request.path());
   }
 
   /** Stops waiting for retries, because the client was closed. */
   public void forget() {
-    owed.clear();
+    unanswered.clear();
   }
 
   @Override

@@ -110,15 +110,15 @@ final class ObjectSerializer {
 
   /** Returns the body that replaces an existing object. */
   static JsonObject toStored(Resource resource, StoredObject live, JsonObject body) {
-    JsonObject meant = toStored(resource, body);
+    JsonObject requested = toStored(resource, body);
     for (String name : List.of("apiVersion", "kind")) {
-      meant = live.written().get(name).isPresent() ? meant : meant.without(name);
+      requested = live.written().get(name).isPresent() ? requested : requested.without(name);
     }
-    JsonObject metadata = meant.map("metadata");
+    JsonObject metadata = requested.map("metadata");
     for (String name : List.of("name", "namespace")) {
       metadata = live.metadata().get(name).isPresent() ? metadata : metadata.without(name);
     }
-    JsonObject placed = meant.with("metadata", metadata);
+    JsonObject placed = requested.with("metadata", metadata);
     return live.key().kind().equals(Kinds.POD) && live.spec().get("nodeName").isEmpty()
         ? unbound(live, placed)
         : placed;

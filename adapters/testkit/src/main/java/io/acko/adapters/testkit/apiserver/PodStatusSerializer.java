@@ -110,12 +110,12 @@ final class PodStatusSerializer {
     if (state.running()) {
       return JsonObject.EMPTY.with("running", JsonObject.EMPTY);
     }
-    String trouble = state.waitingReason();
+    String waitingReason = state.waitingReason();
     return JsonObject.EMPTY.with(
         "waiting",
         JsonObject.build()
-            .put("reason", trouble.replaceAll(":.*", ""))
-            .put("message", trouble.substring(trouble.lastIndexOf(':') + 1).strip())
+            .put("reason", waitingReason.replaceAll(":.*", ""))
+            .put("message", waitingReason.substring(waitingReason.lastIndexOf(':') + 1).strip())
             .build());
   }
 

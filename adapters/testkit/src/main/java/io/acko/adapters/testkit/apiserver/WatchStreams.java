@@ -18,20 +18,20 @@ public final class WatchStreams implements StoreChange.Listener {
   private static final Duration BOOKMARKS_EVERY = Duration.ofMinutes(1);
   private static final int KEPT = 400;
 
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final ObjectStore store;
   private final ObjectSerializer printed;
-  private final RandomStream chance;
+  private final RandomStream random;
   private final Deque<StoreChange> history = new ArrayDeque<>();
   private final List<Stream> open = new ArrayList<>();
   private long forgotten;
   private Duration longestDelay = Duration.ofMillis(80);
 
-  public WatchStreams(SimulationEngine world, ObjectStore store) {
-    this.world = world;
+  public WatchStreams(SimulationEngine engine, ObjectStore store) {
+    this.engine = engine;
     this.store = store;
     this.printed = new ObjectSerializer(store);
-    this.chance = world.seed().stream("wire-watches");
+    this.random = engine.seed().stream("wire-watches");
     this.forgotten = store.version();
     store.listen(this);
   }
@@ -155,7 +155,7 @@ public final class WatchStreams implements StoreChange.Listener {
     }
 
     private void bookmark() {
-      world.after(
+      engine.after(
           BOOKMARKS_EVERY,
           () -> {
             if (!over) {
@@ -174,9 +174,9 @@ public final class WatchStreams implements StoreChange.Listener {
     }
 
     private void deliver(JsonObject event) {
-      Instant drawn = world.now().plus(chance.between(Duration.ofMillis(1), longestDelay));
+      Instant drawn = engine.now().plus(random.between(Duration.ofMillis(1), longestDelay));
       last = drawn.isAfter(last) ? drawn : last;
-      world.at(
+      engine.at(
           last,
           () -> {
             if (!over) {

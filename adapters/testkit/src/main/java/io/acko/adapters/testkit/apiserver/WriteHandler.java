@@ -47,14 +47,16 @@ final class WriteHandler {
       return Rejected.because(
           500, "InternalError", "resourceVersion should not be set on objects to be created");
     }
-    return bound(target, store.create(by, request.manager(), target.key(), meant(target, body)));
+    return bound(
+        target, store.create(by, request.manager(), target.key(), requested(target, body)));
   }
 
-  private static JsonObject meant(RequestTarget target, JsonObject body) {
-    JsonObject meant = ObjectSerializer.toStored(target.resource(), body);
-    return meant.map("metadata").get("name").isPresent()
-        ? meant
-        : meant.with("metadata", meant.map("metadata").with("name", JsonValue.of(target.name())));
+  private static JsonObject requested(RequestTarget target, JsonObject body) {
+    JsonObject requested = ObjectSerializer.toStored(target.resource(), body);
+    return requested.map("metadata").get("name").isPresent()
+        ? requested
+        : requested.with(
+            "metadata", requested.map("metadata").with("name", JsonValue.of(target.name())));
   }
 
   /** A pod created with a nodeName is bound immediately. */
@@ -101,7 +103,7 @@ final class WriteHandler {
       return missing(target);
     }
     return expected(body.map("metadata")).uid().isEmpty()
-        ? store.create(by, request.manager(), target.key(), meant(target, body))
+        ? store.create(by, request.manager(), target.key(), requested(target, body))
         : Rejected.because(409, "Conflict", target.key() + " not found");
   }
 
@@ -145,14 +147,14 @@ final class WriteHandler {
   private WriteResponse apply(RequestTarget target, Request request) {
     JsonObject body = request.body().asMap();
     Optional<StoredObject> live = store.get(target.key());
-    JsonObject meant =
+    JsonObject requested =
         live.map(there -> ObjectSerializer.toStored(target.resource(), there, body))
-            .orElseGet(() -> meant(target, body));
+            .orElseGet(() -> requested(target, body));
     boolean force = request.parameter("force").filter("true"::equals).isPresent();
     WriteResponse answer =
         store.apply(
             by,
-            new ObjectStore.ApplyRequest(request.manager(), force, meant),
+            new ObjectStore.ApplyRequest(request.manager(), force, requested),
             target.key(),
             expected(body.map("metadata")));
     return live.map(there -> response(there, body, answer)).orElseGet(() -> bound(target, answer));

@@ -55,51 +55,53 @@ public final class Benchmark {
    * @throws IllegalStateException if the Kubernetes cluster has real nodes, or a step times out
    */
   public BenchmarkReport measure() {
-    try (BenchmarkEnvironment ground = BenchmarkEnvironment.open(kubeconfig, SIZE + 1)) {
+    try (BenchmarkEnvironment environment = BenchmarkEnvironment.open(kubeconfig, SIZE + 1)) {
       int starts = full ? STARTS : 1;
       BenchmarkResults.Start start =
           IntStream.range(0, starts)
-              .mapToObj(number -> start(ground, "first-" + number))
+              .mapToObj(number -> start(environment, "first-" + number))
               .sorted(Comparator.comparing(BenchmarkResults.Start::firstReconcile))
               .toList()
               .get(starts / 2);
-      try (MeasuredOperator operator = operator(ground)) {
+      try (MeasuredOperator operator = operator(environment)) {
         operator.awaitMetrics();
-        List<OperationMeasurement> jobs = jobs(ground, operator);
+        List<OperationMeasurement> jobs = jobs(environment, operator);
         return new BenchmarkReport(new BenchmarkResults(start, jobs), options);
       }
     }
   }
 
-  private MeasuredOperator operator(BenchmarkEnvironment ground) {
-    return MeasuredOperator.start(kubeconfig, ground.namespace(), options);
+  private MeasuredOperator operator(BenchmarkEnvironment environment) {
+    return MeasuredOperator.start(kubeconfig, environment.namespace(), options);
   }
 
   /** Measures a start with an existing cluster, as after the operator's pod was rescheduled. */
-  private BenchmarkResults.Start start(BenchmarkEnvironment ground, String cluster) {
-    ground.apply(Specs.memory(cluster, 1, "a"));
-    try (MeasuredOperator operator = operator(ground)) {
-      BenchmarkEnvironment.await("the first status", TIMEOUT, () -> ground.isReported(cluster));
+  private BenchmarkResults.Start start(BenchmarkEnvironment environment, String cluster) {
+    environment.apply(Specs.memory(cluster, 1, "a"));
+    try (MeasuredOperator operator = operator(environment)) {
+      BenchmarkEnvironment.await(
+          "the first status", TIMEOUT, () -> environment.isReported(cluster));
       Duration start = operator.age();
       progress.accept("the operator started in " + start.toMillis() + " ms");
       // If a second reconcile has already run, only the time to the first status is reliable.
       ResourceUsage first = operator.cost();
-      ground.removeAll(TIMEOUT);
+      environment.removeAll(TIMEOUT);
       return new BenchmarkResults.Start(
           first.reconciles() == 1 ? start.minus(first.reconcileTime()) : start, start);
     }
   }
 
-  private List<OperationMeasurement> jobs(BenchmarkEnvironment ground, MeasuredOperator operator) {
+  private List<OperationMeasurement> jobs(
+      BenchmarkEnvironment environment, MeasuredOperator operator) {
     List<OperationMeasurement> jobs = new ArrayList<>();
-    jobs.add(job(ground, operator, "create three nodes", one(SIZE, "a")));
-    jobs.add(job(ground, operator, "restart three nodes", one(SIZE, "b")));
+    jobs.add(job(environment, operator, "create three nodes", one(SIZE, "a")));
+    jobs.add(job(environment, operator, "restart three nodes", one(SIZE, "b")));
     if (full) {
-      jobs.add(job(ground, operator, "scale from three to four", one(SIZE + 1, "b")));
-      jobs.add(job(ground, operator, "scale from four to three", one(SIZE, "b")));
+      jobs.add(job(environment, operator, "scale from three to four", one(SIZE + 1, "b")));
+      jobs.add(job(environment, operator, "scale from four to three", one(SIZE, "b")));
     }
     jobs.add(idle(operator));
-    ground.removeAll(TIMEOUT);
+    environment.removeAll(TIMEOUT);
     return jobs;
   }
 
@@ -109,12 +111,15 @@ public final class Benchmark {
 
   /** Measures from applying the first spec until all clusters are Completed. */
   private OperationMeasurement job(
-      BenchmarkEnvironment ground, MeasuredOperator operator, String name, List<String> specs) {
+      BenchmarkEnvironment environment,
+      MeasuredOperator operator,
+      String name,
+      List<String> specs) {
     progress.accept(name);
     ResourceUsage before = operator.cost();
     long began = System.nanoTime();
-    specs.forEach(ground::apply);
-    ground.awaitComplete(specs.size(), TIMEOUT);
+    specs.forEach(environment::apply);
+    environment.awaitComplete(specs.size(), TIMEOUT);
     Duration took = Duration.ofNanos(System.nanoTime() - began);
     rest(SETTLING);
     return report(new OperationMeasurement(name, took, operator.cost().since(before)));

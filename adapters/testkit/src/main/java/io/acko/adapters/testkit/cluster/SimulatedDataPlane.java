@@ -17,14 +17,14 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 public final class SimulatedDataPlane implements AutoCloseable {
 
   private final KubernetesClient client;
-  private final SharedClusterModel fabric;
+  private final SharedClusterModel model;
   private final SimulatedKubelet kubelet;
 
   private SimulatedDataPlane(
-      KubernetesClient client, KubeletSettings settings, SharedClusterModel fabric) {
+      KubernetesClient client, KubeletSettings settings, SharedClusterModel model) {
     this.client = client;
-    this.fabric = fabric;
-    this.kubelet = new SimulatedKubelet(client, settings, fabric);
+    this.model = model;
+    this.kubelet = new SimulatedKubelet(client, settings, model);
   }
 
   /**
@@ -41,9 +41,9 @@ public final class SimulatedDataPlane implements AutoCloseable {
                     .withUserAgent(FieldOwner.NAME)
                     .build())
             .build();
-    SharedClusterModel fabric =
+    SharedClusterModel model =
         new SharedClusterModel(timing, timing.startClock(), System.nanoTime());
-    SimulatedDataPlane simulation = new SimulatedDataPlane(own, settings, fabric);
+    SimulatedDataPlane simulation = new SimulatedDataPlane(own, settings, model);
     simulation.kubelet.start();
     return simulation;
   }
@@ -52,8 +52,8 @@ public final class SimulatedDataPlane implements AutoCloseable {
     return kubelet;
   }
 
-  public SharedClusterModel fabric() {
-    return fabric;
+  public SharedClusterModel model() {
+    return model;
   }
 
   @Override

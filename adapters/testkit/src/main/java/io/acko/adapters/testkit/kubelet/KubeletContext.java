@@ -9,4 +9,4 @@ record KubeletContext(
     KubeletSettings settings,
     SimulatedNodes nodes,
     PodIpAllocator addresses,
-    SharedClusterModel fabric) {}
+    SharedClusterModel model) {}

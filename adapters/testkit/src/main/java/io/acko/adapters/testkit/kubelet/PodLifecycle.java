@@ -24,11 +24,11 @@ final class PodLifecycle {
   private static final ContainerPhase.Creating INITIALIZING =
       new ContainerPhase.Creating("PodInitializing", "");
 
-  private final KubeletContext world;
+  private final KubeletContext context;
   private final MountedConf conf;
   private final String address;
   private final String nodeAddress;
-  private final Instant born;
+  private final Instant createdAt;
   private ContainerPhase stage = INITIALIZING;
   private Optional<ContainerPhase.End> lastEnd = Optional.empty();
   private JsonObject copied = JsonObject.EMPTY;
@@ -38,15 +38,15 @@ final class PodLifecycle {
   private boolean joined;
   private @Nullable ServerProcess process;
 
-  PodLifecycle(KubeletContext world, Pod pod, Instant born) {
-    this.world = world;
-    this.conf = new MountedConf(world.client());
-    this.born = born;
-    this.nodeAddress = world.nodes().address(pod.getSpec().getNodeName()).orElseThrow();
+  PodLifecycle(KubeletContext context, Pod pod, Instant createdAt) {
+    this.context = context;
+    this.conf = new MountedConf(context.client());
+    this.createdAt = createdAt;
+    this.nodeAddress = context.nodes().address(pod.getSpec().getNodeName()).orElseThrow();
     this.address =
         Boolean.TRUE.equals(pod.getSpec().getHostNetwork())
             ? nodeAddress
-            : world.addresses().nextPod();
+            : context.addresses().nextPod();
   }
 
   /** Advances the lifecycle to {@code now}. */
@@ -57,7 +57,7 @@ final class PodLifecycle {
     boolean due =
         switch (stage) {
           case ContainerPhase.Creating _ ->
-              !now.isBefore(born.plus(world.settings().timing().start()));
+              !now.isBefore(createdAt.plus(context.settings().timing().start()));
           case ContainerPhase.Crashed(_, var retryAt) ->
               !now.isBefore(retryAt) && !"Never".equals(pod.getSpec().getRestartPolicy());
           case ContainerPhase.Running _, ContainerPhase.Ended _ -> false;
@@ -67,7 +67,7 @@ final class PodLifecycle {
       launch(pod, now);
     }
     if (process != null) {
-      process.behave(world.settings().hooks().behaviour().apply(pod));
+      process.behave(context.settings().hooks().behaviour().apply(pod));
     }
     joined = process == null || joined || !waitsForCluster(pod) || process.membership().hasJoined();
   }
@@ -88,7 +88,8 @@ final class PodLifecycle {
     killServer();
     lastEnd = Optional.of(end);
     stage =
-        new ContainerPhase.Crashed(end, now.plus(world.settings().timing().backoffAfter(restarts)));
+        new ContainerPhase.Crashed(
+            end, now.plus(context.settings().timing().backoffAfter(restarts)));
   }
 
   /** Terminates the containers permanently. */
@@ -114,7 +115,7 @@ final class PodLifecycle {
   }
 
   PodSnapshot progress(Instant now, boolean nodeLost) {
-    Duration untilReady = world.settings().timing().ready();
+    Duration untilReady = context.settings().timing().ready();
     boolean ready =
         stage instanceof ContainerPhase.Running(var since)
             && joined
@@ -127,7 +128,7 @@ final class PodLifecycle {
         lastEnd,
         address,
         nodeAddress,
-        Times.text(born),
+        Times.text(createdAt),
         prepared,
         ConfigHash.in(copied));
   }
@@ -171,7 +172,7 @@ final class PodLifecycle {
   /** Initializes the volumes once per pod, like the real script. */
   private void prepare(Pod pod) {
     if (!prepared && VolumeInitInstructions.areToPrepare(pod)) {
-      new VolumeInitInstructions(world.client()).volumes(pod).forEach(world.fabric()::wipe);
+      new VolumeInitInstructions(context.client()).volumes(pod).forEach(context.model()::wipe);
       prepared = true;
     }
     stage = INITIALIZING;
@@ -193,7 +194,7 @@ final class PodLifecycle {
 
   private void startServer(Pod pod, Container container, Optional<String> file, Instant now)
       throws IOException {
-    PodHooks hooks = world.settings().hooks();
+    PodHooks hooks = context.settings().hooks();
     HostEnvironment machine = hooks.machine().apply(pod.getSpec().getNodeName());
     ServerConf.ParseResult parsed = ServerConf.open(file, machine);
     Optional<String> rejection =
@@ -212,10 +213,10 @@ final class PodLifecycle {
             container,
             address,
             parsed.accepted().orElseThrow(),
-            new PodStorage(world.client()).of(pod, container),
+            new PodStorage(context.client()).of(pod, container),
             machine);
     try {
-      process = ServerProcess.start(profile, world.fabric());
+      process = ServerProcess.start(profile, context.model());
       joined = false;
       stage = new ContainerPhase.Running(now);
     } catch (IOException e) {
@@ -226,7 +227,7 @@ final class PodLifecycle {
   private Optional<String> missingImage(Pod pod) {
     return pod.getSpec().getContainers().stream()
         .map(Container::getImage)
-        .filter(image -> !world.settings().hooks().pullable().test(image))
+        .filter(image -> !context.settings().hooks().pullable().test(image))
         .findFirst();
   }
 

@@ -28,7 +28,7 @@ final class PodWorker implements Runnable {
   private static final Duration PAUSE_AFTER_ERROR = Duration.ofMillis(500);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private final KubeletContext world;
+  private final KubeletContext context;
   private final PodLifecycle life;
   private final PodStatusWriter writer;
   private final Semaphore signals = new Semaphore(0);
@@ -41,11 +41,11 @@ final class PodWorker implements Runnable {
   private @Nullable Instant stopAt;
   private boolean ready;
 
-  PodWorker(KubeletContext world, Pod pod) {
-    this.world = world;
+  PodWorker(KubeletContext context, Pod pod) {
+    this.context = context;
     this.pod = pod;
-    this.life = new PodLifecycle(world, pod, Instant.now());
-    this.writer = new PodStatusWriter(world.client());
+    this.life = new PodLifecycle(context, pod, Instant.now());
+    this.writer = new PodStatusWriter(context.client());
   }
 
   void seen(Pod newer) {
@@ -126,7 +126,7 @@ final class PodWorker implements Runnable {
       if (!sync(pod, Instant.now())) {
         return false;
       }
-      wait = ready ? world.settings().timing().recheck() : TICK;
+      wait = ready ? context.settings().timing().recheck() : TICK;
     } catch (KubernetesClientException | IOException e) {
       LOG.debug("Will retry {}: {}", pod.getMetadata().getName(), e.getMessage());
       wait = PAUSE_AFTER_ERROR;
@@ -139,7 +139,7 @@ final class PodWorker implements Runnable {
 
   /** Synchronizes the pod once. Returns false when the pod is finished. */
   private boolean sync(Pod now, Instant at) throws IOException {
-    boolean nodeLost = world.nodes().isLost(now.getSpec().getNodeName());
+    boolean nodeLost = context.nodes().isLost(now.getSpec().getNodeName());
     if (nodeLost) {
       life.losePower();
     }
@@ -173,7 +173,7 @@ final class PodWorker implements Runnable {
   }
 
   private Duration grace(Pod now) {
-    Duration longest = world.settings().timing().longestGrace();
+    Duration longest = context.settings().timing().longestGrace();
     Long asked = now.getMetadata().getDeletionGracePeriodSeconds();
     Duration desired = asked == null ? longest : Duration.ofSeconds(asked);
     return desired.compareTo(longest) < 0 ? desired : longest;

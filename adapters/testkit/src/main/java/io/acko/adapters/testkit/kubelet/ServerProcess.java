@@ -13,9 +13,9 @@ import java.io.IOException;
 record ServerProcess(SimulatedServer server, AerospikeNodeHandle membership) {
 
   /** Opens the port and then joins the cluster. */
-  static ServerProcess start(ServerLaunchSettings profile, SharedClusterModel fabric)
+  static ServerProcess start(ServerLaunchSettings profile, SharedClusterModel model)
       throws IOException {
-    AerospikeNodeHandle membership = fabric.join(profile);
+    AerospikeNodeHandle membership = model.join(profile);
     ConnectionCounters traffic = new ConnectionCounters();
     try {
       return new ServerProcess(

@@ -23,25 +23,25 @@ public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandl
 
   private static final Logger LOG = LoggerFactory.getLogger(SimulatedKubelet.class);
 
-  private final KubeletContext world;
+  private final KubeletContext context;
   private final VolumeProvisioner volumes;
   private final Map<String, PodWorker> workers = new ConcurrentHashMap<>();
   private @Nullable SharedIndexInformer<Pod> informer;
 
   public SimulatedKubelet(
-      KubernetesClient client, KubeletSettings settings, SharedClusterModel fabric) {
+      KubernetesClient client, KubeletSettings settings, SharedClusterModel model) {
     PodIpAllocator addresses = new PodIpAllocator(settings.addressBlock());
     SimulatedNodes nodes = new SimulatedNodes(client, settings, addresses);
-    this.world = new KubeletContext(client, settings, nodes, addresses, fabric);
+    this.context = new KubeletContext(client, settings, nodes, addresses, model);
     this.volumes = new VolumeProvisioner(client, settings.storageClass());
   }
 
   /** Creates the nodes and starts handling pods and PVCs. */
   public void start() {
-    world.nodes().create();
+    context.nodes().create();
     volumes.start();
     informer =
-        world
+        context
             .client()
             .pods()
             .inAnyNamespace()
@@ -52,7 +52,7 @@ public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandl
   }
 
   public List<String> nodes() {
-    return world.nodes().names();
+    return context.nodes().names();
   }
 
   /** Kills a pod's Aerospike container, which restarts with backoff. */
@@ -64,12 +64,12 @@ public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandl
    * Fails a node. Its servers stop, its pods become unready, and their deletion never completes.
    */
   public void loseNode(String name) {
-    world.nodes().lose(name);
+    context.nodes().lose(name);
   }
 
   /** Restores a failed node and restarts its pods. */
   public void restoreNode(String name) {
-    world.nodes().restore(name);
+    context.nodes().restore(name);
   }
 
   /** Returns a pod's server, if it is running. */
@@ -88,12 +88,12 @@ public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandl
 
   @Override
   public void onAdd(Pod pod) {
-    care(pod);
+    track(pod);
   }
 
   @Override
   public void onUpdate(Pod old, Pod pod) {
-    care(pod);
+    track(pod);
   }
 
   @Override
@@ -115,7 +115,7 @@ public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandl
     running.forEach(PodWorker::close);
     running.forEach(PodWorker::awaitEnd);
     try {
-      world.nodes().delete();
+      context.nodes().delete();
     } catch (KubernetesClientException e) {
       LOG.warn("Cannot delete the nodes: {}", e.getMessage());
     }
@@ -125,9 +125,9 @@ public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandl
     return workers.values().stream().filter(worker -> worker.isFor(namespace, name)).findFirst();
   }
 
-  private void care(Pod pod) {
+  private void track(Pod pod) {
     String node = pod.getSpec().getNodeName();
-    if (node == null || world.nodes().address(node).isEmpty()) {
+    if (node == null || context.nodes().address(node).isEmpty()) {
       return;
     }
     PodWorker worker = workers.get(pod.getMetadata().getUid());
@@ -135,7 +135,7 @@ public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandl
       worker.seen(pod);
       return;
     }
-    PodWorker fresh = new PodWorker(world, pod);
+    PodWorker fresh = new PodWorker(context, pod);
     workers.put(pod.getMetadata().getUid(), fresh);
     Thread.ofVirtual()
         .name("pod-" + pod.getMetadata().getName())

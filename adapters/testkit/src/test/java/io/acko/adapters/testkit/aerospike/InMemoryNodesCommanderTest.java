@@ -22,7 +22,7 @@ class InMemoryNodesCommanderTest extends AerospikeCommanderContract {
       ServerConf.unchecked(
           "service {\n cluster-name lab\n}\nlogging {\n console {\n }\n}\nnamespace test {\n}\n");
 
-  private final SharedClusterModel fabric =
+  private final SharedClusterModel model =
       new SharedClusterModel(ClusterTiming.immediate(), InstantSource.system(), 1);
   private final Map<AerospikeEndpoint, InfoResponder> servers =
       new TreeMap<>(java.util.Comparator.comparing(AerospikeEndpoint::pod));
@@ -36,7 +36,7 @@ class InMemoryNodesCommanderTest extends AerospikeCommanderContract {
           new ServerLaunchSettings(id, ServerLaunchSettings.MEASURED_BUILD, address, "mesh", CONF);
       servers.put(
           new AerospikeEndpoint("pod-" + id, address.getHostString(), address.getPort()),
-          new ModelInfoResponder(fabric.join(profile), new ConnectionCounters()));
+          new ModelInfoResponder(model.join(profile), new ConnectionCounters()));
     }
   }
 

@@ -57,11 +57,11 @@ final class Servers implements AutoCloseable {
   /** Differs per process, so that concurrent builds do not collide. */
   private static final long BLOCK = 8 + ProcessHandle.current().pid() % 90;
 
-  private final SharedClusterModel fabric;
+  private final SharedClusterModel model;
   private final List<Running> running = new ArrayList<>();
 
-  Servers(SharedClusterModel fabric) {
-    this.fabric = fabric;
+  Servers(SharedClusterModel model) {
+    this.model = model;
   }
 
   Running start(String nodeId) throws IOException {
@@ -79,7 +79,7 @@ final class Servers implements AutoCloseable {
             address,
             "mesh",
             ServerConf.unchecked(conf));
-    AerospikeNodeHandle membership = fabric.join(profile);
+    AerospikeNodeHandle membership = model.join(profile);
     ConnectionCounters traffic = new ConnectionCounters();
     SimulatedServer server =
         SimulatedServer.start(address, new ModelInfoResponder(membership, traffic), traffic);

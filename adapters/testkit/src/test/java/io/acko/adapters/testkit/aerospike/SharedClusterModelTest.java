@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class SharedClusterModelTest {
 
   private Instant now = Instant.parse("2026-01-01T00:00:00Z");
-  private final SharedClusterModel fabric =
+  private final SharedClusterModel model =
       new SharedClusterModel(ClusterTiming.measured(), () -> now, 7);
 
   private AerospikeNodeHandle join(String id) {
@@ -24,7 +24,7 @@ class SharedClusterModelTest {
         new InetSocketAddress("127.0.0." + Integer.parseInt(id.substring(1), 16), 3000);
     ServerConf conf =
         ServerConf.unchecked("service {\ncluster-name " + cluster + "\n}\nnamespace test {\n}\n");
-    return fabric.join(new ServerLaunchSettings(id, "8.1.2.0", address, mesh, conf));
+    return model.join(new ServerLaunchSettings(id, "8.1.2.0", address, mesh, conf));
   }
 
   private void reconcileRun(long millis) {
@@ -131,7 +131,7 @@ class SharedClusterModelTest {
     reconcileRun(9_000);
     assertThat(List.of(one, otherName, otherMesh))
         .allSatisfy(member -> assertThat(size(member)).isEqualTo("1"));
-    assertThat(fabric.members("one", "lab")).containsExactly("A1");
+    assertThat(model.members("one", "lab")).containsExactly("A1");
   }
 
   @Test

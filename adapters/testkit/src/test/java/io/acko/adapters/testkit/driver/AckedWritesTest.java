@@ -130,18 +130,18 @@ class AckedWritesTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   void singleNodeFailuresLoseNoAcknowledgedWrite(long seed) {
-    RandomStream chance = new Seed(seed).stream("losses");
-    four(chance.happens(0.5));
+    RandomStream random = new Seed(seed).stream("losses");
+    four(random.happens(0.5));
     for (int round = 0; round < 6; round++) {
-      String id = FOUR.get(chance.nextInt(FOUR.size()));
-      boolean onFile = chance.happens(0.5);
+      String id = FOUR.get(random.nextInt(FOUR.size()));
+      boolean onFile = random.happens(0.5);
       stop(id);
-      body.advance(chance.nextInt(4_000));
+      body.advance(random.nextInt(4_000));
       writeAll("round-" + round);
       body.advance(3_000);
       untilStable();
       start(id, onFile);
-      body.advance(chance.nextInt(3_000));
+      body.advance(random.nextInt(3_000));
       writeAll("again-" + round);
       body.advance(3_500);
       untilStable();

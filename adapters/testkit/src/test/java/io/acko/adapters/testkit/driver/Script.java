@@ -47,23 +47,23 @@ record Script(List<String> lines) {
 
   /** Generates twenty random actions on four servers, with queries in between. */
   static Script random(long seed) {
-    RandomStream chance = new Seed(seed).stream("script");
+    RandomStream random = new Seed(seed).stream("script");
     List<String> ids = List.of("A1", "A2", "A3", "A4");
     TreeSet<String> up = new TreeSet<>();
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
-      String id = ids.get(chance.nextInt(ids.size()));
-      lines.add(up.contains(id) ? onRunning(chance, id, up) : onStopped(chance, id, up));
-      lines.add("pass " + (200 + chance.nextInt(chance.happens(0.4) ? 300 : 4_000)));
+      String id = ids.get(random.nextInt(ids.size()));
+      lines.add(up.contains(id) ? onRunning(random, id, up) : onStopped(random, id, up));
+      lines.add("pass " + (200 + random.nextInt(random.happens(0.4) ? 300 : 4_000)));
       up.forEach(one -> lines.add("look " + one));
-      String use = chance.happens(0.5) ? "read %s 60" : "write %s 60 step-" + i;
+      String use = random.happens(0.5) ? "read %s 60" : "write %s 60 step-" + i;
       up.stream().findFirst().ifPresent(one -> lines.add(use.formatted(one)));
     }
     return new Script(lines);
   }
 
-  private static String onRunning(RandomStream chance, String id, TreeSet<String> up) {
-    return switch (chance.nextInt(5)) {
+  private static String onRunning(RandomStream random, String id, TreeSet<String> up) {
+    return switch (random.nextInt(5)) {
       case 0 -> {
         up.remove(id);
         yield "stop " + id;
@@ -73,17 +73,17 @@ record Script(List<String> lines) {
         yield "kill " + id;
       }
       case 2 -> "ask " + id + " recluster:";
-      case 3 -> "ask " + id + " set-config:context=service;migrate-threads=" + chance.nextInt(3);
-      default -> "pass " + chance.nextInt(6_000);
+      case 3 -> "ask " + id + " set-config:context=service;migrate-threads=" + random.nextInt(3);
+      default -> "pass " + random.nextInt(6_000);
     };
   }
 
-  private static String onStopped(RandomStream chance, String id, TreeSet<String> up) {
-    if (chance.happens(0.1)) {
+  private static String onStopped(RandomStream random, String id, TreeSet<String> up) {
+    if (random.happens(0.1)) {
       return "wipe " + id;
     }
     up.add(id);
-    return switch (chance.nextInt(6)) {
+    return switch (random.nextInt(6)) {
       case 0 -> "third " + id;
       case 1, 2 -> "memory " + id;
       default -> "file " + id;

@@ -31,19 +31,19 @@ final class TcpClusterDriver implements ClusterDriver {
   private record Process(AerospikeNodeHandle membership, SimulatedServer server) {}
 
   private final TreeMap<String, Process> processes = new TreeMap<>();
-  private final SharedClusterModel fabric;
+  private final SharedClusterModel model;
   private HostEnvironment host = HostEnvironment.GOOD;
   private Instant now = VirtualClock.START;
 
   TcpClusterDriver(long seed) {
-    fabric = new SharedClusterModel(ClusterTiming.measured(), () -> now, seed);
+    model = new SharedClusterModel(ClusterTiming.measured(), () -> now, seed);
   }
 
   @Override
   public void start(String id, String conf) {
     InetSocketAddress address = endpoint(id);
     AerospikeNodeHandle membership =
-        fabric.join(
+        model.join(
             new ServerLaunchSettings(
                 "FF",
                 ServerLaunchSettings.MEASURED_BUILD,
@@ -112,7 +112,7 @@ final class TcpClusterDriver implements ClusterDriver {
 
   @Override
   public void wipe(String id) {
-    fabric.wipe(id);
+    model.wipe(id);
   }
 
   @Override

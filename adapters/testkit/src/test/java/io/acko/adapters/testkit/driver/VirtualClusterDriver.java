@@ -28,21 +28,21 @@ import java.util.TreeMap;
 final class VirtualClusterDriver implements ClusterDriver {
   private static final JsonObject NO_FINALIZERS = JsonObject.EMPTY;
 
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final ObjectStore store;
-  private final SimulatedAerospike fabric;
+  private final SimulatedAerospike aerospike;
   private final TreeMap<String, Duration> queues = new TreeMap<>();
 
   VirtualClusterDriver(long seed) {
-    world = new SimulationEngine(new Seed(seed));
-    store = SimulatedKubernetes.withoutControllers(world).store();
-    fabric = new SimulatedAerospike(world, store, MeshSettings.measured());
-    fabric.queue(pod -> queues.getOrDefault(pod.key().name(), Duration.ZERO));
+    engine = new SimulationEngine(new Seed(seed));
+    store = SimulatedKubernetes.withoutControllers(engine).store();
+    aerospike = new SimulatedAerospike(engine, store, MeshSettings.measured());
+    aerospike.queue(pod -> queues.getOrDefault(pod.key().name(), Duration.ZERO));
   }
 
   @Override
   public void machine(HostEnvironment facts) {
-    fabric.setHosts(_ -> facts);
+    aerospike.setHosts(_ -> facts);
   }
 
   @Override
@@ -135,16 +135,16 @@ final class VirtualClusterDriver implements ClusterDriver {
 
   @Override
   public void advance(long millis) {
-    world.run(Duration.ofMillis(millis));
+    engine.run(Duration.ofMillis(millis));
   }
 
   long now() {
-    return world.now().toEpochMilli();
+    return engine.now().toEpochMilli();
   }
 
   @Override
   public String ask(String id, String command) {
-    return fabric.info(pod(id), command).orElse(REFUSED);
+    return aerospike.info(pod(id), command).orElse(REFUSED);
   }
 
   @Override
@@ -160,7 +160,7 @@ final class VirtualClusterDriver implements ClusterDriver {
   }
 
   Optional<DataPath> path(String id) {
-    return fabric.through(pod(id), "test");
+    return aerospike.through(pod(id), "test");
   }
 
   private static ObjectKey pod(String id) {

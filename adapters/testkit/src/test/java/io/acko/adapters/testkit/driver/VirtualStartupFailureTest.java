@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Test;
 class VirtualStartupFailureTest extends StartupFailureContract {
   private static final ObjectKey POD = new ObjectKey(Kinds.POD, "lab", "db-0-0");
 
-  private final SimulationEngine world = new SimulationEngine(new Seed(3));
-  private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
-  private final SimulatedAerospike fabric = new SimulatedAerospike(world, kubernetes.store());
+  private final SimulationEngine engine = new SimulationEngine(new Seed(3));
+  private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(engine);
+  private final SimulatedAerospike aerospike = new SimulatedAerospike(engine, kubernetes.store());
 
   @Override
   protected String node(int index) {
@@ -38,16 +38,16 @@ class VirtualStartupFailureTest extends StartupFailureContract {
   @Override
   protected Optional<End> run(
       Function<String, HostEnvironment> machines, String node, Optional<String> conf) {
-    kubernetes.setStartupCheck(fabric::startupFailure);
-    fabric.setHosts(machines);
+    kubernetes.setStartupCheck(aerospike::startupFailure);
+    aerospike.setHosts(machines);
     var _ = kubernetes.store().delete(StoreWriter.USER, POD, WriteCondition.ANY);
-    world.run(Duration.ofMinutes(2));
+    engine.run(Duration.ofMinutes(2));
     JsonObjectBuilder data = JsonObject.build();
     conf.ifPresent(text -> data.put("aerospike.conf", text));
     put(POD.sibling(ObjectKind.CONFIG_MAP.kind(), "conf"), "data", data);
     put(POD, "spec", spec());
     bind(node);
-    world.run(Duration.ofMinutes(1));
+    engine.run(Duration.ofMinutes(1));
     assertThat(state().node()).isEqualTo(node);
     assertThat(state().running()).isNotEqualTo(state().lastTermination().isPresent());
     return state().lastTermination().map(end -> new End(end.exitCode(), end.message()));
@@ -86,8 +86,8 @@ class VirtualStartupFailureTest extends StartupFailureContract {
     assertThat(state().waitingReason())
         .matches("CrashLoopBackOff: aerospike-server, exit code 1: back-off [0-9]+s restarting");
 
-    fabric.setHosts(_ -> HostEnvironment.GOOD);
-    world.run(Duration.ofMinutes(6));
+    aerospike.setHosts(_ -> HostEnvironment.GOOD);
+    engine.run(Duration.ofMinutes(6));
 
     assertThat(state().running()).isTrue();
     assertThat(state().waitingReason()).isEmpty();

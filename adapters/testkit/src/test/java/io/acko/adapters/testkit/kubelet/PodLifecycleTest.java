@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the contract against the TCP kubelet, with a stub API server that serves one ConfigMap. */
 class PodLifecycleTest extends StartupFailureContract {
   private static final KubeletSettings SETTINGS = KubeletSettings.standard();
-  private static final Instant BORN = Instant.parse("2026-01-01T00:00:00Z");
+  private static final Instant CREATED = Instant.parse("2026-01-01T00:00:00Z");
 
   private final PodIpAllocator addresses = new PodIpAllocator(SETTINGS.addressBlock());
   private Optional<ConfigMap> known = Optional.empty();
@@ -92,16 +92,16 @@ class PodLifecycleTest extends StartupFailureContract {
   /** Returns the Aerospike container's status after its start delay. */
   private ContainerStatus look(Function<String, HostEnvironment> machines, Pod pod) {
     KubeletSettings settings = SETTINGS.withHooks(PodHooks.none().withHosts(machines));
-    KubeletContext world =
+    KubeletContext context =
         new KubeletContext(
             client,
             settings,
             new SimulatedNodes(client, settings, addresses),
             addresses,
             new SharedClusterModel(ClusterTiming.immediate(), InstantSource.system(), 1));
-    Instant now = BORN.plusSeconds(5);
+    Instant now = CREATED.plusSeconds(5);
     try {
-      PodLifecycle life = new PodLifecycle(world, pod, BORN);
+      PodLifecycle life = new PodLifecycle(context, pod, CREATED);
       life.advance(pod, now);
       PodSnapshot progress = life.progress(now, false);
       life.stop(now);

@@ -20,13 +20,13 @@ public record InputCluster(ClusterKey key, ParsedResource resource, OfflineValid
    * @throws UsageException if there is no cluster
    */
   public static List<InputCluster> all(List<ParsedResource> files, String namespace, String from) {
-    OfflineValidator judging = new OfflineValidator(files);
+    OfflineValidator validator = new OfflineValidator(files);
     List<InputCluster> clusters =
         files.stream()
             .filter(
                 given ->
                     OfflineValidator.kind(given).equals(Optional.of(ValidatedResourceKind.CLUSTER)))
-            .map(given -> new InputCluster(key(given, namespace), given, judging))
+            .map(given -> new InputCluster(key(given, namespace), given, validator))
             .toList();
     if (clusters.isEmpty()) {
       throw new UsageException(

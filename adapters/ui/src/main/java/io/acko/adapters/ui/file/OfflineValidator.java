@@ -64,25 +64,25 @@ public final class OfflineValidator {
    */
   public ValidationResult validate(
       ParsedResource given, ValidatedResourceKind kind, Optional<JsonObject> before) {
-    List<Problem> remarks = new ArrayList<>(basics(given));
+    List<Problem> problems = new ArrayList<>(basics(given));
     AdmissionRequest request = request(given, kind, before);
     switch (admission.validate(request)) {
       case AdmissionResult.Allowed(List<ValidationFinding> warnings) ->
-          add(warnings, false, remarks);
+          add(warnings, false, problems);
       case AdmissionResult.Denied(
               List<ValidationFinding> findings,
               List<ValidationFinding> warnings) -> {
-        add(findings, true, remarks);
-        add(warnings, false, remarks);
+        add(findings, true, problems);
+        add(warnings, false, problems);
       }
     }
-    Set<String> reported = new HashSet<>(remarks.stream().map(Problem::path).toList());
+    Set<String> reported = new HashSet<>(problems.stream().map(Problem::path).toList());
     SchemaValidator.of(definition(kind), given.object()).stream()
         .filter(violation -> !reported.contains(violation.path()))
-        .map(OfflineValidator::remark)
-        .forEach(remarks::add);
-    remarks.sort(Comparator.comparingInt(remark -> given.lines().of(remark.path())));
-    return new ValidationResult(given, remarks);
+        .map(OfflineValidator::toProblem)
+        .forEach(problems::add);
+    problems.sort(Comparator.comparingInt(toProblem -> given.lines().of(toProblem.path())));
+    return new ValidationResult(given, problems);
   }
 
   /** Returns the object with defaults applied. */
@@ -132,9 +132,9 @@ public final class OfflineValidator {
   }
 
   private static List<Problem> basics(ParsedResource given) {
-    List<Problem> remarks = new ArrayList<>();
+    List<Problem> problems = new ArrayList<>();
     if (!given.apiVersion().equals(API_VERSION)) {
-      remarks.add(
+      problems.add(
           new Problem(
               true,
               SCHEMA,
@@ -146,12 +146,12 @@ public final class OfflineValidator {
     boolean named =
         !given.name().isEmpty() || given.object().text("metadata", "generateName").isPresent();
     if (!named) {
-      remarks.add(
+      problems.add(
           new Problem(true, SCHEMA, "metadata.name", "", "is missing", "set metadata.name"));
     }
     String namespace = given.namespace();
     if (!namespace.isEmpty() && !NamespaceNames.isValid(namespace)) {
-      remarks.add(
+      problems.add(
           new Problem(
               true,
               SCHEMA,
@@ -160,17 +160,17 @@ public final class OfflineValidator {
               NamespaceNames.errorMessage(namespace),
               NamespaceNames.ADVICE));
     }
-    return remarks;
+    return problems;
   }
 
-  private static void add(List<ValidationFinding> findings, boolean error, List<Problem> remarks) {
+  private static void add(List<ValidationFinding> findings, boolean error, List<Problem> problems) {
     findings.forEach(
         one ->
-            remarks.add(
+            problems.add(
                 new Problem(error, one.rule(), one.path(), one.value(), one.message(), one.fix())));
   }
 
-  private static Problem remark(SchemaViolation violation) {
+  private static Problem toProblem(SchemaViolation violation) {
     return new Problem(
         true, SCHEMA, violation.path(), violation.value(), violation.message(), violation.fix());
   }

@@ -18,12 +18,12 @@ class TextWriterTest {
   @ParameterizedTest
   @ValueSource(ints = {30, 60, 100, 200})
   void wrapsLinesAtWidth(int width) {
-    TextWriter paper = new TextWriter(new PrintWriter(out, true), width);
+    TextWriter writer = new TextWriter(new PrintWriter(out, true), width);
     String text = "a tired person reads short lines ".repeat(9);
-    paper.item("  1  ", text);
-    paper.text("    ", text);
-    paper.entry("  ", "word", 9, text);
-    paper.table("  ", List.of(List.of("a", "b", text), List.of("long", "b", "c")));
+    writer.item("  1  ", text);
+    writer.text("    ", text);
+    writer.entry("  ", "word", 9, text);
+    writer.table("  ", List.of(List.of("a", "b", text), List.of("long", "b", "c")));
 
     assertThat(out.toString().lines()).allMatch(line -> line.length() <= Math.max(width, 40));
     assertThat(out.toString()).doesNotContain(" \n");

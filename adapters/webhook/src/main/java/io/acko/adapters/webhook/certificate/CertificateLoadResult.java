@@ -25,8 +25,8 @@ public record CertificateLoadResult(
     validities = Collections.unmodifiableSortedMap(new TreeMap<>(validities));
   }
 
-  public static CertificateLoadResult failed(String trouble) {
-    return new CertificateLoadResult(Optional.empty(), new TreeMap<>(), Optional.of(trouble));
+  public static CertificateLoadResult failed(String problem) {
+    return new CertificateLoadResult(Optional.empty(), new TreeMap<>(), Optional.of(problem));
   }
 
   static Validity validity(X509Certificate certificate) {

@@ -26,7 +26,7 @@ public final class CertificateReloader implements AutoCloseable {
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("webhook-keys").factory());
-  private volatile Optional<String> trouble = Optional.empty();
+  private volatile Optional<String> problem = Optional.empty();
 
   /**
    * Creates the reloader.
@@ -64,12 +64,12 @@ public final class CertificateReloader implements AutoCloseable {
   public Optional<String> notReadyReason() {
     Optional<CertifiedKey> served = serving.served();
     if (served.isEmpty()) {
-      return Optional.of("the webhook has no certificate: " + trouble.orElse("not loaded yet"));
+      return Optional.of("the webhook has no certificate: " + problem.orElse("not loaded yet"));
     }
     return CertificateTimes.isOutsideValidity(served.get().certificate(), time.now())
         ? Optional.of(
             "the webhook certificate has expired or is not yet valid: "
-                + trouble.orElse("no replacement is available"))
+                + problem.orElse("no replacement is available"))
         : Optional.empty();
   }
 
@@ -96,11 +96,11 @@ public final class CertificateReloader implements AutoCloseable {
   }
 
   private void logIfChanged(Optional<String> now) {
-    if (!now.equals(trouble)) {
+    if (!now.equals(problem)) {
       now.ifPresentOrElse(
           what -> LOG.warn("Webhook certificate problem: {}", what),
           () -> LOG.info("Webhook certificates are valid"));
-      trouble = now;
+      problem = now;
     }
   }
 }

@@ -26,7 +26,7 @@ public record CertificateTimes(Duration lifetime, Duration propagationDelay, Dur
     return !now.isBefore(begin.plus(whole.multipliedBy(2).dividedBy(3)));
   }
 
-  static boolean isExpired(X509Certificate certificate, Instant now) {
+  private static boolean isExpired(X509Certificate certificate, Instant now) {
     return !now.isBefore(certificate.getNotAfter().toInstant());
   }
 

@@ -59,14 +59,14 @@ public final class MountedCertificates implements CertificateSource {
         .min(Comparator.comparing(Validity::end))
         .ifPresent(term -> terms.put(CertificateLoadResult.AUTHORITY, term));
     // The key and certificate may briefly mismatch while the mount is updated.
-    Optional<String> trouble =
+    Optional<String> problem =
         found.isPresent()
             ? trusted(given, now).or(() -> unreadable(mounted, given))
             : Optional.of(
                 "tls.crt and tls.key in "
                     + directory
                     + " are not a valid certificate and key pair");
-    return new CertificateLoadResult(found, terms, trouble);
+    return new CertificateLoadResult(found, terms, problem);
   }
 
   private Optional<String> trusted(List<X509Certificate> given, Instant now) {

@@ -112,8 +112,8 @@ public final class AdmissionServer implements WebhookServer {
     }
   }
 
-  @Override
-  public synchronized OptionalInt port() {
+  /** Returns the listening port, or empty if the server is not running. */
+  synchronized OptionalInt port() {
     return server == null ? OptionalInt.empty() : OptionalInt.of(server.getAddress().getPort());
   }
 

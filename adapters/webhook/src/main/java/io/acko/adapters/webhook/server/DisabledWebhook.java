@@ -1,17 +1,11 @@
 package io.acko.adapters.webhook.server;
 
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /** A no-op server, for when the webhook is disabled. */
 public final class DisabledWebhook implements WebhookServer {
   @Override
   public void start() {}
-
-  @Override
-  public OptionalInt port() {
-    return OptionalInt.empty();
-  }
 
   @Override
   public Optional<String> notReadyReason() {

@@ -1,16 +1,12 @@
 package io.acko.adapters.webhook.server;
 
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /** The lifecycle of the admission server. Start it once and close it once. */
 public interface WebhookServer extends AutoCloseable {
 
   /** Starts listening and reloading certificates. Does nothing if the webhook is disabled. */
   void start();
-
-  /** Returns the listening port, or empty if the server is not running. */
-  OptionalInt port();
 
   /** Returns why the server is not ready, or empty if it is. */
   Optional<String> notReadyReason();

@@ -114,13 +114,13 @@ class CertificateRotationTest {
     CertificateSet noLeaf =
         new CertificateSet(Optional.empty(), fresh.ca(), Optional.empty(), List.of());
     assertThat(due(noLeaf, BEGIN)).isEqualTo(Step.REISSUE);
-    CertificateSet strangeLeaf =
+    CertificateSet foreignLeaf =
         new CertificateSet(
             after(Step.BEGIN, CertificateSet.EMPTY, BEGIN).serving(),
             fresh.ca(),
             Optional.empty(),
             List.of());
-    assertThat(due(strangeLeaf, BEGIN)).isEqualTo(Step.REISSUE);
+    assertThat(due(foreignLeaf, BEGIN)).isEqualTo(Step.REISSUE);
     CertificateSet noAuthority =
         new CertificateSet(fresh.serving(), Optional.empty(), Optional.empty(), List.of());
     assertThat(due(noAuthority, BEGIN)).isEqualTo(Step.BEGIN);

@@ -224,13 +224,13 @@ class SelfManagedCertificatesTest {
 
   @Test
   void twoLeadersConvergeOnOneCertificate() {
-    Replica rival = new Replica(true);
+    Replica competitor = new Replica(true);
     leader.look();
-    rival.look();
+    competitor.look();
     leader.look();
-    rival.look();
-    assertThat(rival.served).isEqualTo(leader.served);
-    assertThat(rival.isTrusted()).isTrue();
+    competitor.look();
+    assertThat(competitor.served).isEqualTo(leader.served);
+    assertThat(competitor.isTrusted()).isTrue();
   }
 
   @Test

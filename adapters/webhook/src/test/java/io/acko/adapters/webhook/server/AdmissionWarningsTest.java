@@ -43,11 +43,11 @@ class AdmissionWarningsTest {
 
   @Test
   void alwaysRespectsApiLimits() {
-    Random chance = new Random(7);
+    Random random = new Random(7);
     for (int i = 0; i < 300; i++) {
       List<ValidationFinding> findings =
-          IntStream.range(0, chance.nextInt(60))
-              .mapToObj(_ -> warning(text(chance), text(chance)))
+          IntStream.range(0, random.nextInt(60))
+              .mapToObj(_ -> warning(text(random), text(random)))
               .toList();
       List<String> lines = AdmissionWarnings.of(findings);
       assertThat(lines)
@@ -63,9 +63,9 @@ class AdmissionWarningsTest {
     }
   }
 
-  private static String text(Random chance) {
-    return chance
-        .ints(chance.nextInt(400), 0, 6)
+  private static String text(Random random) {
+    return random
+        .ints(random.nextInt(400), 0, 6)
         .mapToObj(n -> List.of("a", " ", "\n", "é", "\ud83d\ude00", "x").get(n))
         .collect(Collectors.joining());
   }

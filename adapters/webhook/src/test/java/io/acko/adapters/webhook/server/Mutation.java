@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /** Random mutations of a JSON document, for fuzzing. */
 final class Mutation {
-  private static final List<JsonValue> STRANGE =
+  private static final List<JsonValue> UNEXPECTED_VALUES =
       List.of(
           JsonNull.NULL,
           JsonValue.of(""),
@@ -41,46 +41,46 @@ final class Mutation {
   }
 
   /** Replaces, renames, duplicates or removes one node. */
-  static JsonValue ofTree(JsonValue value, Random chance) {
+  static JsonValue ofTree(JsonValue value, Random random) {
     return switch (value) {
-      case JsonObject map when !map.entries().isEmpty() && chance.nextInt(5) > 0 -> {
+      case JsonObject map when !map.entries().isEmpty() && random.nextInt(5) > 0 -> {
         List<String> names = List.copyOf(map.entries().keySet());
-        String name = names.get(chance.nextInt(names.size()));
+        String name = names.get(random.nextInt(names.size()));
         JsonValue child = map.get(name).orElseThrow();
-        yield switch (chance.nextInt(8)) {
+        yield switch (random.nextInt(8)) {
           case 0 -> map.without(name);
-          case 1 -> map.with(name, strange(chance));
+          case 1 -> map.with(name, unexpectedValue(random));
           case 2 -> map.without(name).with(name + "x", child);
-          case 3 -> map.with("field-" + chance.nextInt(9), strange(chance));
-          default -> map.with(name, ofTree(child, chance));
+          case 3 -> map.with("field-" + random.nextInt(9), unexpectedValue(random));
+          default -> map.with(name, ofTree(child, random));
         };
       }
-      case JsonArray list when !list.items().isEmpty() && chance.nextInt(5) > 0 -> {
+      case JsonArray list when !list.items().isEmpty() && random.nextInt(5) > 0 -> {
         List<JsonValue> items = new ArrayList<>(list.items());
-        int index = chance.nextInt(items.size());
-        switch (chance.nextInt(4)) {
+        int index = random.nextInt(items.size());
+        switch (random.nextInt(4)) {
           case 0 -> items.remove(index);
           case 1 -> items.add(items.get(index));
-          case 2 -> items.set(index, strange(chance));
-          default -> items.set(index, ofTree(items.get(index), chance));
+          case 2 -> items.set(index, unexpectedValue(random));
+          default -> items.set(index, ofTree(items.get(index), random));
         }
         yield new JsonArray(items);
       }
-      default -> chance.nextInt(4) == 0 ? new JsonObject(new TreeMap<>()) : strange(chance);
+      default -> random.nextInt(4) == 0 ? new JsonObject(new TreeMap<>()) : unexpectedValue(random);
     };
   }
 
   /** Flips a bit, or removes, duplicates or truncates a range of bytes. */
-  static byte[] ofBytes(byte[] bytes, Random chance) {
+  static byte[] ofBytes(byte[] bytes, Random random) {
     if (bytes.length == 0) {
-      return new byte[] {(byte) chance.nextInt(256)};
+      return new byte[] {(byte) random.nextInt(256)};
     }
-    int from = chance.nextInt(bytes.length);
-    int to = Math.min(bytes.length, from + 1 + chance.nextInt(40));
-    return switch (chance.nextInt(4)) {
+    int from = random.nextInt(bytes.length);
+    int to = Math.min(bytes.length, from + 1 + random.nextInt(40));
+    return switch (random.nextInt(4)) {
       case 0 -> {
         byte[] copy = bytes.clone();
-        copy[from] ^= (byte) (1 << chance.nextInt(8));
+        copy[from] ^= (byte) (1 << random.nextInt(8));
         yield copy;
       }
       case 1 -> joined(Arrays.copyOf(bytes, from), Arrays.copyOfRange(bytes, to, bytes.length));
@@ -95,7 +95,7 @@ final class Mutation {
     return all;
   }
 
-  private static JsonValue strange(Random chance) {
-    return STRANGE.get(chance.nextInt(STRANGE.size()));
+  private static JsonValue unexpectedValue(Random random) {
+    return UNEXPECTED_VALUES.get(random.nextInt(UNEXPECTED_VALUES.size()));
   }
 }

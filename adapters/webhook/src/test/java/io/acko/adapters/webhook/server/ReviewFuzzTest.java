@@ -38,11 +38,11 @@ class ReviewFuzzTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
   void mutatedReviewGetsReviewOrBadRequest(long seed) {
-    Random chance = new Random(seed);
+    Random random = new Random(seed);
     HttpClient client = RIG.client();
     for (int i = 0; i < MUTATIONS; i++) {
-      byte[] body = mutated(chance);
-      String path = PATHS.get(chance.nextInt(PATHS.size()));
+      byte[] body = mutated(random);
+      String path = PATHS.get(random.nextInt(PATHS.size()));
       HttpResponse<String> response = RIG.post(client, path, body);
       String what =
           "seed " + seed + " number " + i + ": " + new String(body, StandardCharsets.UTF_8);
@@ -59,18 +59,18 @@ class ReviewFuzzTest {
     }
   }
 
-  private static byte[] mutated(Random chance) {
-    JsonObject seed = seeds().get(chance.nextInt(seeds().size()));
-    if (chance.nextInt(3) == 0) {
+  private static byte[] mutated(Random random) {
+    JsonObject seed = seeds().get(random.nextInt(seeds().size()));
+    if (random.nextInt(3) == 0) {
       byte[] bytes = JsonPrinter.print(seed).getBytes(StandardCharsets.UTF_8);
-      for (int n = 0; n <= chance.nextInt(4); n++) {
-        bytes = Mutation.ofBytes(bytes, chance);
+      for (int n = 0; n <= random.nextInt(4); n++) {
+        bytes = Mutation.ofBytes(bytes, random);
       }
       return bytes;
     }
     var tree = (io.acko.domain.json.JsonValue) seed;
-    for (int n = 0; n <= chance.nextInt(6); n++) {
-      tree = Mutation.ofTree(tree, chance);
+    for (int n = 0; n <= random.nextInt(6); n++) {
+      tree = Mutation.ofTree(tree, random);
     }
     return JsonPrinter.print(tree).getBytes(StandardCharsets.UTF_8);
   }

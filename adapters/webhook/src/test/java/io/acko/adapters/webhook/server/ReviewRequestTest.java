@@ -35,7 +35,7 @@ class ReviewRequestTest {
     return response.text("allowed").orElseThrow().equals("true");
   }
 
-  private static JsonObject dying(JsonObject object) {
+  private static JsonObject terminating(JsonObject object) {
     JsonObject metadata =
         object.map("metadata").with("deletionTimestamp", JsonValue.of("2026-01-01T00:00:00Z"));
     return object.with("metadata", metadata);
@@ -97,7 +97,8 @@ class ReviewRequestTest {
   void allowsDeletion() {
     assertThat(allows(validated(Reviews.deletion(Reviews.cluster(9))))).isTrue();
     assertThat(allows(validated(Reviews.deletion(kept(Reviews.cluster(3), false))))).isTrue();
-    assertThat(allows(validated(Reviews.deletion(dying(kept(Reviews.cluster(3), true)))))).isTrue();
+    assertThat(allows(validated(Reviews.deletion(terminating(kept(Reviews.cluster(3), true))))))
+        .isTrue();
   }
 
   @Test
@@ -116,7 +117,8 @@ class ReviewRequestTest {
 
   @Test
   void allowsFinalizerRemovalOnInvalidResource() {
-    JsonObject review = Reviews.update(dying(Reviews.cluster(9)), dying(Reviews.cluster(9)));
+    JsonObject review =
+        Reviews.update(terminating(Reviews.cluster(9)), terminating(Reviews.cluster(9)));
     assertThat(allows(validated(review))).isTrue();
     JsonObject mutated = RIG.answer(CLIENT, WebhookFixture.CLUSTER_DEFAULTS, review);
     assertThat(allows(mutated)).isTrue();
@@ -179,12 +181,12 @@ class ReviewRequestTest {
 
   @Test
   void deniesScaleWhileCacheIsNotSynced() {
-    AdmitResource blind =
+    AdmitResource unsynced =
         new AdmitResource(
             _ -> new ReadResult.Unknown<>("no list yet"),
             _ -> new ReadResult.Unknown<>("no list yet"),
             new UnixCronCalendar());
-    try (WebhookFixture rig = new WebhookFixture(blind)) {
+    try (WebhookFixture rig = new WebhookFixture(unsynced)) {
       JsonObject response = rig.answer(rig.client(), WebhookFixture.CLUSTERS, Reviews.scale(3));
       assertThat(allows(response)).isFalse();
       assertThat(response.text("status", "message").orElseThrow()).contains("no list yet");

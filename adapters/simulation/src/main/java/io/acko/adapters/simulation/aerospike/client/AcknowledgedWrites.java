@@ -18,14 +18,14 @@ public final class AcknowledgedWrites {
   private final Map<String, Account> accounts = new TreeMap<>();
 
   /** A key's last acknowledged value and the in-doubt values written since. */
-  private record Account(Optional<String> acknowledged, List<String> doubtful) {
+  private record Account(Optional<String> acknowledged, List<String> inDoubt) {
     static final Account NEW = new Account(Optional.empty(), List.of());
 
     Account after(String value, Write outcome) {
       return switch (outcome) {
         case Write.Acked _ -> new Account(Optional.of(value), List.of());
         case Write.InDoubt _ -> {
-          List<String> all = new ArrayList<>(doubtful);
+          List<String> all = new ArrayList<>(inDoubt);
           all.add(value);
           yield new Account(acknowledged, List.copyOf(all));
         }
@@ -34,7 +34,7 @@ public final class AcknowledgedWrites {
     }
 
     boolean allows(Optional<String> found) {
-      return found.equals(acknowledged) || found.filter(doubtful::contains).isPresent();
+      return found.equals(acknowledged) || found.filter(inDoubt::contains).isPresent();
     }
   }
 

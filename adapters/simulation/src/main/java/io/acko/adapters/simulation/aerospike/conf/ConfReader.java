@@ -159,9 +159,9 @@ final class ConfReader {
     }
     boolean several = parameter.type() == Parameter.Type.SEED;
     String value = several ? String.join(" ", rest) : rest.isEmpty() ? "" : rest.getFirst();
-    Optional<String> complaint = ConfValues.validate(parameter, value);
-    if (complaint.isPresent()) {
-      throw rejected(complaint.get());
+    Optional<String> problem = ConfValues.validate(parameter, value);
+    if (problem.isPresent()) {
+      throw rejected(problem.get());
     }
     if (parameter.name().equals("user") && !host.hasUser(value)) {
       throw rejected("user not found: " + value);

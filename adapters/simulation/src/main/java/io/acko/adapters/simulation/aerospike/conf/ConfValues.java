@@ -115,10 +115,10 @@ final class ConfValues {
         number.orElse(BigInteger.ZERO));
   }
 
-  private record Either(Optional<String> complaint, BigInteger number) {
+  private record Either(Optional<String> problem, BigInteger number) {
     Optional<String> fold(
         Function<String, Optional<String>> wrong, Function<BigInteger, Optional<String>> right) {
-      return complaint.isPresent() ? wrong.apply(complaint.get()) : right.apply(number);
+      return problem.isPresent() ? wrong.apply(problem.get()) : right.apply(number);
     }
   }
 }

@@ -14,7 +14,7 @@ public final class Migrator {
   private final TimerQueue time;
   private final MigrationRate pace;
   private final long key;
-  private final TreeMap<NodeId, Sender> desks = new TreeMap<>();
+  private final TreeMap<NodeId, Sender> senders = new TreeMap<>();
   private boolean stopped;
 
   /** The outgoing migrations of one node. */
@@ -32,15 +32,15 @@ public final class Migrator {
   }
 
   /** Queues all migrations and starts one sender per thread. */
-  public void begin(Collection<PartitionTable> territories) {
-    for (PartitionTable territory : territories) {
-      for (Partition partition : territory.partitions()) {
+  public void begin(Collection<PartitionTable> tables) {
+    for (PartitionTable table : tables) {
+      for (Partition partition : table.partitions()) {
         if (!partition.isDone()) {
           queue(partition);
         }
       }
     }
-    List.copyOf(desks.keySet()).forEach(this::resume);
+    List.copyOf(senders.keySet()).forEach(this::resume);
   }
 
   /** Cancels all migrations. */
@@ -64,7 +64,7 @@ public final class Migrator {
   }
 
   private Sender handler(NodeId node) {
-    return desks.computeIfAbsent(node, _ -> new Sender());
+    return senders.computeIfAbsent(node, _ -> new Sender());
   }
 
   private void queue(Partition partition) {

@@ -40,7 +40,7 @@ public final class NodeNamespace {
    */
   public static NodeNamespace reloaded(MigrationNode holder, NodeNamespace left) {
     NodeNamespace nodeNamespace = new NodeNamespace(holder, left.namespace, left.copies);
-    nodeNamespace.distrust();
+    nodeNamespace.markIncomplete();
     Arrays.stream(left.copies).forEach(PartitionReplica::coldStart);
 
     return nodeNamespace;
@@ -143,7 +143,7 @@ public final class NodeNamespace {
   /** Discards the partition map after a long orphan state. */
   public void dropPartitionMap() {
     partitionTable = null;
-    distrust();
+    markIncomplete();
   }
 
   /** Drops the writes after {@code time}, which a killed process had not flushed. */
@@ -175,11 +175,11 @@ public final class NodeNamespace {
     return new Objects(master, replica, other);
   }
 
-  private void distrust() {
+  private void markIncomplete() {
     for (PartitionReplica copy : copies) {
       PartitionVersion version = copy.version();
       if (version != null) {
-        copy.version(version.distrusted());
+        copy.version(version.asIncomplete());
       }
     }
   }

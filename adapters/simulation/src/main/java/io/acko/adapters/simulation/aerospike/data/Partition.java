@@ -89,7 +89,7 @@ final class Partition {
     return copy > 0 && places().get(copy) == nodeNamespace && !isReceiving(nodeNamespace);
   }
 
-  boolean isReceiving(NodeNamespace nodeNamespace) {
+  private boolean isReceiving(NodeNamespace nodeNamespace) {
     return filling.contains(nodeNamespace)
         || (nodeNamespace == finalMaster() && !awaited.isEmpty());
   }

@@ -23,14 +23,14 @@ public final class PartitionTable {
    */
   public static PartitionTable divide(
       Placement placement, List<NodeNamespace> members, int configured, long key) {
-    PartitionTable territory = new PartitionTable(members, Math.min(configured, members.size()));
+    PartitionTable table = new PartitionTable(members, Math.min(configured, members.size()));
     members.forEach(member -> member.counters().restart());
     for (int id = 0; id < members.getFirst().partitions(); id++) {
-      territory.partitions.add(
-          Rebalance.of(new Partition(id, territory.order(placement, id), territory.replicas), key));
+      table.partitions.add(
+          Rebalance.of(new Partition(id, table.order(placement, id), table.replicas), key));
     }
-    members.forEach(member -> member.settle(territory));
-    return territory;
+    members.forEach(member -> member.settle(table));
+    return table;
   }
 
   /** Returns the effective replication factor. */

@@ -15,7 +15,7 @@ public record PartitionVersion(
   static final int UNIQUE = 15;
 
   /** Returns the version after a restart or a long orphan state. */
-  PartitionVersion distrusted() {
+  PartitionVersion asIncomplete() {
     return new PartitionVersion(key, family, false, true, evade);
   }
 

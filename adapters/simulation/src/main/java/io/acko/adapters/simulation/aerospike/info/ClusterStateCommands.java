@@ -97,7 +97,7 @@ final class ClusterStateCommands {
     }
     Optional<String> namespace = command.namespace();
     if (namespace.filter(String::isEmpty).isPresent()) {
-      return Command.complaint(namespace);
+      return Command.namespaceError(namespace);
     }
     if (namespace.filter(name -> server.nodeNamespace(name).isEmpty()).isPresent()) {
       return Optional.of(Commands.UNKNOWN_NAMESPACE);
@@ -132,8 +132,8 @@ final class ClusterStateCommands {
   }
 
   private static String bitmaps(NodeNamespace nodeNamespace, int max) {
-    PartitionTable territory = nodeNamespace.partitionTable();
-    int copies = territory == null ? 1 : territory.replicas();
+    PartitionTable table = nodeNamespace.partitionTable();
+    int copies = table == null ? 1 : table.replicas();
     StringBuilder text = new StringBuilder().append(copies);
     for (int copy = 0; copy < Math.min(max, copies); copy++) {
       text.append(',').append(map(nodeNamespace, copy));
@@ -142,9 +142,9 @@ final class ClusterStateCommands {
   }
 
   private static String map(NodeNamespace nodeNamespace, int copy) {
-    PartitionTable territory = nodeNamespace.partitionTable();
-    return territory == null
+    PartitionTable table = nodeNamespace.partitionTable();
+    return table == null
         ? Base64.getEncoder().encodeToString(new byte[(nodeNamespace.partitions() + 7) / 8])
-        : territory.bitmap(nodeNamespace, copy);
+        : table.bitmap(nodeNamespace, copy);
   }
 }

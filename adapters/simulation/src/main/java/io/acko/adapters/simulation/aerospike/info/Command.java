@@ -49,7 +49,7 @@ record Command(String name, List<String> path, TreeMap<String, String> parameter
   }
 
   /** Returns the server's error if the namespace is missing. */
-  static Optional<String> complaint(Optional<String> namespace) {
+  static Optional<String> namespaceError(Optional<String> namespace) {
     return namespace.isEmpty()
         ? Optional.of(Commands.NO_NAMESPACE)
         : namespace.filter(String::isEmpty).map(_ -> Commands.NO_NAMESPACE + " value");

@@ -45,7 +45,7 @@ final class ConfigurationCommands {
 
   private String namespace(Command command) {
     Optional<String> name = command.namespaceOfSettings();
-    return Command.complaint(name)
+    return Command.namespaceError(name)
         .orElseGet(
             () ->
                 name.flatMap(server.settings()::namespace)

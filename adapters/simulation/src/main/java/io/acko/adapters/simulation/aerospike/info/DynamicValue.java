@@ -14,7 +14,7 @@ record DynamicValue(Server server, Parameter parameter, KeyValues list) {
   private static final int LONGEST_CLUSTER_NAME = 63;
 
   /** Parameters for which a non-numeric value is read as 0. */
-  private static final Set<String> CARELESS =
+  private static final Set<String> ZERO_IF_INVALID =
       Set.of("evict-tenths-pct", "stop-writes-count", "stop-writes-size");
 
   Optional<String> accepted(String value) {
@@ -59,7 +59,7 @@ record DynamicValue(Server server, Parameter parameter, KeyValues list) {
     }
     Optional<BigInteger> number = ConfNumbers.size(value);
     if (number.isEmpty()) {
-      return CARELESS.contains(parameter.name()) ? Optional.of("0") : Optional.empty();
+      return ZERO_IF_INVALID.contains(parameter.name()) ? Optional.of("0") : Optional.empty();
     }
     return number
         .filter(known -> parameter.unchecked() || parameter.accepts(known))

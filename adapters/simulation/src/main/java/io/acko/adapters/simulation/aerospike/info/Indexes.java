@@ -73,7 +73,7 @@ final class Indexes {
 
   private String create(Command command) {
     Optional<String> unnamed =
-        Command.complaint(command.namespace()).or(() -> command.missing("indexname"));
+        Command.namespaceError(command.namespace()).or(() -> command.missing("indexname"));
     if (unnamed.isPresent()) {
       return unnamed.get();
     }
@@ -95,7 +95,7 @@ final class Indexes {
   }
 
   private String delete(Command command) {
-    Optional<String> missing = Command.complaint(command.namespace());
+    Optional<String> missing = Command.namespaceError(command.namespace());
     if (missing.isEmpty()) {
       mesh.setMetadata(server, Module.SINDEX, key(command), Optional.empty());
     }
@@ -118,7 +118,7 @@ final class Indexes {
   }
 
   private static String histogram(Command command) {
-    return Command.complaint(command.namespace())
+    return Command.namespaceError(command.namespace())
         .or(() -> command.missing("type"))
         .orElseGet(
             () ->

@@ -99,9 +99,9 @@ final class NamespaceReport {
         .put(
             "clock_skew_stop_writes",
             Boolean.toString(server.stopsWritesForClockSkew(nodeNamespace.namespace())));
-    PartitionTable territory = nodeNamespace.partitionTable();
+    PartitionTable table = nodeNamespace.partitionTable();
     live.set("ns_cluster_size", standing.namespaceSize(nodeNamespace.namespace()))
-        .set("effective_replication_factor", territory == null ? 0 : territory.replicas())
+        .set("effective_replication_factor", table == null ? 0 : table.replicas())
         .set("unavailable_partitions", standing.isAbandoned() ? REAL_PARTITIONS : 0)
         .set("current_time", now / 1_000 - EPOCH)
         .values()

@@ -17,17 +17,17 @@ record PartitionInfo(Server server) {
   public String toString() {
     StringBuilder text = new StringBuilder(HEADER);
     for (NodeNamespace nodeNamespace : server.namespaces()) {
-      PartitionTable territory = nodeNamespace.partitionTable();
-      for (int i = 0; territory != null && i < nodeNamespace.partitions(); i++) {
-        List<NodeId> places = territory.places(i);
+      PartitionTable table = nodeNamespace.partitionTable();
+      for (int i = 0; table != null && i < nodeNamespace.partitions(); i++) {
+        List<NodeId> places = table.places(i);
         int replica = places.indexOf(server.id());
         String version = nodeNamespace.version(i);
         text.append(nodeNamespace.namespace()).append(':').append(i);
         text.append(':').append(state(replica, version));
         text.append(':').append(places.size()).append(':').append(Math.max(0, replica));
         text.append(':').append(Math.max(0, replica)).append(":0:");
-        boolean working = territory.working(i).equals(server.id());
-        text.append(working ? server.id() + ":0" : "0:" + territory.working(i));
+        boolean working = table.working(i).equals(server.id());
+        text.append(working ? server.id() + ":0" : "0:" + table.working(i));
         text.append(":0:0:0:0:0:0:1:");
         text.append(version).append(':').append(version).append(';');
       }

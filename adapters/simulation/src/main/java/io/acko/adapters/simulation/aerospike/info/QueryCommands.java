@@ -45,7 +45,7 @@ final class QueryCommands {
   }
 
   private static String record(Command command) {
-    Optional<String> missing = Command.complaint(command.namespace());
+    Optional<String> missing = Command.namespaceError(command.namespace());
     if (missing.isPresent()) {
       return missing.get();
     }

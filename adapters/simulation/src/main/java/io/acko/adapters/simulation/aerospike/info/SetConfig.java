@@ -43,7 +43,7 @@ final class SetConfig {
 
   private String namespace(Command command) {
     Optional<String> name = command.namespaceOfSettings();
-    return Command.complaint(name)
+    return Command.namespaceError(name)
         .orElseGet(
             () ->
                 name.flatMap(server::nodeNamespace).isEmpty()

@@ -30,13 +30,13 @@ final class Truncations {
   }
 
   private String truncate(Command command) {
-    return Command.complaint(command.namespace())
+    return Command.namespaceError(command.namespace())
         .or(() -> command.missing("set"))
         .orElseGet(() -> note(command));
   }
 
   private String truncateNamespace(Command command) {
-    return Command.complaint(command.namespace())
+    return Command.namespaceError(command.namespace())
         .or(() -> command.parameter("set").map(_ -> "ERROR:4:unexpected set name"))
         .orElseGet(() -> note(command));
   }
@@ -81,7 +81,7 @@ final class Truncations {
   }
 
   private static String evict(Command command) {
-    return Command.complaint(command.namespace())
+    return Command.namespaceError(command.namespace())
         .or(
             () ->
                 command

@@ -66,10 +66,9 @@ final class UdfModules {
     }
     String name = command.parameter("filename").orElse("");
     try {
-      Optional<String> complaint =
-          complaint(new String(Base64.getDecoder().decode(content), UTF_8));
-      if (complaint.isPresent()) {
-        String message = Base64.getEncoder().encodeToString(complaint.get().getBytes(UTF_8));
+      Optional<String> problem = problem(new String(Base64.getDecoder().decode(content), UTF_8));
+      if (problem.isPresent()) {
+        String message = Base64.getEncoder().encodeToString(problem.get().getBytes(UTF_8));
         return "error=compile_error;file=" + name + ";line=1;message=" + message;
       }
     } catch (IllegalArgumentException _) {
@@ -80,7 +79,7 @@ final class UdfModules {
   }
 
   /** Checks only that brackets are balanced. */
-  private static Optional<String> complaint(String lua) {
+  private static Optional<String> problem(String lua) {
     Deque<Character> open = new ArrayDeque<>();
     for (int i = 0; i < lua.length(); i++) {
       char c = lua.charAt(i);

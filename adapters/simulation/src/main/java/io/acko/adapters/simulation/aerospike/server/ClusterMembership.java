@@ -32,7 +32,7 @@ final class ClusterMembership {
     this.mesh = mesh;
     this.members = List.copyOf(members);
     this.placement = new Placement(members.stream().map(Server::id).toList());
-    this.key = Math.max(1, mesh.chance().next() & KEY_BITS);
+    this.key = Math.max(1, mesh.random().next() & KEY_BITS);
     this.migrator = new Migrator(mesh.time(), mesh.settings().migrationRate(), key);
   }
 
@@ -66,38 +66,39 @@ final class ClusterMembership {
     if (superseded) {
       return;
     }
-    Map<String, List<NodeNamespace>> shelves = shelves();
+    Map<String, List<NodeNamespace>> namespacesByName = namespacesByName();
     Map<String, Integer> sizes = new TreeMap<>();
-    shelves.forEach((namespace, all) -> sizes.put(namespace, all.size()));
+    namespacesByName.forEach((namespace, all) -> sizes.put(namespace, all.size()));
     members.forEach(member -> member.clusterView().agreed(sizes));
-    conflict = shelves.values().stream().anyMatch(ClusterMembership::differ);
+    conflict = namespacesByName.values().stream().anyMatch(ClusterMembership::differ);
     if (!conflict) {
-      ClusteringTimings tempo = mesh.settings().timings();
+      ClusteringTimings timings = mesh.settings().timings();
       for (Server member : members) {
-        mesh.after(tempo.between(mesh.chance(), 20, 45), () -> show(member));
+        mesh.after(timings.between(mesh.random(), 20, 45), () -> show(member));
       }
-      mesh.after(tempo.between(mesh.chance(), 75, 145), this::rebalance);
+      mesh.after(timings.between(mesh.random(), 75, 145), this::rebalance);
     }
   }
 
-  private static boolean differ(List<NodeNamespace> shelves) {
-    return shelves.stream().map(ClusterMembership::replicationFactor).distinct().count() > 1;
+  private static boolean differ(List<NodeNamespace> namespacesByName) {
+    return namespacesByName.stream().map(ClusterMembership::replicationFactor).distinct().count()
+        > 1;
   }
 
   private static long replicationFactor(NodeNamespace nodeNamespace) {
     return nodeNamespace.node().setting(nodeNamespace.namespace(), "replication-factor");
   }
 
-  private Map<String, List<NodeNamespace>> shelves() {
-    Map<String, List<NodeNamespace>> shelves = new TreeMap<>();
+  private Map<String, List<NodeNamespace>> namespacesByName() {
+    Map<String, List<NodeNamespace>> namespacesByName = new TreeMap<>();
     for (Server member : members) {
       for (NodeNamespace nodeNamespace : member.namespaces()) {
-        shelves
+        namespacesByName
             .computeIfAbsent(nodeNamespace.namespace(), _ -> new ArrayList<>())
             .add(nodeNamespace);
       }
     }
-    return shelves;
+    return namespacesByName;
   }
 
   private void show(Server member) {
@@ -125,13 +126,13 @@ final class ClusterMembership {
     List<SystemMetadata> metadata =
         members.stream().filter(Server::isRunning).map(Server::metadata).toList();
     metadata.forEach(one -> metadata.forEach(one::merge));
-    List<PartitionTable> territories = new ArrayList<>();
-    for (List<NodeNamespace> all : shelves().values()) {
+    List<PartitionTable> tables = new ArrayList<>();
+    for (List<NodeNamespace> all : namespacesByName().values()) {
       int configured = (int) replicationFactor(all.getFirst());
-      territories.add(PartitionTable.divide(placement, all, configured, key));
+      tables.add(PartitionTable.divide(placement, all, configured, key));
     }
     rebalanced = true;
     members.forEach(member -> member.clusterView().rebalanced(mesh.time().now()));
-    migrator.begin(territories);
+    migrator.begin(tables);
   }
 }

@@ -12,17 +12,17 @@ public record ClusteringTimings(boolean measured) {
   private static final long LONGEST_QUANTUM = 5_000;
 
   private static final int GIVING_UP = 5;
-  private static final long USUAL_PULSE = 150;
+  private static final long DEFAULT_INTERVAL = 150;
 
   /** Returns a random delay in the range, or zero if delays are disabled. */
-  long between(RandomStream chance, int least, int most) {
-    int drawn = least + chance.nextInt(most - least + 1);
+  long between(RandomStream random, int least, int most) {
+    int drawn = least + random.nextInt(most - least + 1);
     return measured ? drawn : 0;
   }
 
   /** Time from process start until the ports open, including the cold start. */
-  long opening(RandomStream chance, int records) {
-    return between(chance, 130, 170) + (measured ? records / 33 : 0);
+  long opening(RandomStream random, int records) {
+    return between(random, 130, 170) + (measured ? records / 33 : 0);
   }
 
   /** Time between the principal's decisions. */
@@ -38,7 +38,7 @@ public record ClusteringTimings(boolean measured) {
   }
 
   /** One heartbeat interval plus the maximum fabric latency. */
-  long slack(Server server) {
+  private long slack(Server server) {
     return measured ? server.heartbeat("interval") + server.fabricLatency() : 0;
   }
 
@@ -53,9 +53,9 @@ public record ClusteringTimings(boolean measured) {
   }
 
   /** Random extra delay after a node loss, which scales with the heartbeat interval. */
-  long extraLossDelay(RandomStream chance, Server lost, boolean led) {
-    long drawn = led ? between(chance, 250, 1_050) : between(chance, 90, 420);
-    return drawn * Math.min(USUAL_PULSE, lost.heartbeat("interval")) / USUAL_PULSE;
+  long extraLossDelay(RandomStream random, Server lost, boolean led) {
+    long drawn = led ? between(random, 250, 1_050) : between(random, 90, 420);
+    return drawn * Math.min(DEFAULT_INTERVAL, lost.heartbeat("interval")) / DEFAULT_INTERVAL;
   }
 
   /** How long an orphan reports its last cluster. This applies even if delays are disabled. */

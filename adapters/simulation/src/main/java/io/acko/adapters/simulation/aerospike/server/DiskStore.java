@@ -14,32 +14,32 @@ import java.util.stream.Stream;
 /** The persistent storage of all simulated servers. */
 final class DiskStore {
   private final int partitions;
-  private final TreeMap<Place, NodeNamespace> stored =
-      new TreeMap<>(Comparator.comparing(Place::toString));
+  private final TreeMap<NamespaceStorage, NodeNamespace> stored =
+      new TreeMap<>(Comparator.comparing(NamespaceStorage::toString));
 
-  private final TreeMap<Spot, SystemMetadata> metadata =
-      new TreeMap<>(Comparator.comparing(Spot::toString));
+  private final TreeMap<VolumePath, SystemMetadata> metadata =
+      new TreeMap<>(Comparator.comparing(VolumePath::toString));
 
   /** A namespace's files and devices. Losing one of them loses all its data. */
-  private record Place(String namespace, List<Spot> spots) {
-    static Place of(Server server, ConfBlock namespace) {
+  private record NamespaceStorage(String namespace, List<VolumePath> paths) {
+    static NamespaceStorage of(Server server, ConfBlock namespace) {
       ConfBlock engine = namespace.block("storage-engine");
       VolumeMounts mounts = server.startParameters().mounts();
-      return new Place(
+      return new NamespaceStorage(
           namespace.name(),
           Stream.of("file", "device")
               .flatMap(kind -> engine.values(kind).stream())
               .map(value -> value.split(" ")[0])
-              .map(path -> new Spot(mounts.volume(path), path))
+              .map(path -> new VolumePath(mounts.volume(path), path))
               .toList());
     }
 
     boolean isOn(String volume) {
-      return spots.stream().anyMatch(spot -> spot.isOn(volume));
+      return paths.stream().anyMatch(path -> path.isOn(volume));
     }
   }
 
-  private record Spot(String volume, String path) {
+  private record VolumePath(String volume, String path) {
     boolean isOn(String whole) {
       return volume.equals(whole) || volume.startsWith(whole + "/");
     }
@@ -50,10 +50,10 @@ final class DiskStore {
   }
 
   /** Returns the content of a server's {@code smd} directory, which is written at each change. */
-  SystemMetadata metadata(ServerStartParameters order) {
-    String path = order.conf().workDirectory().replaceAll("/+$", "") + "/smd";
+  SystemMetadata metadata(ServerStartParameters start) {
+    String path = start.conf().workDirectory().replaceAll("/+$", "") + "/smd";
     return metadata.computeIfAbsent(
-        new Spot(order.mounts().volume(path), path), _ -> new SystemMetadata());
+        new VolumePath(start.mounts().volume(path), path), _ -> new SystemMetadata());
   }
 
   /** Loads a server's namespaces from storage and returns the record count. */
@@ -79,7 +79,7 @@ final class DiskStore {
           long unflushed = server.setting(namespace.name(), "storage-engine.flush-max-ms");
           nodeNamespace.get().loseAfter(now - unflushed);
         }
-        stored.put(Place.of(server, namespace), nodeNamespace.get());
+        stored.put(NamespaceStorage.of(server, namespace), nodeNamespace.get());
       }
     }
   }
@@ -90,16 +90,16 @@ final class DiskStore {
 
   /** Returns the data that was erased. */
   List<NodeNamespace> empty(String volume, String path) {
-    return erase(place -> place.spots().contains(new Spot(volume, path)));
+    return erase(storage -> storage.paths().contains(new VolumePath(volume, path)));
   }
 
   /** Returns the data that was erased. */
   List<NodeNamespace> wipe(String volume) {
-    metadata.keySet().removeIf(spot -> spot.isOn(volume));
-    return erase(place -> place.isOn(volume));
+    metadata.keySet().removeIf(path -> path.isOn(volume));
+    return erase(storage -> storage.isOn(volume));
   }
 
-  private List<NodeNamespace> erase(Predicate<Place> which) {
+  private List<NodeNamespace> erase(Predicate<NamespaceStorage> which) {
     return stored.keySet().stream().filter(which).toList().stream().map(stored::remove).toList();
   }
 
@@ -107,6 +107,8 @@ final class DiskStore {
     boolean keeps =
         ServerConf.isPersistent(namespace)
             && !namespace.block("storage-engine").isTrue("cold-start-empty");
-    return keeps ? Optional.ofNullable(stored.get(Place.of(server, namespace))) : Optional.empty();
+    return keeps
+        ? Optional.ofNullable(stored.get(NamespaceStorage.of(server, namespace)))
+        : Optional.empty();
   }
 }

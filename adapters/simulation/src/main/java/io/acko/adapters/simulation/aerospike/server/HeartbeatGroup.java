@@ -15,23 +15,23 @@ final class HeartbeatGroup {
   private static final int LARGEST = 8;
 
   private final Mesh mesh;
-  private final ClusteringTimings tempo;
+  private final ClusteringTimings timings;
   private final List<Server> present = new ArrayList<>();
   private final List<Server> ignored = new ArrayList<>();
   private final List<ClusterMembership> passing = new ArrayList<>();
-  private final ReclusterTimer appointment;
+  private final ReclusterTimer reclusterTimer;
   private @Nullable ClusterMembership cluster;
   private long lastAction = Long.MIN_VALUE / 2;
 
   HeartbeatGroup(Mesh mesh) {
     this.mesh = mesh;
-    this.tempo = mesh.settings().timings();
-    this.appointment = new ReclusterTimer(mesh.time(), this::decide);
+    this.timings = mesh.settings().timings();
+    this.reclusterTimer = new ReclusterTimer(mesh.time(), this::decide);
   }
 
   boolean isLinkedTo(Server server) {
-    return present.stream().anyMatch(other -> other.hears(server))
-        || ignored.stream().anyMatch(other -> other.hears(server));
+    return present.stream().anyMatch(other -> other.receivesHeartbeatsOf(server))
+        || ignored.stream().anyMatch(other -> other.receivesHeartbeatsOf(server));
   }
 
   boolean isEmpty() {
@@ -51,15 +51,15 @@ final class HeartbeatGroup {
     present.stream()
         .filter(other -> !other.isRunning() && other.id().equals(server.id()))
         .findFirst()
-        .ifPresent(earlier -> lost(earlier, mesh.time().now() - tempo.expiry(earlier)));
+        .ifPresent(earlier -> lost(earlier, mesh.time().now() - timings.expiry(earlier)));
     if (present.size() >= LARGEST) {
       ignored.add(server);
       return;
     }
     present.add(server);
-    markTwins();
-    long wait = cluster == null ? tempo.quantum(server) : tempo.afterArrival(server);
-    plan(mesh.time().now() + wait + tempo.between(mesh.chance(), 40, 110));
+    markDuplicateNodeIds();
+    long wait = cluster == null ? timings.quantum(server) : timings.afterArrival(server);
+    plan(mesh.time().now() + wait + timings.between(mesh.random(), 40, 110));
   }
 
   /** Merges another group. The cluster with the lower principal joins the other. */
@@ -73,37 +73,39 @@ final class HeartbeatGroup {
     ignored.addAll(other.ignored);
     other.present.clear();
     other.ignored.clear();
-    markTwins();
-    plan(mesh.time().now() + tempo.between(mesh.chance(), 3_300, 4_500));
+    markDuplicateNodeIds();
+    plan(mesh.time().now() + timings.between(mesh.random(), 3_300, 4_500));
   }
 
   /** Handles the end of a node's heartbeats. */
-  void heartbeatsStopped(Server server, long lastPulse) {
+  void heartbeatsStopped(Server server, long lastHeartbeat) {
     ignored.remove(server);
-    long noticed = lastPulse + tempo.expiry(server) + tempo.between(mesh.chance(), 20, 90);
+    long noticed = lastHeartbeat + timings.expiry(server) + timings.between(mesh.random(), 20, 90);
     mesh.at(
-        noticed, () -> server.heartbeatGroup().ifPresent(heard -> heard.lost(server, lastPulse)));
+        noticed,
+        () -> server.heartbeatGroup().ifPresent(group -> group.lost(server, lastHeartbeat)));
   }
 
-  private void lost(Server server, long lastPulse) {
+  private void lost(Server server, long lastHeartbeat) {
     if (!present.remove(server)) {
       return;
     }
     server.heartbeatGroup(null);
     boolean ledBy = cluster != null && cluster.principal() == server;
-    markTwins();
+    markDuplicateNodeIds();
     List<Server> eligible = eligible();
     if (ledBy || tooFew(eligible)) {
       present.forEach(mesh.orphans()::make);
       dissolve();
     }
     if (!eligible.isEmpty()) {
-      long wait = tempo.afterDeparture(server) + tempo.extraLossDelay(mesh.chance(), server, ledBy);
-      plan(lastPulse + wait);
+      long wait =
+          timings.afterDeparture(server) + timings.extraLossDelay(mesh.random(), server, ledBy);
+      plan(lastHeartbeat + wait);
     }
     if (!ignored.isEmpty()) {
       Server next = ignored.removeFirst();
-      mesh.after(tempo.between(mesh.chance(), 1, 150), () -> arrived(next));
+      mesh.after(timings.between(mesh.random(), 1, 150), () -> arrived(next));
     }
   }
 
@@ -112,7 +114,9 @@ final class HeartbeatGroup {
     if (cluster == null || cluster.principal() != asked) {
       return "ignored-by-non-principal";
     }
-    if (!cluster.isSettled() || appointment.isPending() || !cluster.members().equals(eligible())) {
+    if (!cluster.isSettled()
+        || reclusterTimer.isPending()
+        || !cluster.members().equals(eligible())) {
       return "ERROR::unknown";
     }
     propose(eligible());
@@ -121,12 +125,12 @@ final class HeartbeatGroup {
 
   /** Re-evaluates the membership after one quantum. */
   void reconsider(Server server) {
-    plan(mesh.time().now() + tempo.quantum(server));
+    plan(mesh.time().now() + timings.quantum(server));
   }
 
   private void plan(long when) {
-    long rest = present.isEmpty() ? 0 : lastAction + tempo.quantum(present.getFirst()) / 2;
-    appointment.make(Math.max(when, rest));
+    long rest = present.isEmpty() ? 0 : lastAction + timings.quantum(present.getFirst()) / 2;
+    reclusterTimer.make(Math.max(when, rest));
   }
 
   private void decide() {
@@ -151,7 +155,7 @@ final class HeartbeatGroup {
     lastAction = mesh.time().now();
     ClusterMembership formed = new ClusterMembership(mesh, next);
     cluster = formed;
-    mesh.after(tempo.between(mesh.chance(), 50, 100), formed::agree);
+    mesh.after(timings.between(mesh.random(), 50, 100), formed::agree);
   }
 
   private void dissolve() {
@@ -174,7 +178,7 @@ final class HeartbeatGroup {
         .toList();
   }
 
-  private void markTwins() {
+  private void markDuplicateNodeIds() {
     List<Server> marked = mesh.orphans().markDuplicateIds(present);
     if (cluster != null && marked.contains(cluster.principal())) {
       present.forEach(mesh.orphans()::make);

@@ -17,20 +17,20 @@ import java.util.stream.Stream;
  */
 public final class Mesh {
   private final MeshSettings settings;
-  private final RandomStream chance;
+  private final RandomStream random;
   private final TimerQueue time = new TimerQueue();
-  private final List<HeartbeatGroup> neighbourhoods = new ArrayList<>();
+  private final List<HeartbeatGroup> groups = new ArrayList<>();
   private final List<Server> running = new ArrayList<>();
-  private final DiskStore warehouse;
+  private final DiskStore diskStore;
   private final OrphanState orphans = new OrphanState(this);
   private long recordBytes = StorageUsage.RECORD_BYTES;
   private final List<MeshListener> listeners = new ArrayList<>();
   private long namesUnresolvedUntil = Long.MIN_VALUE;
 
-  public Mesh(MeshSettings settings, RandomStream chance) {
+  public Mesh(MeshSettings settings, RandomStream random) {
     this.settings = settings;
-    this.chance = chance;
-    this.warehouse = new DiskStore(settings.partitions());
+    this.random = random;
+    this.diskStore = new DiskStore(settings.partitions());
   }
 
   public void listen(MeshListener listener) {
@@ -46,23 +46,23 @@ public final class Mesh {
   public List<NodeNamespace> data() {
     return Stream.concat(
             running.stream().flatMap(server -> server.namespaces().stream()),
-            warehouse.all().stream())
+            diskStore.all().stream())
         .toList();
   }
 
   /** Starts a server with a valid configuration. */
   public Server start(ServerStartParameters order, long now) {
     advance(now);
-    Server server = new Server(order, warehouse.metadata(order), now);
+    Server server = new Server(order, diskStore.metadata(order), now);
     running.add(server);
     applyRecordBytes(server);
-    int records = warehouse.load(server);
+    int records = diskStore.load(server);
     listeners.forEach(listener -> listener.started(server));
     after(
-        settings.timings().opening(chance, records),
+        settings.timings().opening(random, records),
         () -> {
           server.open();
-          after(settings.timings().between(chance, 50, 150), () -> settle(server));
+          after(settings.timings().between(random, 50, 150), () -> settle(server));
         });
     advance(now);
     return server;
@@ -76,25 +76,25 @@ public final class Mesh {
     }
     server.end();
     running.remove(server);
-    warehouse.store(server, cleanly, now);
+    diskStore.store(server, cleanly, now);
     if (!cleanly) {
       listeners.forEach(listener -> listener.failed(server));
     }
-    long lastPulse =
-        now - settings.timings().between(chance, 0, (int) server.heartbeat("interval"));
-    server.heartbeatGroup().ifPresent(heard -> heard.heartbeatsStopped(server, lastPulse));
+    long lastHeartbeat =
+        now - settings.timings().between(random, 0, (int) server.heartbeat("interval"));
+    server.heartbeatGroup().ifPresent(group -> group.heartbeatsStopped(server, lastHeartbeat));
     advance(now);
   }
 
   /** Erases a volume. */
   public void wipe(String volume) {
-    List<NodeNamespace> data = warehouse.wipe(volume);
+    List<NodeNamespace> data = diskStore.wipe(volume);
     listeners.forEach(listener -> listener.erased(volume, data));
   }
 
   /** Empties one data file or device on a volume. */
   public void empty(String volume, String path) {
-    List<NodeNamespace> data = warehouse.empty(volume, path);
+    List<NodeNamespace> data = diskStore.empty(volume, path);
     listeners.forEach(listener -> listener.erased(volume, data));
   }
 
@@ -144,7 +144,10 @@ public final class Mesh {
       Server server, SystemMetadata.Module module, String key, Optional<String> value) {
     server.metadata().set(module, key, value, time.now());
     running.stream()
-        .filter(one -> one.hears(server) && server.clusterView().succession().contains(one.id()))
+        .filter(
+            one ->
+                one.receivesHeartbeatsOf(server)
+                    && server.clusterView().succession().contains(one.id()))
         .forEach(one -> one.metadata().merge(server.metadata()));
   }
 
@@ -152,7 +155,7 @@ public final class Mesh {
   public String recluster(Server server) {
     return server
         .heartbeatGroup()
-        .map(neighbourhood -> neighbourhood.recluster(server))
+        .map(group -> group.recluster(server))
         .orElse("ignored-by-non-principal");
   }
 
@@ -174,7 +177,7 @@ public final class Mesh {
     }
     server.cutOff(true);
     listeners.forEach(listener -> listener.failed(server));
-    server.heartbeatGroup().ifPresent(heard -> heard.heartbeatsStopped(server, time.now()));
+    server.heartbeatGroup().ifPresent(group -> group.heartbeatsStopped(server, time.now()));
     long alone = time.now() + settings.timings().expiry(server) + server.heartbeat("interval");
     at(
         alone,
@@ -192,7 +195,7 @@ public final class Mesh {
 
   /** Called when a server gets a new seed. */
   public void seedAdded(Server server) {
-    after(settings.timings().between(chance, 100, 1_500), () -> meet(server));
+    after(settings.timings().between(random, 100, 1_500), () -> meet(server));
   }
 
   /** Called when a parameter that affects other nodes changes. */
@@ -204,7 +207,7 @@ public final class Mesh {
               .flatMap(HeartbeatGroup::cluster)
               .ifPresent(cluster -> cluster.resume(server));
       case "min-cluster-size" ->
-          server.heartbeatGroup().ifPresent(neighbourhood -> neighbourhood.reconsider(server));
+          server.heartbeatGroup().ifPresent(group -> group.reconsider(server));
       case "cluster-name" -> renamed(server);
       default -> after(untilCheck(server), () -> checkRoom(server));
     }
@@ -218,8 +221,8 @@ public final class Mesh {
     return settings;
   }
 
-  RandomStream chance() {
-    return chance;
+  RandomStream random() {
+    return random;
   }
 
   public TimerQueue time() {
@@ -245,25 +248,25 @@ public final class Mesh {
     List<HeartbeatGroup> within = finds ? around(server) : List.of();
     if (within.isEmpty()) {
       within = List.of(new HeartbeatGroup(this));
-      neighbourhoods.add(within.getFirst());
+      groups.add(within.getFirst());
     }
     HeartbeatGroup first = within.getFirst();
     within.stream().skip(1).forEach(first::absorb);
-    neighbourhoods.removeIf(HeartbeatGroup::isEmpty);
-    if (!neighbourhoods.contains(first)) {
-      neighbourhoods.add(first);
+    groups.removeIf(HeartbeatGroup::isEmpty);
+    if (!groups.contains(first)) {
+      groups.add(first);
     }
     first.arrived(server);
   }
 
   private List<HeartbeatGroup> around(Server server) {
-    return neighbourhoods.stream().filter(one -> one.isLinkedTo(server)).toList();
+    return groups.stream().filter(one -> one.isLinkedTo(server)).toList();
   }
 
   /** Retries the seeds until their names resolve. */
   private void seek(Server server) {
     if (time.now() < namesUnresolvedUntil) {
-      after(Math.max(1, settings.timings().between(chance, 1_000, 2_000)), () -> seek(server));
+      after(Math.max(1, settings.timings().between(random, 1_000, 2_000)), () -> seek(server));
     } else {
       meet(server);
     }
@@ -273,17 +276,17 @@ public final class Mesh {
     HeartbeatGroup own = server.heartbeatGroup().orElse(null);
     if (own != null && server.isRunning()) {
       around(server).stream().filter(other -> other != own).forEach(own::absorb);
-      neighbourhoods.removeIf(HeartbeatGroup::isEmpty);
+      groups.removeIf(HeartbeatGroup::isEmpty);
     }
   }
 
   /** Peers drop the node after three heartbeats with a different cluster name. */
   private void renamed(Server server) {
-    long pulses = 3 * server.heartbeat("interval");
-    long lastPulse = time.now() + pulses - settings.timings().expiry(server);
-    server.heartbeatGroup().ifPresent(heard -> heard.heartbeatsStopped(server, lastPulse));
-    after(pulses, () -> orphans.make(server));
-    after(pulses + settings.timings().between(chance, 1_500, 3_000), () -> settle(server));
+    long dropDelay = 3 * server.heartbeat("interval");
+    long lastHeartbeat = time.now() + dropDelay - settings.timings().expiry(server);
+    server.heartbeatGroup().ifPresent(group -> group.heartbeatsStopped(server, lastHeartbeat));
+    after(dropDelay, () -> orphans.make(server));
+    after(dropDelay + settings.timings().between(random, 1_500, 3_000), () -> settle(server));
   }
 
   /** Stop-writes thresholds are checked every ten seconds. */

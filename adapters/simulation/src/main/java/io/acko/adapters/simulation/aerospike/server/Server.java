@@ -246,16 +246,16 @@ public final class Server implements MigrationNode {
    * Returns whether the nodes exchange heartbeats, which needs the same cluster name and a seed or
    * a shared discovery group.
    */
-  boolean hears(Server other) {
+  boolean receivesHeartbeatsOf(Server other) {
     return !cutOff && !other.cutOff && clusterName().equals(other.clusterName()) && isPeerOf(other);
   }
 
   /** Returns whether one node is a seed of the other, or both are in the same discovery group. */
   boolean isPeerOf(Server other) {
-    boolean acquainted =
+    boolean sameGroup =
         startParameters.discoveryGroup().isPresent()
             && startParameters.discoveryGroup().equals(other.startParameters.discoveryGroup());
-    return acquainted
+    return sameGroup
         || seeds.stream().anyMatch(other.startParameters::matchesSeed)
         || other.seeds.stream().anyMatch(startParameters::matchesSeed);
   }

@@ -14,12 +14,12 @@ import java.util.function.Supplier;
 
 /** Makes the choices of a run, randomly or from a script, and records those that take effect. */
 public final class FaultScheduler {
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final List<FiredChoice> fired = new ArrayList<>();
   private Optional<ChoiceScript> given = Optional.empty();
 
-  public FaultScheduler(SimulationEngine world) {
-    this.world = world;
+  public FaultScheduler(SimulationEngine engine) {
+    this.engine = engine;
   }
 
   /** Uses the script instead of randomness from now on. */
@@ -79,7 +79,7 @@ public final class FaultScheduler {
         given.map(list -> list.actions(actor)).orElseGet(() -> draw(actor, count, random));
     for (TimedAction action : actions) {
       ScheduledAction scheduled = new ScheduledAction(this, action);
-      world.after(action.after(), () -> runScenario.accept(scheduled));
+      engine.after(action.after(), () -> runScenario.accept(scheduled));
     }
   }
 
@@ -112,7 +112,7 @@ public final class FaultScheduler {
   }
 
   private void note(RandomChoice decision) {
-    fired.add(new FiredChoice(world.clock().elapsed(), decision));
+    fired.add(new FiredChoice(engine.clock().elapsed(), decision));
   }
 
   /** A randomly drawn action and its delay. */

@@ -42,7 +42,7 @@ public final class DemoScenario {
   private static final int TRACE_KEPT = 1;
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final SimulatedKubernetes kubernetes;
   private final SimulatedOperator operator;
   private final TimelineRecorder recorder;
@@ -56,7 +56,7 @@ public final class DemoScenario {
     SimulationEnvironment env =
         new SimulationEnvironment(new Seed(seed), TRACE_KEPT, CLUSTER, MeshSettings.fast());
     env.aerospike().setHosts(_ -> HostEnvironment.without(FOREIGN_ADDRESS));
-    world = env.engine();
+    engine = env.engine();
     kubernetes = env.kubernetes();
     operator = env.operator();
     operator.setWiring(wiring);
@@ -88,12 +88,12 @@ public final class DemoScenario {
   }
 
   private void breakPermanently() {
-    world.run(Duration.ofMinutes(1));
+    engine.run(Duration.ofMinutes(1));
     recorder.add(EventLog.Actor.USER, "adds xdr, an Enterprise-only setting");
     editConfig(config -> config.with("xdr", JsonObject.EMPTY));
     await("the breaker opens", DemoScenario::isOpen);
     long writes = kubernetes.api().calls();
-    world.run(Duration.ofMinutes(10));
+    engine.run(Duration.ofMinutes(10));
     expect("an open breaker writes nothing", kubernetes.api().calls() - writes == 0);
     recorder.add(EventLog.Actor.USER, "removes xdr");
     editConfig(config -> config.without("xdr"));
@@ -104,17 +104,17 @@ public final class DemoScenario {
   }
 
   private void breakTransiently() {
-    world.run(Duration.ofMinutes(1));
+    engine.run(Duration.ofMinutes(1));
     statefulSetsRejected = true;
     recorder.add(
         EventLog.Actor.USER, "scales to 4 pods while StatefulSet writes fail with HTTP 500");
     edit(spec -> spec.with("size", JsonValue.of(4)));
-    world.runUntil(() -> isOpen(status()), Duration.ofMinutes(20));
+    engine.runUntil(() -> isOpen(status()), Duration.ofMinutes(20));
     expect("ten failures open the breaker", isOpen(status()));
     expect("exactly ten failures are counted", status().failedReconcileCount() == 10);
     statefulSetsRejected = false;
     recorder.add(EventLog.Actor.USER, "repairs the API server without changing the spec");
-    world.runUntil(() -> status().breaker().isClean(), Duration.ofMinutes(35));
+    engine.runUntil(() -> status().breaker().isClean(), Duration.ofMinutes(35));
     expect("the trial closes the breaker", status().breaker().isClean());
     await(
         "the cluster is ready",
@@ -123,7 +123,7 @@ public final class DemoScenario {
   }
 
   private void breakAtRunTime() {
-    world.run(Duration.ofMinutes(1));
+    engine.run(Duration.ofMinutes(1));
     recorder.add(
         EventLog.Actor.USER, "sets a service address that passes validation but that no pod has");
     editConfig(
@@ -134,7 +134,7 @@ public final class DemoScenario {
                     JsonObject.of("service", JsonObject.of("address", FOREIGN_ADDRESS)))));
     await("the breaker opens", DemoScenario::isOpen);
     expect("the status quotes the server", status().phaseReason().contains(FOREIGN_ADDRESS));
-    world.run(Duration.ofMinutes(5));
+    engine.run(Duration.ofMinutes(5));
     expect("the preflight has cost no database pod", status().size() == 4);
     recorder.add(EventLog.Actor.USER, "removes the address");
     editConfig(_ -> spec().map("aerospikeConfig"));
@@ -180,7 +180,7 @@ public final class DemoScenario {
   }
 
   private void await(String what, Predicate<ClusterStatus> condition) {
-    expect(what, world.runUntil(() -> condition.test(status()), TIMEOUT));
+    expect(what, engine.runUntil(() -> condition.test(status()), TIMEOUT));
   }
 
   private void expect(String what, boolean holds) {

@@ -34,7 +34,7 @@ public final class PlanSimulation {
   private static final Duration QUIET = Duration.ofMinutes(5);
 
   private final ClusterKey cluster;
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final SimulatedKubernetes kubernetes;
   private final SimulatedAerospike aerospike;
   private final SimulatedOperator operator;
@@ -47,16 +47,16 @@ public final class PlanSimulation {
 
   public PlanSimulation(ClusterKey cluster, long seed, OperatorWiring wiring) {
     this.cluster = cluster;
-    world = new SimulationEngine(new Seed(seed));
-    kubernetes = new SimulatedKubernetes(world);
-    aerospike = new SimulatedAerospike(world, kubernetes.store());
+    engine = new SimulationEngine(new Seed(seed));
+    kubernetes = new SimulatedKubernetes(engine);
+    aerospike = new SimulatedAerospike(engine, kubernetes.store());
     kubernetes.setStartupCheck(aerospike::startupFailure);
     kubernetes.setInfoAccess(aerospike::infoAt);
-    recorder = new EventLogRecorder(world, kubernetes.store(), cluster);
+    recorder = new EventLogRecorder(engine, kubernetes.store(), cluster);
     kubernetes.store().listen(recorder);
-    approvals = new DataLossApprovals(world, kubernetes.store(), cluster);
+    approvals = new DataLossApprovals(engine, kubernetes.store(), cluster);
     kubernetes.store().listen(approvals);
-    operator = new SimulatedOperator(world, kubernetes, aerospike);
+    operator = new SimulatedOperator(engine, kubernetes, aerospike);
     operator.addListener(recorder);
     operator.setWiring(wiring);
     operator.start();
@@ -114,17 +114,17 @@ public final class PlanSimulation {
   /** Returns ports with synced caches, for reading the simulated cluster. */
   public OperatorProcess readOnlyPorts() {
     OperatorProcess process =
-        new OperatorProcess(world, kubernetes, aerospike, new SimulatedLease(), _ -> {});
-    world.run(Duration.ofSeconds(1));
+        new OperatorProcess(engine, kubernetes, aerospike, new SimulatedLease(), _ -> {});
+    engine.run(Duration.ofSeconds(1));
     return process;
   }
 
   private EventLog after(Runnable action) {
     int known = recorder.entries().size();
     long calls = kubernetes.api().calls();
-    Duration begin = world.clock().elapsed();
+    Duration begin = engine.clock().elapsed();
     action.run();
-    var _ = world.runUntil(() -> isOver(begin), TIMEOUT);
+    var _ = engine.runUntil(() -> isOver(begin), TIMEOUT);
     List<Entry> entries =
         recorder.entries().stream().skip(known).map(entry -> entry.since(begin)).toList();
     Duration end = entries.isEmpty() ? Duration.ZERO : entries.getLast().at();
@@ -135,7 +135,7 @@ public final class PlanSimulation {
     List<Entry> entries = recorder.entries();
     Duration last = entries.isEmpty() ? begin : entries.getLast().at();
     Duration latest = last.compareTo(begin) > 0 ? last : begin;
-    boolean quiet = world.clock().elapsed().minus(latest).compareTo(QUIET) >= 0;
+    boolean quiet = engine.clock().elapsed().minus(latest).compareTo(QUIET) >= 0;
     return quiet || isComplete() || status().breaker().state() instanceof BreakerOpenState;
   }
 

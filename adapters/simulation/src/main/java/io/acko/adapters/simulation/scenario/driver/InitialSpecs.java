@@ -25,12 +25,12 @@ final class InitialSpecs {
 
   /** Returns the initial specs by name, each merged over the one that {@code like} names. */
   static SortedMap<String, InitialSpec> all() {
-    SortedMap<String, InitialSpec> scenes = new TreeMap<>();
+    SortedMap<String, InitialSpec> specs = new TreeMap<>();
     JsonObject given = section("scenes");
     for (String name : given.entries().keySet()) {
-      scenes.put(name, initialSpec(name, given.map(name), given));
+      specs.put(name, initialSpec(name, given.map(name), given));
     }
-    return scenes;
+    return specs;
   }
 
   private static InitialSpec initialSpec(String name, JsonObject own, JsonObject all) {

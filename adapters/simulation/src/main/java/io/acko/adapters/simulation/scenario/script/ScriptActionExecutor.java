@@ -71,7 +71,7 @@ final class ScriptActionExecutor {
               });
       case ScriptAction.Crash(String name) -> onPod(name, this::crash);
       case ScriptAction.Delete(String name) -> onPod(name, this::delete);
-      case ScriptAction.ApiErrors trouble -> done(() -> injectApiFault(trouble));
+      case ScriptAction.ApiErrors errors -> done(() -> injectApiFault(errors));
       case ScriptAction.Slow pod -> onPod(pod.pod(), _ -> slowDown(pod));
       case ScriptAction.Force() -> done(this::force);
       case ScriptAction.OperatorCrash() -> done(env.operator()::crash);
@@ -130,9 +130,9 @@ final class ScriptActionExecutor {
     env.user().delete(Kinds.POD, pod.name());
   }
 
-  private void injectApiFault(ScriptAction.ApiErrors trouble) {
-    fault(trouble.description());
-    apiFaults.begin(trouble);
+  private void injectApiFault(ScriptAction.ApiErrors errors) {
+    fault(errors.description());
+    apiFaults.begin(errors);
   }
 
   private void slowDown(ScriptAction.Slow scriptAction) {

@@ -32,7 +32,7 @@ public final class ScriptRunner {
 
   private final Script script;
   private final SimulationEnvironment env;
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final TimelineRecorder recorder;
   private final ScriptedNodes nodes;
   private final ScriptActionExecutor executor;
@@ -50,13 +50,13 @@ public final class ScriptRunner {
             TRACE_KEPT,
             script.cluster(),
             speed(script.migrationSlowdown()));
-    world = env.engine();
-    ScriptedApiFaults apiFaults = new ScriptedApiFaults(world);
+    engine = env.engine();
+    ScriptedApiFaults apiFaults = new ScriptedApiFaults(engine);
     recorder = new TimelineRecorder(env, script.cluster());
     nodes = new ScriptedNodes(env, script.nodes(), recorder);
     executor = new ScriptActionExecutor(env, script.cluster(), nodes, apiFaults, recorder);
     quiescence = new QuiescenceCheck(env, nodes, apiFaults);
-    violations = new OracleViolations(world);
+    violations = new OracleViolations(engine);
     env.operator().addListener(new NoExceptionOracle(violations));
     env.kubernetes().store().listen(disrupted);
   }
@@ -84,12 +84,12 @@ public final class ScriptRunner {
 
   private RunRecording run(String title) {
     create();
-    if (!world.runUntil(quiescence::isQuiescent, CREATION)) {
+    if (!engine.runUntil(quiescence::isQuiescent, CREATION)) {
       problem("the initial cluster did not become ready: " + quiescence.pendingWork());
       return recorder.finish(title, problems);
     }
     recorder.restart();
-    begin = world.clock().elapsed();
+    begin = engine.clock().elapsed();
     write();
     if (script.events().stream().allMatch(this::execute)) {
       awaitStable();
@@ -132,12 +132,12 @@ public final class ScriptRunner {
         switch (event.trigger()) {
           case Trigger.At(Duration since) -> {
             Duration wait = since.minus(recorder.sinceBegin());
-            world.run(wait.isNegative() ? Duration.ZERO : wait);
+            engine.run(wait.isNegative() ? Duration.ZERO : wait);
             yield true;
           }
           case Trigger.Settled() ->
-              world.runUntil(() -> quiescence.isQuiescent() || quiescence.isHibernated(), left());
-          case Trigger.Rolling() -> world.runUntil(disrupted::any, left());
+              engine.runUntil(() -> quiescence.isQuiescent() || quiescence.isHibernated(), left());
+          case Trigger.Rolling() -> engine.runUntil(disrupted::any, left());
         };
     if (!triggered) {
       problem(
@@ -151,9 +151,9 @@ public final class ScriptRunner {
   }
 
   private void awaitStable() {
-    boolean settled = world.runUntil(quiescence::isQuiescent, left());
-    world.run(AFTERWARDS);
-    if (!settled || !world.runUntil(quiescence::isQuiescent, left())) {
+    boolean settled = engine.runUntil(quiescence::isQuiescent, left());
+    engine.run(AFTERWARDS);
+    if (!settled || !engine.runUntil(quiescence::isQuiescent, left())) {
       problem("the cluster did not become stable: " + quiescence.pendingWork());
     }
   }
@@ -171,6 +171,6 @@ public final class ScriptRunner {
   }
 
   private void problem(String text) {
-    problems.add(new ObservedProblem(world.clock().elapsed().minus(begin), text));
+    problems.add(new ObservedProblem(engine.clock().elapsed().minus(begin), text));
   }
 }

@@ -12,31 +12,31 @@ import java.util.Optional;
 
 /** Injects the API server faults of a scenario file. */
 final class ScriptedApiFaults implements FaultInjectingApi.FaultSource {
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final RandomStream random;
-  private final List<ActiveFault> troubles = new ArrayList<>();
+  private final List<ActiveFault> activeFaults = new ArrayList<>();
 
   private record ActiveFault(ApiFault fault, double share, Instant until) {}
 
-  ScriptedApiFaults(SimulationEngine world) {
-    this.world = world;
-    this.random = world.seed().stream("script-api");
+  ScriptedApiFaults(SimulationEngine engine) {
+    this.engine = engine;
+    this.random = engine.seed().stream("script-api");
   }
 
   void begin(ScriptAction.ApiErrors action) {
-    troubles.add(
-        new ActiveFault(action.fault(), action.rate(), world.now().plus(action.duration())));
+    activeFaults.add(
+        new ActiveFault(action.fault(), action.rate(), engine.now().plus(action.duration())));
   }
 
   boolean isInactive() {
-    return troubles.stream().noneMatch(trouble -> world.now().isBefore(trouble.until()));
+    return activeFaults.stream().noneMatch(active -> engine.now().isBefore(active.until()));
   }
 
   @Override
   public Optional<ApiFault> fault(FaultInjectingApi.Verb verb, ObjectKey key) {
-    for (ActiveFault trouble : troubles) {
-      if (world.now().isBefore(trouble.until()) && random.happens(trouble.share())) {
-        return Optional.of(trouble.fault());
+    for (ActiveFault active : activeFaults) {
+      if (engine.now().isBefore(active.until()) && random.happens(active.share())) {
+        return Optional.of(active.fault());
       }
     }
     return Optional.empty();

@@ -38,7 +38,7 @@ public final class FailureReport {
   }
 
   /** Returns the line for {@code seeds.txt}. */
-  static String line(SimulationResult failed, LocalDate today) {
+  private static String line(SimulationResult failed, LocalDate today) {
     String why =
         failed.violations().stream().map(OracleViolation::oracle).findFirst().orElse("nothing");
     return failed.profile().text() + " " + failed.seed() + " " + today + " " + why;

@@ -53,7 +53,7 @@ public final class Shrinker {
     while (smaller && !trials.isExhausted()) {
       smaller = families(trials);
       smaller |= parts(trials);
-      smaller |= new ValueShrinker(trials).lessen();
+      smaller |= new ValueShrinker(trials).shrinkValues();
     }
     trials.shorten();
     return new ShrinkResult(

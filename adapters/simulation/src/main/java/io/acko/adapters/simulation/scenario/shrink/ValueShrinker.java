@@ -20,7 +20,7 @@ final class ValueShrinker {
   }
 
   /** Returns whether any value was reduced. */
-  boolean lessen() {
+  boolean shrinkValues() {
     boolean smaller = false;
     for (int i = 0; i < trials.left().size(); i++) {
       Optional<RandomChoice> less = less(trials.left().get(i));

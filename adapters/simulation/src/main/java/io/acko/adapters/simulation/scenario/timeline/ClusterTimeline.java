@@ -45,8 +45,8 @@ public record ClusterTimeline(List<PodTimeline> pods, List<ClusterSample> sample
   ClusterTimeline within(Duration begin, Duration end) {
     return new ClusterTimeline(
         pods.stream()
-            .map(lane -> within(lane, begin, end))
-            .filter(lane -> !lane.intervals().isEmpty())
+            .map(podTimeline -> within(podTimeline, begin, end))
+            .filter(podTimeline -> !podTimeline.intervals().isEmpty())
             .toList(),
         samples.stream()
             .filter(level -> level.at().compareTo(begin) >= 0 && level.at().compareTo(end) <= 0)
@@ -54,10 +54,10 @@ public record ClusterTimeline(List<PodTimeline> pods, List<ClusterSample> sample
             .toList());
   }
 
-  private static PodTimeline within(PodTimeline lane, Duration begin, Duration end) {
+  private static PodTimeline within(PodTimeline podTimeline, Duration begin, Duration end) {
     return new PodTimeline(
-        lane.pod(),
-        lane.intervals().stream()
+        podTimeline.pod(),
+        podTimeline.intervals().stream()
             .filter(stay -> stay.touches(begin, end))
             .map(stay -> stay.within(begin, end))
             .toList());

@@ -24,14 +24,14 @@ import java.util.List;
 
 /** Records store changes and operator writes as timeline entries. */
 public final class EventLogRecorder implements StoreChange.Listener, OperatorListener {
-  private final SimulationEngine world;
+  private final SimulationEngine engine;
   private final ObjectStore store;
   private final ClusterKey cluster;
   private final List<Entry> entries = new ArrayList<>();
 
   /** Creates a recorder. The caller registers it with the store and the operator. */
-  public EventLogRecorder(SimulationEngine world, ObjectStore store, ClusterKey cluster) {
-    this.world = world;
+  public EventLogRecorder(SimulationEngine engine, ObjectStore store, ClusterKey cluster) {
+    this.engine = engine;
     this.store = store;
     this.cluster = cluster;
   }
@@ -113,7 +113,7 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
                 .count();
     entries.add(
         new Entry(
-            world.clock().elapsed(),
+            engine.clock().elapsed(),
             actor,
             text,
             switch (status.breaker().state()) {

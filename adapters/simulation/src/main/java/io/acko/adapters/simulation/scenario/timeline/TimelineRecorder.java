@@ -113,8 +113,8 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
     now.forEach(this::end);
     now.clear();
     Duration end = elapsed();
-    List<PodTimeline> lanes = new ArrayList<>();
-    past.forEach((pod, stays) -> lanes.add(new PodTimeline(pod, stays)));
+    List<PodTimeline> podTimelines = new ArrayList<>();
+    past.forEach((pod, stays) -> podTimelines.add(new PodTimeline(pod, stays)));
     EventLog timeline =
         new EventLog(
             recorder.entries().stream()
@@ -127,7 +127,7 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
         title,
         env.engine().seed().value(),
         timeline,
-        new ClusterTimeline(lanes, levels).within(begin, end),
+        new ClusterTimeline(podTimelines, levels).within(begin, end),
         problems);
   }
 

@@ -24,7 +24,7 @@ class StateDependentInfoTest {
     STATES.put("moving", lab -> asked(three(lab).stop("A1").reconcileRun(2_600), "A2"));
     STATES.put("conflict", StateDependentInfoTest::conflict);
     STATES.put("orphan", StateDependentInfoTest::orphan);
-    STATES.put("twin", StateDependentInfoTest::twin);
+    STATES.put("twin", StateDependentInfoTest::duplicateNodeId);
     STATES.put("elsewhere", StateDependentInfoTest::elsewhere);
   }
 
@@ -51,7 +51,7 @@ class StateDependentInfoTest {
     return asked(lab.reconcileRun(4_000).stop("A2").reconcileRun(12_000), "A1");
   }
 
-  private static String twin(TestMesh lab) {
+  private static String duplicateNodeId(TestMesh lab) {
     lab.start("A1").reconcileRun(3_000);
     lab.startAs("A2", TestMesh.conf("A1", 2, "memory"), "other");
     return asked(lab.reconcileRun(1_000), "A1");

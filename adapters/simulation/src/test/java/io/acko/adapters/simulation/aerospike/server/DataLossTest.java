@@ -77,12 +77,12 @@ class DataLossTest {
   @Test
   void writesAreInDoubtUntilNodeLossIsDetected() {
     lab.start("A1", "A2", "A3").reconcileRun(3_000).stop("A1").reconcileRun(500);
-    long doubtful = 0;
+    long inDoubt = 0;
     for (int i = 0; i < 300; i++) {
       DataPath.Write written = lab.through("A3").write("key-" + i, "v", lab.now());
-      doubtful += written instanceof DataPath.Write.InDoubt ? 1 : 0;
+      inDoubt += written instanceof DataPath.Write.InDoubt ? 1 : 0;
     }
-    assertThat(doubtful).isBetween(150L, 250L);
+    assertThat(inDoubt).isBetween(150L, 250L);
     lab.reconcileRun(2_500);
     assertThat(lab.through("A3").write("key-0", "w", lab.now()))
         .isInstanceOf(DataPath.Write.Acked.class);

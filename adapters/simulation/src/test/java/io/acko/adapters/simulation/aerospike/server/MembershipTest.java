@@ -80,15 +80,15 @@ class MembershipTest {
   void migrationsReadZeroWhileARebalanceIsDue() {
     three();
     lab.stop("A1");
-    boolean lied = false;
+    boolean stale = false;
     for (int i = 0; i < 3_000; i++) {
       ClusterView two = lab.reconcileRun(1).standing("A2");
       if (two.size() == 2 && !two.migrateAllowed()) {
-        lied = true;
+        stale = true;
         assertThat(lab.remaining()).isZero();
       }
     }
-    assertThat(lied).isTrue();
+    assertThat(stale).isTrue();
     assertThat(lab.moves("A2")).isEqualTo("1421/1349");
   }
 

@@ -17,7 +17,6 @@ import java.util.TreeSet;
 public final class TestMesh {
   private final Mesh mesh;
   private final TreeMap<String, Server> servers = new TreeMap<>();
-  private HostEnvironment host = HostEnvironment.GOOD;
   private long now = 1_780_000_000_000L;
 
   public TestMesh(MeshSettings settings, long seed) {
@@ -52,12 +51,6 @@ public final class TestMesh {
 
   public List<Server> running() {
     return servers.values().stream().filter(Server::isRunning).toList();
-  }
-
-  /** Sets the host properties for servers started later. */
-  public TestMesh on(HostEnvironment machine) {
-    host = machine;
-    return this;
   }
 
   /** Starts one server per id with the default configuration. */
@@ -96,7 +89,7 @@ public final class TestMesh {
                 new TreeMap<>(
                     Map.of("/opt/aerospike/smd", storage + "/smd", "/data", storage + "/data")),
                 storage),
-            host,
+            HostEnvironment.GOOD,
             Optional.empty());
     Server server = mesh.start(order, now);
     servers.put(name, server);

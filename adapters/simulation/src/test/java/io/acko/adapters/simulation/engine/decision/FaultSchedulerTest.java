@@ -17,24 +17,24 @@ class FaultSchedulerTest {
 
   /** A small run with all three types of choices. */
   private static final class Small {
-    private final SimulationEngine world = new SimulationEngine(new Seed(5));
-    private final FaultScheduler scheduler = new FaultScheduler(world);
-    private final RandomStream random = world.seed().stream("small");
+    private final SimulationEngine engine = new SimulationEngine(new Seed(5));
+    private final FaultScheduler scheduler = new FaultScheduler(engine);
+    private final RandomStream random = engine.seed().stream("small");
     private final List<String> done = new ArrayList<>();
 
     Small runScenario() {
       done.add("size " + scheduler.number("cluster", "size", 2 + random.nextInt(9), 2));
       scheduler.plan("user", 6, this::drawn, this::act);
       FaultPoint writes = scheduler.faultPoint("write");
-      RandomStream faults = world.seed().stream("faults");
+      RandomStream faults = engine.seed().stream("faults");
       for (int i = 0; i < 40; i++) {
-        world.run(Duration.ofSeconds(10));
+        engine.run(Duration.ofSeconds(10));
         int now = i;
         Optional<String> hit =
             writes.next(i < 30, () -> faults.happens(0.3) ? Optional.of("500") : Optional.empty());
         hit.ifPresent(what -> done.add(what + " at " + now));
       }
-      world.run(LONG);
+      engine.run(LONG);
       return this;
     }
 
@@ -89,10 +89,10 @@ class FaultSchedulerTest {
 
   @Test
   void unstartedActionIsNotRecorded() {
-    SimulationEngine world = new SimulationEngine(new Seed(1));
-    FaultScheduler scheduler = new FaultScheduler(world);
+    SimulationEngine engine = new SimulationEngine(new Seed(1));
+    FaultScheduler scheduler = new FaultScheduler(engine);
     scheduler.plan("user", 1, () -> new PlannedAction("nothing", Duration.ZERO), _ -> {});
-    world.run(LONG);
+    engine.run(LONG);
 
     assertThat(scheduler.fired()).isEmpty();
   }

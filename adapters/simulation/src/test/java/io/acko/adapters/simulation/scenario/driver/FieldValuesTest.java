@@ -31,14 +31,14 @@ class FieldValuesTest {
 
   @Test
   void everyVariationChangesSpecAndMatchesSchema() {
-    assertThat(variations().map(this::misfit).filter(text -> !text.isEmpty())).isEmpty();
+    assertThat(variations().map(this::schemaViolation).filter(text -> !text.isEmpty())).isEmpty();
   }
 
   private Stream<FieldVariation> variations() {
     return SpecLeafField.all().stream().flatMap(leaf -> fieldValues.variations(leaf).stream());
   }
 
-  private String misfit(FieldVariation variation) {
+  private String schemaViolation(FieldVariation variation) {
     CustomResourceDefinitions kind = variation.leaf().kind();
     JsonObject object =
         kind == CustomResourceDefinitions.CLUSTERS
@@ -48,7 +48,7 @@ class FieldValuesTest {
     if (changed.equals(object)) {
       return variation + " changes nothing";
     }
-    var misfits = SchemaValidator.of(kind, changed);
-    return misfits.isEmpty() ? "" : variation + " " + misfits;
+    var violations = SchemaValidator.of(kind, changed);
+    return violations.isEmpty() ? "" : variation + " " + violations;
   }
 }

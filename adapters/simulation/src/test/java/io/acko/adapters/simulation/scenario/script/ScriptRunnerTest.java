@@ -93,7 +93,7 @@ class ScriptRunnerTest {
             event(SETTLED, new ScriptAction.FailNode("demo-0-3")),
             event(SETTLED, new ScriptAction.RestoreNode("demo-0-3")),
             event(SETTLED, new ScriptAction.Force()),
-            event(SETTLED, trouble(Duration.ofMinutes(2))),
+            event(SETTLED, apiErrors(Duration.ofMinutes(2))),
             event(
                 SETTLED,
                 new ScriptAction.Slow("demo-0-0", Duration.ofSeconds(9), Duration.ofMinutes(1))),
@@ -188,7 +188,7 @@ class ScriptRunnerTest {
         .startsWith("the initial cluster did not become");
   }
 
-  private static ScriptAction trouble(Duration length) {
+  private static ScriptAction apiErrors(Duration length) {
     return new ScriptAction.ApiErrors("API server fault", ApiFault.unavailable(), 0.5, length);
   }
 

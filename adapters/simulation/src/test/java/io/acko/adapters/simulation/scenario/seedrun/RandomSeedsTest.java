@@ -84,9 +84,9 @@ class RandomSeedsTest {
   @Test
   @EnabledIfSystemProperty(named = "seed", matches = ".+")
   void replaysOneSeed() {
-    Profile world = Profile.parse(System.getProperty("profile", "swarm"));
+    Profile profile = Profile.parse(System.getProperty("profile", "swarm"));
     SimulationResult outcome =
-        Simulation.run(Scenario.of(world, Long.getLong("seed", 1)), WHOLE_TRACE);
+        Simulation.run(Scenario.of(profile, Long.getLong("seed", 1)), WHOLE_TRACE);
 
     System.out.println(outcome.text());
     assertThat(outcome.passed()).isTrue();

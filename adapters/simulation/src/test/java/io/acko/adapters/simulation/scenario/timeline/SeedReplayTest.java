@@ -60,9 +60,9 @@ class SeedReplayTest {
     RunRecording seen = new SeedReplay(Scenario.durability(3)).recording("durability");
 
     assertThat(seen.chart().pods()).isNotEmpty();
-    for (PodTimeline lane : seen.chart().pods()) {
+    for (PodTimeline podTimeline : seen.chart().pods()) {
       Duration last = Duration.ZERO;
-      for (PodInterval stay : lane.intervals()) {
+      for (PodInterval stay : podTimeline.intervals()) {
         assertThat(stay.from()).isGreaterThanOrEqualTo(last);
         assertThat(
                 stay.from().equals(last)

@@ -58,11 +58,11 @@ public final class ScriptReader {
     int nodes = number("nodes", 1, Script.MAX_NODES, Math.min(Script.MAX_NODES, size + 1));
     Duration limit = limit();
     List<Script.Writer> writers = writers(spec);
-    List<ScriptEvent> cues = new ArrayList<>();
+    List<ScriptEvent> scriptEvents = new ArrayList<>();
     EventReader events = new EventReader(versions, nodes, limit);
     file.child("events")
         .ifPresentOrElse(
-            part -> part.items().forEach(event -> events.read(event).ifPresent(cues::add)),
+            part -> part.items().forEach(event -> events.read(event).ifPresent(scriptEvents::add)),
             () -> file.error("events is missing", "list the actions under `events:`"));
     Script script =
         new Script(
@@ -73,7 +73,7 @@ public final class ScriptReader {
             number("migrationSlowdown", 1, MOST_SLOWER, 1),
             writers,
             limit,
-            cues);
+            scriptEvents);
     failOnErrors(false);
     return script;
   }

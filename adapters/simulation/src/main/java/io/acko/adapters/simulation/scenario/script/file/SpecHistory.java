@@ -143,18 +143,18 @@ final class SpecHistory {
   }
 
   private void evaluate(ParsedResource given, Optional<JsonObject> before) {
-    for (ValidationResult.Problem remark : clusters.validate(given, before).problems()) {
-      if (remark.isError() && webhook) {
+    for (ValidationResult.Problem problem : clusters.validate(given, before).problems()) {
+      if (problem.isError() && webhook) {
         errors.add(
-            given.location(remark.path())
+            given.location(problem.path())
                 + ": "
-                + remark.path()
+                + problem.path()
                 + " "
-                + remark.message()
+                + problem.message()
                 + " ["
-                + remark.rule()
+                + problem.rule()
                 + "]; "
-                + remark.fix()
+                + problem.fix()
                 + " (set `webhook: false` to simulate it without the webhook)");
       }
     }

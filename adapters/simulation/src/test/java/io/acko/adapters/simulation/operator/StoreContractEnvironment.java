@@ -37,9 +37,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The simulated store as a fixture for the port contract tests. */
-public final class StoreContractWorld implements ContractEnvironment {
-  private final SimulationEngine world = new SimulationEngine(new Seed(11));
-  private final SimulatedKubernetes kubernetes = SimulatedKubernetes.withoutControllers(world);
+public final class StoreContractEnvironment implements ContractEnvironment {
+  private final SimulationEngine engine = new SimulationEngine(new Seed(11));
+  private final SimulatedKubernetes kubernetes = SimulatedKubernetes.withoutControllers(engine);
   private final ObjectStore store = kubernetes.store();
 
   {
@@ -67,8 +67,12 @@ public final class StoreContractWorld implements ContractEnvironment {
   public OperatorProcess process() {
     OperatorProcess process =
         new OperatorProcess(
-            world, kubernetes, new SimulatedAerospike(world, store), new SimulatedLease(), _ -> {});
-    world.run(Duration.ofSeconds(1));
+            engine,
+            kubernetes,
+            new SimulatedAerospike(engine, store),
+            new SimulatedLease(),
+            _ -> {});
+    engine.run(Duration.ofSeconds(1));
     return process;
   }
 
@@ -222,7 +226,7 @@ public final class StoreContractWorld implements ContractEnvironment {
     store.create(StoreWriter.USER, pod, JsonObject.EMPTY);
     store.updateStatus(StoreWriter.KUBELET, pod, WriteCondition.ANY, readyOn(node));
     kubernetes.failNodeOf(pod, Duration.ofDays(1));
-    world.run(Duration.ofMinutes(1));
+    engine.run(Duration.ofMinutes(1));
     return kubernetes.unreachableSince(node).orElseThrow();
   }
 
@@ -266,6 +270,6 @@ public final class StoreContractWorld implements ContractEnvironment {
 
   @Override
   public void letTimePass() {
-    world.run(Duration.ofMillis(100));
+    engine.run(Duration.ofMillis(100));
   }
 }

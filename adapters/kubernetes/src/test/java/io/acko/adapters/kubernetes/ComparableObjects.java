@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Removes server-generated fields, so that objects from two API servers can be compared. */
-final class Likeness {
-  private static final Set<String> OWN =
+final class ComparableObjects {
+  private static final Set<String> GENERATED =
       Set.of(
           "uid",
           "resourceVersion",
@@ -22,7 +22,7 @@ final class Likeness {
           "deletionGracePeriodSeconds");
 
   /** Fields that only the real API server defaults. */
-  private static final Set<String> FILLED_IN =
+  private static final Set<String> DEFAULTED =
       Set.of(
           "allocateLoadBalancerNodePorts",
           "clusterIPs",
@@ -47,13 +47,13 @@ final class Likeness {
           "type",
           "updateStrategy");
 
-  private Likeness() {}
+  private ComparableObjects() {}
 
   static JsonObject plain(JsonObject object, String owner) {
     boolean custom = object.text("kind").orElse("").startsWith("Aerospike");
     JsonObject known = custom ? object : object.without("status");
     JsonObject metadata = known.map("metadata");
-    for (String name : OWN) {
+    for (String name : GENERATED) {
       metadata = metadata.without(name);
     }
     if (metadata.get("deletionTimestamp").isPresent()) {
@@ -69,7 +69,7 @@ final class Likeness {
           .forEach(
               (name, entry) -> {
                 JsonValue plain = plain(owner, entry);
-                if (!FILLED_IN.contains(name) && !plain.isEmpty()) {
+                if (!DEFAULTED.contains(name) && !plain.isEmpty()) {
                   entries.put(name, plain);
                 }
               });
