@@ -1,16 +1,37 @@
-# Generated from the chart. To update it, run ChartTest with -Dpages.write=true.
+# Generated from bootstrap/chart. To update it, run ChartFilesTest with -Dpages.write=true.
 ---
+# Source: acko/templates/poddisruptionbudget.yaml
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: aerospike-ce-kubernetes-operator
+  namespace: "acko-system"
+  labels:
+    app.kubernetes.io/name: aerospike-ce-kubernetes-operator
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: aerospike-ce-kubernetes-operator
+
+---
+# Source: acko/templates/rbac.yaml
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: aerospike-ce-kubernetes-operator
   namespace: "acko-system"
+  labels:
+    app.kubernetes.io/name: aerospike-ce-kubernetes-operator
 ---
+# Source: acko/templates/rbac.yaml
 # Namespaced resources. Bound cluster-wide or in each watched namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: aerospike-ce-kubernetes-operator-manager
+  labels:
+    app.kubernetes.io/name: aerospike-ce-kubernetes-operator
 rules:
   - apiGroups: [acko.io]
     resources: [aerospikeclusters]
@@ -79,11 +100,14 @@ rules:
     resources: [events]
     verbs: [create, list]
 ---
+# Source: acko/templates/rbac.yaml
 # Cluster-scoped resources.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: aerospike-ce-kubernetes-operator-cluster
+  labels:
+    app.kubernetes.io/name: aerospike-ce-kubernetes-operator
 rules:
   - apiGroups: [acko.io]
     resources: [aerospikeclustertemplates]
@@ -109,10 +133,66 @@ rules:
     resourceNames: ["aerospike-ce-kubernetes-operator-validating"]
     verbs: [get, patch]
 ---
+# Source: acko/templates/rbac.yaml
+# Aggregated into the built-in view, edit and admin roles. Templates are cluster-scoped, so
+# changing them requires a ClusterRoleBinding.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: aerospike-ce-kubernetes-operator-view
+  labels:
+    app.kubernetes.io/name: aerospike-ce-kubernetes-operator
+    rbac.authorization.k8s.io/aggregate-to-view: "true"
+rules:
+  - apiGroups: [acko.io]
+    resources: [aerospikeclusters, aerospikeclusters/status, aerospikeclusters/scale, aerospikeclustertemplates]
+    verbs: [get, list, watch]
+  - apiGroups: [acko.io]
+    resources: [aerospikebackups, aerospikerestores, aerospikebackupschedules]
+    verbs: [get, list, watch]
+---
+# Source: acko/templates/rbac.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: aerospike-ce-kubernetes-operator-edit
+  labels:
+    app.kubernetes.io/name: aerospike-ce-kubernetes-operator
+    rbac.authorization.k8s.io/aggregate-to-edit: "true"
+    rbac.authorization.k8s.io/aggregate-to-admin: "true"
+rules:
+  - apiGroups: [acko.io]
+    resources: [aerospikeclusters, aerospikeclusters/scale, aerospikeclustertemplates]
+    verbs: [create, update, patch, delete, deletecollection]
+  - apiGroups: [acko.io]
+    resources: [aerospikebackups, aerospikerestores, aerospikebackupschedules]
+    verbs: [create, update, patch, delete, deletecollection]
+
+---
+# Source: acko/templates/rbac-binding.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: aerospike-ce-kubernetes-operator-manager
+  labels:
+    app.kubernetes.io/name: aerospike-ce-kubernetes-operator
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: aerospike-ce-kubernetes-operator-manager
+subjects:
+  - kind: ServiceAccount
+    name: aerospike-ce-kubernetes-operator
+    namespace: "acko-system"
+
+---
+# Source: acko/templates/rbac.yaml
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
   name: aerospike-ce-kubernetes-operator-cluster
+  labels:
+    app.kubernetes.io/name: aerospike-ce-kubernetes-operator
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -122,11 +202,14 @@ subjects:
     name: aerospike-ce-kubernetes-operator
     namespace: "acko-system"
 ---
+# Source: acko/templates/rbac.yaml
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: aerospike-ce-kubernetes-operator-leader-election
   namespace: "acko-system"
+  labels:
+    app.kubernetes.io/name: aerospike-ce-kubernetes-operator
 rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
@@ -140,11 +223,14 @@ rules:
     resources: [secrets]
     verbs: [create]
 ---
+# Source: acko/templates/rbac.yaml
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: aerospike-ce-kubernetes-operator-leader-election
   namespace: "acko-system"
+  labels:
+    app.kubernetes.io/name: aerospike-ce-kubernetes-operator
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -154,63 +240,42 @@ subjects:
     name: aerospike-ce-kubernetes-operator
     namespace: "acko-system"
 ---
-# Aggregated into the built-in view, edit and admin roles. Templates are cluster-scoped, so
-# changing them requires a ClusterRoleBinding.
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRole
+# Source: acko/templates/metrics.yaml
+apiVersion: v1
+kind: Service
 metadata:
-  name: aerospike-ce-kubernetes-operator-view
-  labels:
-    rbac.authorization.k8s.io/aggregate-to-view: "true"
-rules:
-  - apiGroups: [acko.io]
-    resources: [aerospikeclusters, aerospikeclusters/status, aerospikeclusters/scale, aerospikeclustertemplates]
-    verbs: [get, list, watch]
-  - apiGroups: [acko.io]
-    resources: [aerospikebackups, aerospikerestores, aerospikebackupschedules]
-    verbs: [get, list, watch]
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRole
-metadata:
-  name: aerospike-ce-kubernetes-operator-edit
-  labels:
-    rbac.authorization.k8s.io/aggregate-to-edit: "true"
-    rbac.authorization.k8s.io/aggregate-to-admin: "true"
-rules:
-  - apiGroups: [acko.io]
-    resources: [aerospikeclusters, aerospikeclusters/scale, aerospikeclustertemplates]
-    verbs: [create, update, patch, delete, deletecollection]
-  - apiGroups: [acko.io]
-    resources: [aerospikebackups, aerospikerestores, aerospikebackupschedules]
-    verbs: [create, update, patch, delete, deletecollection]
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata:
-  name: aerospike-ce-kubernetes-operator-manager
-roleRef:
-  apiGroup: rbac.authorization.k8s.io
-  kind: ClusterRole
-  name: aerospike-ce-kubernetes-operator-manager
-subjects:
-  - kind: ServiceAccount
-    name: aerospike-ce-kubernetes-operator
-    namespace: "acko-system"
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: aerospike-ce-kubernetes-operator
+  name: aerospike-ce-kubernetes-operator-metrics
   namespace: "acko-system"
   labels:
     app.kubernetes.io/name: aerospike-ce-kubernetes-operator
 spec:
-  maxUnavailable: 1
   selector:
-    matchLabels:
-      app.kubernetes.io/name: aerospike-ce-kubernetes-operator
+    app.kubernetes.io/name: aerospike-ce-kubernetes-operator
+  ports:
+    - name: telemetry
+      port: 8080
+      targetPort: telemetry
+
 ---
+# Source: acko/templates/webhook-service.yaml
+apiVersion: v1
+kind: Service
+metadata:
+  name: aerospike-ce-kubernetes-operator-webhook
+  namespace: "acko-system"
+  labels:
+    app.kubernetes.io/name: aerospike-ce-kubernetes-operator
+spec:
+  # All replicas serve the webhook, not only the leader.
+  selector:
+    app.kubernetes.io/name: aerospike-ce-kubernetes-operator
+  ports:
+    - name: https
+      port: 443
+      targetPort: 9443
+
+---
+# Source: acko/templates/deployment.yaml
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -267,19 +332,19 @@ spec:
               sleep:
                 seconds: 5
           startupProbe:
+            failureThreshold: 300
             httpGet:
               path: /healthz
               port: telemetry
             periodSeconds: 1
             timeoutSeconds: 5
-            failureThreshold: 300
           livenessProbe:
+            failureThreshold: 6
             httpGet:
               path: /healthz
               port: telemetry
             periodSeconds: 10
             timeoutSeconds: 5
-            failureThreshold: 6
           readinessProbe:
             httpGet:
               path: /readyz
@@ -294,178 +359,206 @@ spec:
               memory: 256Mi
           securityContext:
             allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
             capabilities:
-              drop: [ALL]
+              drop:
+              - ALL
+            readOnlyRootFilesystem: true
           volumeMounts:
             - name: tmp
               mountPath: /tmp
       volumes:
         - name: tmp
           emptyDir: {}
+
 ---
-apiVersion: v1
-kind: Service
-metadata:
-  name: aerospike-ce-kubernetes-operator-metrics
-  namespace: "acko-system"
-  labels:
-    app.kubernetes.io/name: aerospike-ce-kubernetes-operator
-spec:
-  selector:
-    app.kubernetes.io/name: aerospike-ce-kubernetes-operator
-  ports:
-    - name: telemetry
-      port: 8080
-      targetPort: telemetry
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: aerospike-ce-kubernetes-operator-webhook
-  namespace: "acko-system"
-  labels:
-    app.kubernetes.io/name: aerospike-ce-kubernetes-operator
-spec:
-  # All replicas serve the webhook, not only the leader.
-  selector:
-    app.kubernetes.io/name: aerospike-ce-kubernetes-operator
-  ports:
-    - name: https
-      port: 443
-      targetPort: 9443
----
+# Source: acko/templates/webhook.yaml
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
 metadata:
   name: aerospike-ce-kubernetes-operator-mutating
   labels:
     app.kubernetes.io/name: aerospike-ce-kubernetes-operator
+  annotations:
+    admissions.enforcer/disabled: "true"
 webhooks:
   - name: maerospikecluster.kb.io
-    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /mutate-acko-io-v1alpha1-aerospikecluster}}
+    clientConfig:
+      service:
+        name: aerospike-ce-kubernetes-operator-webhook
+        namespace: "acko-system"
+        port: 443
+        path: /mutate-acko-io-v1alpha1-aerospikecluster
+    failurePolicy: Fail
+    sideEffects: None
+    timeoutSeconds: 10
+    admissionReviewVersions: [v1]
     rules:
       - apiGroups: [acko.io]
         apiVersions: [v1alpha1]
         operations: [CREATE, UPDATE]
         resources: [aerospikeclusters]
+        scope: "*"
     # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
-      - name: is-not-on-its-way-out
+      - name: is-not-being-deleted
         expression: "!has(object.metadata.deletionTimestamp)"
+  - name: maerospikeclustertemplate.kb.io
+    clientConfig:
+      service:
+        name: aerospike-ce-kubernetes-operator-webhook
+        namespace: "acko-system"
+        port: 443
+        path: /mutate-acko-io-v1alpha1-aerospikeclustertemplate
     failurePolicy: Fail
     sideEffects: None
     timeoutSeconds: 10
     admissionReviewVersions: [v1]
-  - name: maerospikeclustertemplate.kb.io
-    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /mutate-acko-io-v1alpha1-aerospikeclustertemplate}}
     rules:
       - apiGroups: [acko.io]
         apiVersions: [v1alpha1]
         operations: [CREATE, UPDATE]
         resources: [aerospikeclustertemplates]
+        scope: "*"
     # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
-      - name: is-not-on-its-way-out
+      - name: is-not-being-deleted
         expression: "!has(object.metadata.deletionTimestamp)"
-    failurePolicy: Fail
-    sideEffects: None
-    timeoutSeconds: 10
-    admissionReviewVersions: [v1]
 ---
+# Source: acko/templates/webhook.yaml
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
   name: aerospike-ce-kubernetes-operator-validating
   labels:
     app.kubernetes.io/name: aerospike-ce-kubernetes-operator
+  annotations:
+    admissions.enforcer/disabled: "true"
 webhooks:
   - name: vaerospikecluster.kb.io
-    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /validate-acko-io-v1alpha1-aerospikecluster}}
+    clientConfig:
+      service:
+        name: aerospike-ce-kubernetes-operator-webhook
+        namespace: "acko-system"
+        port: 443
+        path: /validate-acko-io-v1alpha1-aerospikecluster
+    failurePolicy: Fail
+    sideEffects: None
+    timeoutSeconds: 10
+    admissionReviewVersions: [v1]
     rules:
       - apiGroups: [acko.io]
         apiVersions: [v1alpha1]
         operations: [CREATE, UPDATE]
         resources: [aerospikeclusters, aerospikeclusters/scale]
+        scope: "*"
     # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
-      - name: is-not-on-its-way-out
+      - name: is-not-being-deleted
         expression: "!has(object.metadata.deletionTimestamp)"
+  - name: vaerospikeclustertemplate.kb.io
+    clientConfig:
+      service:
+        name: aerospike-ce-kubernetes-operator-webhook
+        namespace: "acko-system"
+        port: 443
+        path: /validate-acko-io-v1alpha1-aerospikeclustertemplate
     failurePolicy: Fail
     sideEffects: None
     timeoutSeconds: 10
     admissionReviewVersions: [v1]
+    rules:
+      - apiGroups: [acko.io]
+        apiVersions: [v1alpha1]
+        operations: [CREATE, UPDATE]
+        resources: [aerospikeclustertemplates]
+        scope: "*"
+    # Skipped during deletion, so that finalizers can be removed while the webhook is down.
+    matchConditions:
+      - name: is-not-being-deleted
+        expression: "!has(object.metadata.deletionTimestamp)"
+  - name: vaerospikebackup.kb.io
+    clientConfig:
+      service:
+        name: aerospike-ce-kubernetes-operator-webhook
+        namespace: "acko-system"
+        port: 443
+        path: /validate-acko-io-v1alpha1-aerospikebackup
+    failurePolicy: Fail
+    sideEffects: None
+    timeoutSeconds: 10
+    admissionReviewVersions: [v1]
+    rules:
+      - apiGroups: [acko.io]
+        apiVersions: [v1alpha1]
+        operations: [CREATE, UPDATE]
+        resources: [aerospikebackups]
+        scope: "*"
+    # Skipped during deletion, so that finalizers can be removed while the webhook is down.
+    matchConditions:
+      - name: is-not-being-deleted
+        expression: "!has(object.metadata.deletionTimestamp)"
+  - name: vaerospikerestore.kb.io
+    clientConfig:
+      service:
+        name: aerospike-ce-kubernetes-operator-webhook
+        namespace: "acko-system"
+        port: 443
+        path: /validate-acko-io-v1alpha1-aerospikerestore
+    failurePolicy: Fail
+    sideEffects: None
+    timeoutSeconds: 10
+    admissionReviewVersions: [v1]
+    rules:
+      - apiGroups: [acko.io]
+        apiVersions: [v1alpha1]
+        operations: [CREATE, UPDATE]
+        resources: [aerospikerestores]
+        scope: "*"
+    # Skipped during deletion, so that finalizers can be removed while the webhook is down.
+    matchConditions:
+      - name: is-not-being-deleted
+        expression: "!has(object.metadata.deletionTimestamp)"
+  - name: vaerospikebackupschedule.kb.io
+    clientConfig:
+      service:
+        name: aerospike-ce-kubernetes-operator-webhook
+        namespace: "acko-system"
+        port: 443
+        path: /validate-acko-io-v1alpha1-aerospikebackupschedule
+    failurePolicy: Fail
+    sideEffects: None
+    timeoutSeconds: 10
+    admissionReviewVersions: [v1]
+    rules:
+      - apiGroups: [acko.io]
+        apiVersions: [v1alpha1]
+        operations: [CREATE, UPDATE]
+        resources: [aerospikebackupschedules]
+        scope: "*"
+    # Skipped during deletion, so that finalizers can be removed while the webhook is down.
+    matchConditions:
+      - name: is-not-being-deleted
+        expression: "!has(object.metadata.deletionTimestamp)"
   - name: daerospikecluster.kb.io
-    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /validate-acko-io-v1alpha1-aerospikecluster}}
+    clientConfig:
+      service:
+        name: aerospike-ce-kubernetes-operator-webhook
+        namespace: "acko-system"
+        port: 443
+        path: /validate-acko-io-v1alpha1-aerospikecluster
+    failurePolicy: Fail
+    sideEffects: None
+    timeoutSeconds: 10
+    admissionReviewVersions: [v1]
     rules:
       - apiGroups: [acko.io]
         apiVersions: [v1alpha1]
         operations: [DELETE]
         resources: [aerospikeclusters]
+        scope: "*"
     # Called only for protected clusters, so other deletions do not depend on the webhook.
     matchConditions:
       - name: is-protected
         expression: >-
           has(oldObject.spec.lifecycle) && has(oldObject.spec.lifecycle.deletionProtection)
           && oldObject.spec.lifecycle.deletionProtection && !has(oldObject.metadata.deletionTimestamp)
-    failurePolicy: Fail
-    sideEffects: None
-    timeoutSeconds: 10
-    admissionReviewVersions: [v1]
-  - name: vaerospikebackup.kb.io
-    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /validate-acko-io-v1alpha1-aerospikebackup}}
-    rules:
-      - apiGroups: [acko.io]
-        apiVersions: [v1alpha1]
-        operations: [CREATE, UPDATE]
-        resources: [aerospikebackups]
-    matchConditions:
-      - name: is-not-on-its-way-out
-        expression: "!has(object.metadata.deletionTimestamp)"
-    failurePolicy: Fail
-    sideEffects: None
-    timeoutSeconds: 10
-    admissionReviewVersions: [v1]
-  - name: vaerospikerestore.kb.io
-    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /validate-acko-io-v1alpha1-aerospikerestore}}
-    rules:
-      - apiGroups: [acko.io]
-        apiVersions: [v1alpha1]
-        operations: [CREATE, UPDATE]
-        resources: [aerospikerestores]
-    matchConditions:
-      - name: is-not-on-its-way-out
-        expression: "!has(object.metadata.deletionTimestamp)"
-    failurePolicy: Fail
-    sideEffects: None
-    timeoutSeconds: 10
-    admissionReviewVersions: [v1]
-  - name: vaerospikebackupschedule.kb.io
-    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /validate-acko-io-v1alpha1-aerospikebackupschedule}}
-    rules:
-      - apiGroups: [acko.io]
-        apiVersions: [v1alpha1]
-        operations: [CREATE, UPDATE]
-        resources: [aerospikebackupschedules]
-    matchConditions:
-      - name: is-not-on-its-way-out
-        expression: "!has(object.metadata.deletionTimestamp)"
-    failurePolicy: Fail
-    sideEffects: None
-    timeoutSeconds: 10
-    admissionReviewVersions: [v1]
-  - name: vaerospikeclustertemplate.kb.io
-    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /validate-acko-io-v1alpha1-aerospikeclustertemplate}}
-    rules:
-      - apiGroups: [acko.io]
-        apiVersions: [v1alpha1]
-        operations: [CREATE, UPDATE]
-        resources: [aerospikeclustertemplates]
-    # Skipped during deletion, so that finalizers can be removed while the webhook is down.
-    matchConditions:
-      - name: is-not-on-its-way-out
-        expression: "!has(object.metadata.deletionTimestamp)"
-    failurePolicy: Fail
-    sideEffects: None
-    timeoutSeconds: 10
-    admissionReviewVersions: [v1]

@@ -1,13 +1,9 @@
 package io.acko.bootstrap;
 
-import io.acko.adapters.cli.install.Chart;
-import io.acko.adapters.cli.install.Installer;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.bootstrap.config.OperatorSettings;
 import io.acko.bootstrap.config.Setting;
 import io.acko.bootstrap.lifecycle.Operator;
-import io.acko.bootstrap.lifecycle.SystemTimeSource;
-import io.acko.bootstrap.wiring.CommandLineModule;
 import io.acko.bootstrap.wiring.Injectors;
 import io.acko.bootstrap.wiring.OperatorModule;
 import java.io.PrintWriter;
@@ -23,13 +19,6 @@ public final class Wiring {
     return Injectors.wire(
         new OperatorModule(OperatorSettings.read(given), Operator.newIdentity(), clock),
         Operator.class);
-  }
-
-  /** Returns the Helm chart that {@code acko chart} writes. */
-  public static Chart chart() {
-    return new Chart(
-        Injectors.wire(
-            new CommandLineModule(Map.of(), System.in, new SystemTimeSource()), Installer.class));
   }
 
   /** Runs a command, asserts that it succeeds and returns its output. */

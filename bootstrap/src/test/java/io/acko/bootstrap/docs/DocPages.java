@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 /** Reads the parts of the documentation that tests compare with the code. */
 public final class DocPages {
   private static final Pattern SHELL_BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
+  private static final Pattern YAML_BLOCK = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
   private static final Pattern NAMED = Pattern.compile("`([A-Z][A-Za-z0-9]{3,})`");
 
   private DocPages() {}
@@ -17,6 +18,11 @@ public final class DocPages {
   /** Returns the shell blocks of the quick start, in order. */
   public static List<String> quickStart() {
     return matches(SHELL_BLOCK, "guide/quick-start.md");
+  }
+
+  /** Returns the manifest that the quick start tells the reader to save. */
+  public static String quickStartCluster() {
+    return matches(YAML_BLOCK, "guide/quick-start.md").getFirst();
   }
 
   /** Returns the conditions, phases and reasons that the troubleshooting page names. */

@@ -41,8 +41,7 @@ class AckoMigrationTest {
       kubectl delete mutatingwebhookconfiguration %1$s-mutating-webhook-configuration
       kubectl delete validatingwebhookconfiguration %1$s-validating-webhook-configuration
       acko crds | kubectl apply --server-side --force-conflicts -f -
-      acko chart acko-chart
-      helm install acko acko-chart
+      helm install acko ./chart
       kubectl wait asc/demo -n db --for=condition=Ready --timeout=5m
       acko status demo -n db
       kubectl patch asc demo -n db --type=merge -p {"spec":{"lifecycle":{"deletionProtection":true}}}
@@ -65,7 +64,7 @@ class AckoMigrationTest {
       SortedMap<String, String> before = ObjectUids.of(rig, rig.namespace.name());
       pods.reset();
 
-      HelmRelease release = new HelmRelease(rig, folder.resolve("acko-chart"));
+      HelmRelease release = new HelmRelease(rig, folder);
       CommandRunner typist =
           new CommandRunner(rig, release, peers.name(), kubectl.orElseThrow(), folder);
       List<String> reported = new ArrayList<>();
@@ -175,7 +174,6 @@ class AckoMigrationTest {
     private String localized(String line) {
       return line.replace("-n db", "-n " + rig.namespace.name())
           .replace("aerospike-operator ", peers + " ")
-          .replace("acko-chart", folder.resolve("acko-chart").toString())
           .replace("demo.yaml", folder.resolve("demo.yaml").toString());
     }
 

@@ -28,9 +28,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Checks that the API server accepts the chart's objects and that they suffice to run a cluster.
@@ -48,17 +48,13 @@ class ChartEndToEndTest {
       settings: {log-level: warn}
       """;
 
-  @TempDir private Path folder;
-
   @Test
   void clusterBecomesReadyWithNamespacedRbac(ControlPlane controlPlane) {
     try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
       rig.stopOperator();
       String name = rig.namespace.name();
       List<HasMetadata> objects =
-          objects(
-              rig.client,
-              RenderedChart.in(folder).text("acko", name, FOR_ONE_NAMESPACE.formatted(name)));
+          objects(rig.client, RenderedChart.text("acko", name, FOR_ONE_NAMESPACE.formatted(name)));
       try {
         objects.forEach(
             one -> rig.client.resource(one).fieldValidation(Validation.STRICT).serverSideApply());
@@ -91,18 +87,28 @@ class ChartEndToEndTest {
     }
   }
 
-  /** Uses a dry run, because a webhook without a backend would break other tests. */
+  /**
+   * A field that the API server drops or changes is drift in Argo CD. Uses a dry run, because a
+   * webhook without a backend would break other tests.
+   */
   @Test
-  void apiServerAcceptsDefaultChart(ControlPlane controlPlane) {
+  void apiServerKeepsEveryFieldOfDefaultChart(ControlPlane controlPlane) {
     try (KubernetesClient client = controlPlane.newClient();
         ScratchNamespace namespace = ScratchNamespace.create(client, "chart")) {
-      List<HasMetadata> objects =
-          objects(client, RenderedChart.in(folder).text("acko", namespace.name(), ""));
+      String rendered = RenderedChart.text("acko", namespace.name(), "");
+      List<HasMetadata> objects = objects(client, rendered);
       assertThat(objects)
           .extracting(HasMetadata::getKind)
           .contains("Deployment", "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration");
 
-      assertThat(objects).allSatisfy(one -> tried(client, one));
+      var yaml = client.getKubernetesSerialization();
+      for (String document : rendered.substring("---\n".length()).split("(?m)^---$")) {
+        HasMetadata stored = tried(client, yaml.unmarshal(document));
+        assertKept(
+            stored.getKind() + " " + stored.getMetadata().getName(),
+            yaml.unmarshal(document, TreeMap.class),
+            yaml.convertValue(stored, TreeMap.class));
+      }
 
       ValidatingWebhookConfiguration spoiled =
           objects.stream()
@@ -137,8 +143,23 @@ class ChartEndToEndTest {
     }
   }
 
-  private static void tried(KubernetesClient client, HasMetadata one) {
-    client
+  private static void assertKept(String path, Object applied, Object stored) {
+    if (applied instanceof Map<?, ?> fields && stored instanceof Map<?, ?> kept) {
+      fields.forEach((name, value) -> assertKept(path + "." + name, value, kept.get(name)));
+    } else if (applied instanceof List<?> items && stored instanceof List<?> kept) {
+      assertThat(kept).as(path).hasSameSizeAs(items);
+      for (int i = 0; i < items.size(); i++) {
+        assertKept(path + "[" + i + "]", items.get(i), kept.get(i));
+      }
+    } else if (applied instanceof Number number && stored instanceof Number kept) {
+      assertThat(kept.doubleValue()).as(path).isEqualTo(number.doubleValue());
+    } else {
+      assertThat(stored).as(path).isEqualTo(applied);
+    }
+  }
+
+  private static HasMetadata tried(KubernetesClient client, HasMetadata one) {
+    return client
         .resource(one)
         .patch(
             new PatchContext.Builder()

@@ -43,11 +43,9 @@ final class HelmRelease implements AutoCloseable {
    * @param overrides chart values, as YAML
    */
   void install(String overrides) {
-    String values = "image: {repository: example/acko}\n" + overrides;
     String text =
-        RenderedChart.in(folder)
-            .text(RELEASE, rig.namespace.name(), values)
-            .replaceAll("\\{service: \\{.*path: (\\S+)}}", "{url: '" + url + "$1'}");
+        RenderedChart.text(RELEASE, rig.namespace.name(), overrides)
+            .replaceAll("service:\n(?:.*\n){3} +path: (\\S+)", "url: " + url + "$1");
     objects =
         rig.client.load(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))).items();
     objects.forEach(

@@ -32,10 +32,10 @@ import org.junit.jupiter.api.io.TempDir;
 @WithControlPlane
 class HelmTest {
   private static final String INSTALL =
-      "helm install acko acko-chart -n acko-system --create-namespace"
+      "helm install acko ./chart -n acko-system --create-namespace"
           + " --set image.repository=example/acko";
   private static final String SPACE = "acko-system";
-  private static final String NAME = "acko-aerospike-ce-kubernetes-operator";
+  private static final String NAME = "acko";
 
   @TempDir private Path folder;
 
@@ -47,31 +47,30 @@ class HelmTest {
     try (ControlPlane own = shared.another();
         KubernetesClient client = own.newClient()) {
       Shell shell = new Shell(own, folder, "");
-      paste(shell, "acko chart acko-chart");
-      paste(shell, "helm lint --strict acko-chart");
-      paste(shell, INSTALL);
-      assertThat(paste(shell, "kubectl get deploy -n acko-system")).contains(NAME + " ");
+      assertThat(shell.runScript(INSTALL))
+          .contains("kubectl rollout status deployment/" + NAME + " ");
+      assertThat(shell.runScript("kubectl get deploy -n acko-system")).contains(NAME + " ");
       List<String> trusted = trustedOnceTheOperatorRan(own, client);
 
       upgrade(shell);
       assertThat(trusted(client)).isEqualTo(trusted);
 
-      paste(shell, "helm uninstall acko -n acko-system");
+      shell.runScript("helm uninstall acko -n acko-system");
       assertThat(trusted(client)).isEmpty();
       await()
           .atMost(OperatorFixture.TIMEOUT)
           .untilAsserted(() -> shell.runScript("kubectl apply -f samples/memory-3.yaml"));
-      paste(shell, INSTALL);
+      shell.runScript(INSTALL);
       assertThat(trustedOnceTheOperatorRan(own, client))
           .as("the certificates are kept")
           .isEqualTo(trusted);
 
-      assertThat(paste(shell, "helm get manifest acko -n acko-system"))
+      assertThat(shell.runScript("helm get manifest acko -n acko-system"))
           .contains("helm.sh/resource-policy");
       // The default wait of Helm 4 fails at random during a foreground deletion (helm/helm#31766).
-      paste(shell, "helm uninstall acko -n acko-system --cascade foreground --wait=legacy");
+      shell.runScript("helm uninstall acko -n acko-system --cascade foreground --wait=legacy");
       assertThat(trusted(client)).isEmpty();
-      assertThat(paste(shell, "kubectl get asc,aerospikeclustertemplates -o yaml"))
+      assertThat(shell.runScript("kubectl get asc,aerospikeclustertemplates -o yaml"))
           .contains("name: memory-3")
           .doesNotContain("deletionTimestamp");
     }
@@ -79,9 +78,9 @@ class HelmTest {
 
   /** Changes every webhook while no operator is running that could restore the caBundle. */
   private void upgrade(Shell shell) throws IOException, InterruptedException {
-    paste(shell, "acko chart --overwrite acko-chart");
-    paste(shell, "helm upgrade acko acko-chart -n acko-system --set 'namespaces={default}'");
-    assertThat(paste(shell, "kubectl get validatingwebhookconfigurations -o yaml"))
+    shell.runScript(
+        "helm upgrade acko ./chart -n acko-system --reuse-values --set 'namespaces={default}'");
+    assertThat(shell.runScript("kubectl get validatingwebhookconfigurations -o yaml"))
         .contains("kubernetes.io/metadata.name");
   }
 
@@ -116,9 +115,5 @@ class HelmTest {
                 .map(ValidatingWebhook::getClientConfig))
         .map(one -> Objects.toString(one.getCaBundle(), ""))
         .toList();
-  }
-
-  private String paste(Shell shell, String command) throws IOException, InterruptedException {
-    return shell.runScript(command.replace("acko-chart", "'" + folder.resolve("chart") + "'"));
   }
 }

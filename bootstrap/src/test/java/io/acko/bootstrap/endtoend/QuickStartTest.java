@@ -6,6 +6,7 @@ import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.bootstrap.docs.DocPages;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -18,20 +19,22 @@ class QuickStartTest {
   @TempDir private Path bin;
 
   @Test
+  void clusterIsTheSample() {
+    assertThat(Path.of("samples/memory-3.yaml")).hasContent(DocPages.quickStartCluster());
+  }
+
+  @Test
   @Tag("F168")
   void everyCommandSucceeds(ControlPlane controlPlane) throws IOException, InterruptedException {
     Assumptions.assumeTrue(controlPlane.kubectl().isPresent());
     try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
       Shell shell = new Shell(controlPlane, bin, "--namespace=" + rig.namespace.name());
-      assertThat(DocPages.quickStart()).isNotEmpty();
-      for (String block : DocPages.quickStart()) {
-        shell.runScript(asTheRig(block));
+      assertThat(DocPages.quickStart().getFirst()).startsWith("helm install");
+      Files.writeString(bin.resolve("memory-3.yaml"), DocPages.quickStartCluster());
+      // The fixture's operator stands in for the release. HelmTest covers helm install.
+      for (String block : DocPages.quickStart().subList(1, DocPages.quickStart().size())) {
+        shell.runScript("cd '" + bin + "'\n" + block);
       }
     }
-  }
-
-  /** The fixture has already applied the CRDs, and a second field manager would conflict. */
-  private static String asTheRig(String block) {
-    return block.replace("--server-side", "--server-side --field-manager=fabric8");
   }
 }

@@ -22,7 +22,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,12 +29,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Renders the chart that {@code acko chart} writes with Helm's libraries. */
+/** Checks the objects that Helm renders from the chart. */
 @Tag("integration")
 class ChartTest {
-  private static final String NAME = "acko-aerospike-ce-kubernetes-operator";
+  private static final String NAME = "acko";
   private static final KubernetesSerialization YAML = new KubernetesSerialization();
-  private static final Path PLAIN = Path.of("deploy/acko.yaml");
+  private static final String DIGEST = "sha256:" + "1".repeat(64);
 
   /** A non-default YAML value for each chart value. */
   private static final Map<String, String> OVERRIDES =
@@ -46,6 +45,7 @@ class ChartTest {
           Map.entry("replicaCount", "replicaCount: 1"),
           Map.entry("image.repository", "image: {repository: elsewhere/acko}"),
           Map.entry("image.tag", "image: {tag: 9.9.9}"),
+          Map.entry("image.digest", "image: {digest: '" + DIGEST + "'}"),
           Map.entry("image.pullPolicy", "image: {pullPolicy: Always}"),
           Map.entry("imagePullSecrets", "imagePullSecrets: [{name: keys}]"),
           Map.entry("serviceAccount.annotations", "serviceAccount: {annotations: {a: b}}"),
@@ -81,9 +81,17 @@ class ChartTest {
           Map.entry("podDisruptionBudget.enabled", "podDisruptionBudget: {enabled: false}"),
           Map.entry(
               "podDisruptionBudget.maxUnavailable", "podDisruptionBudget: {maxUnavailable: 2}"),
-          Map.entry("resources.requests.cpu", "resources: {requests: {cpu: 200m}}"),
-          Map.entry("resources.requests.memory", "resources: {requests: {memory: 1Gi}}"),
-          Map.entry("resources.limits.memory", "resources: {limits: {memory: 1Gi}}"),
+          Map.entry("resources", "resources: {limits: {memory: 1Gi}}"),
+          Map.entry("podSecurityContext", "podSecurityContext: {runAsUser: 1}"),
+          Map.entry("securityContext", "securityContext: {runAsUser: 1}"),
+          Map.entry("startupProbe", "startupProbe: null"),
+          Map.entry("livenessProbe", "livenessProbe: {periodSeconds: 7}"),
+          Map.entry("readinessProbe", "readinessProbe: {periodSeconds: 7}"),
+          Map.entry("hostNetwork", "hostNetwork: true"),
+          Map.entry("extraContainers", "extraContainers: [{name: a}]"),
+          Map.entry("extraVolumes", "extraVolumes: [{name: a}]"),
+          Map.entry("commonLabels", "commonLabels: {a: b}"),
+          Map.entry("crds.annotations", "crds: {annotations: {a: b}}"),
           Map.entry("terminationGracePeriodSeconds", "terminationGracePeriodSeconds: 31"),
           Map.entry("priorityClassName", "priorityClassName: system-cluster-critical"),
           Map.entry("nodeSelector", "nodeSelector: {a: b}"),
@@ -98,31 +106,10 @@ class ChartTest {
           Map.entry("cluster.name", "cluster: {enabled: true, name: other, spec: {size: 1}}"),
           Map.entry("cluster.spec", "cluster: {enabled: true, spec: {size: 3}}"));
 
-  @TempDir private static Path folder;
-  private static RenderedChart chart;
-
-  @BeforeAll
-  static void writeIt() {
-    chart = RenderedChart.in(folder.resolve("chart"));
-  }
-
-  @Test
-  void everyFileOfTheChartIsWritten() throws IOException {
-    Path own = Path.of("../adapters/cli/src/main/resources/io/acko/adapters/cli/install/chart");
-    try (Stream<Path> files = Files.walk(own)) {
-      assertThat(Wiring.chart().files().keySet())
-          .containsAll(
-              files
-                  .filter(Files::isRegularFile)
-                  .map(one -> own.relativize(one).toString())
-                  .toList());
-    }
-  }
-
   @Test
   @Tag("F160")
   void rbacWebhookAndCrdsMatchCliOutput() {
-    assertThat(objects("{}"))
+    assertThat(withCrds("crds: {annotations: null}"))
         .containsAll(parsed(Wiring.run("rbac", "--lease-namespace", "ops", "--webhook-name", NAME)))
         .containsAll(
             parsed(Wiring.run("webhook", "--lease-namespace", "ops", "--webhook-name", NAME)))
@@ -137,7 +124,8 @@ class ChartTest {
         .hasSize(2)
         .allSatisfy(
             one -> {
-              assertThat(one.getMetadata().getAnnotations()).containsEntry("a", "b");
+              assertThat(one.getMetadata().getAnnotations())
+                  .isEqualTo(Map.of("a", "b", "admissions.enforcer/disabled", "true"));
               assertThat(one.toString())
                   .contains("namespaceSelector=null")
                   .doesNotContain("namespaceSelector=Label");
@@ -165,7 +153,7 @@ class ChartTest {
   @Test
   @Tag("F164")
   void usesNoHelmHooks() {
-    assertThat(chart.text("acko", "ops", "cluster: {enabled: true, spec: {size: 1}}"))
+    assertThat(RenderedChart.text("acko", "ops", "cluster: {enabled: true, spec: {size: 1}}"))
         .doesNotContain("helm.sh/hook", "kind: AerospikeClusterTemplate");
   }
 
@@ -176,7 +164,7 @@ class ChartTest {
   @Test
   @Tag("B119")
   void acceptsKubernetesVersionWithSuffix() {
-    assertThat(Wiring.chart().files().get("Chart.yaml"))
+    assertThat(RenderedChart.file("Chart.yaml"))
         .containsPattern("kubeVersion: \">=1\\.\\d+\\.0-0\"");
   }
 
@@ -199,7 +187,7 @@ class ChartTest {
   @Tag("F165")
   void heapAndMemoryAlertScaleWithLimit() throws IOException {
     assertThat(Files.readString(Path.of("bin/jvm.options"))).contains("-XX:MaxRAMPercentage");
-    assertThat(Wiring.chart().files().get("manifest/alerts.yaml"))
+    assertThat(RenderedChart.file("files/alerts.yaml"))
         .containsPattern("used_bytes\\{[^/]+\\s+/ [^>]+max_bytes\\{[^>]+> 0\\.\\d");
   }
 
@@ -221,12 +209,77 @@ class ChartTest {
                     NAME)))
         .noneMatch(one -> isNamed(one, "ClusterRoleBinding", NAME + "-manager"));
     assertThat(DeployedSettings.environment(objects)).containsEntry("ACKO_NAMESPACE", "one,two");
-    assertThat(YAML.asYaml(objects.getFirst())).doesNotContain("{{");
+    assertThat(objects)
+        .containsAll(
+            parsed(
+                Wiring.run(
+                    "webhook",
+                    "--namespace",
+                    "one,two",
+                    "--lease-namespace",
+                    "ops",
+                    "--webhook-name",
+                    NAME)));
   }
 
   @Test
-  void replacesAllPlaceholders() {
-    assertThat(chart.text("acko", "ops", "namespaces: [one]")).doesNotContain("{{", "{watched}");
+  void commonLabelsReachEveryObjectButNoSelector() {
+    List<HasMetadata> objects =
+        objects(
+            """
+            commonLabels: {team: db}
+            serviceMonitor: {enabled: true}
+            prometheusRule: {enabled: true}
+            grafanaDashboard: {enabled: true}
+            networkPolicy: {enabled: true}
+            """);
+    var deployment = DeployedSettings.deployment(objects).getSpec();
+    Map<String, String> labels = Map.of("app.kubernetes.io/name", NAME, "team", "db");
+
+    assertThat(objects)
+        .allSatisfy(one -> assertThat(one.getMetadata().getLabels()).containsAllEntriesOf(labels));
+    assertThat(deployment.getTemplate().getMetadata().getLabels()).isEqualTo(labels);
+    assertThat(deployment.getSelector().getMatchLabels()).doesNotContainKey("team");
+  }
+
+  /** With a surge, the new pod would stay pending if every node runs an old one. */
+  @Test
+  void hostNetworkKeepsClusterDnsAndUpgradesWithoutSurge() {
+    var deployment = DeployedSettings.deployment(objects("hostNetwork: true")).getSpec();
+
+    assertThat(deployment.getTemplate().getSpec().getHostNetwork()).isTrue();
+    assertThat(deployment.getTemplate().getSpec().getDnsPolicy())
+        .isEqualTo("ClusterFirstWithHostNet");
+    assertThat(deployment.getStrategy().getRollingUpdate().getMaxSurge().getIntVal()).isZero();
+  }
+
+  @Test
+  void packageRunsItsDigestUnlessImageIsOverridden(@TempDir Path out) throws IOException {
+    String version = map(parsedMap(RenderedChart.file("Chart.yaml"))).get("version").toString();
+    String chart = out.resolve("acko-" + version + ".tgz").toString();
+    String image = "host:5000/acko:" + version + "@";
+    String other = "sha256:" + "2".repeat(64);
+
+    RenderedChart.run("../.ci/package-chart", out.toString(), "host:5000/acko@" + DIGEST, "Me/db");
+
+    assertThat(image(chart, "image.tag=")).isEqualTo(image + DIGEST);
+    assertThat(image(chart, "image.digest=" + other)).isEqualTo(image + other);
+    assertThat(image(chart, "image.tag=mine")).isEqualTo("host:5000/acko:mine");
+    assertThat(RenderedChart.run("helm", "show", "all", chart))
+        .contains("home: https://github.com/Me/db", "image: " + image + DIGEST, "/me/charts/acko")
+        .doesNotContain("OWNER");
+    List<HasMetadata> install = parsed(Files.readString(out.resolve("install.yaml")));
+    assertThat(DeployedSettings.container(install).getImage()).isEqualTo(image + DIGEST);
+    assertThat(install.getFirst().getKind()).isEqualTo("Namespace");
+    assertThat(install)
+        .as("the objects that the documented uninstall keeps")
+        .filteredOn(one -> !one.getMetadata().getLabels().containsKey("app.kubernetes.io/name"))
+        .hasSize(1 + CustomResourceDefinitions.all().size());
+  }
+
+  private static String image(String chart, String value) {
+    String text = RenderedChart.run("helm", "template", chart, "--set=crds.install=false," + value);
+    return DeployedSettings.container(parsed(text)).getImage();
   }
 
   @Test
@@ -255,7 +308,7 @@ class ChartTest {
     String job = NAME + "-metrics";
 
     assertThat(objects(values)).anyMatch(one -> isNamed(one, "Service", job));
-    assertThat(chart.text("acko", "ops", values))
+    assertThat(RenderedChart.text("acko", "ops", values))
         .contains("absent(acko_build_info{namespace=\"ops\",job=\"" + job + "\"})")
         .doesNotContain("jobLabel");
   }
@@ -263,8 +316,8 @@ class ChartTest {
   @Test
   void everyValueHasAnEffect() {
     Map<String, String> made = new TreeMap<>();
-    OVERRIDES.forEach((value, other) -> made.put(chart.text("acko", "ops", other), value));
-    made.put(chart.text("acko", "ops", "{}"), "none");
+    OVERRIDES.forEach((value, other) -> made.put(RenderedChart.text("acko", "ops", other), value));
+    made.put(RenderedChart.text("acko", "ops", "{}"), "none");
 
     // Also distinguishes a feature's enabled flag from its other values.
     assertThat(made).hasSize(OVERRIDES.size() + 1);
@@ -273,11 +326,12 @@ class ChartTest {
 
   @Test
   void rejectsUnknownValueByName() {
-    assertThat(chart.renderError("replicas: 3")).contains("replicas");
-    assertThat(chart.renderError("webhook: {prot: 1}")).contains("/webhook", "prot");
-    assertThat(chart.renderError("settings: {loglevel: debug}")).contains("/settings", "loglevel");
-    assertThat(chart.renderError("webhook: {port: 70000}")).contains("/webhook/port");
-    assertThat(chart.renderError("namespaces: ['a\"b']")).contains("/namespaces/0");
+    assertThat(RenderedChart.error("replicas: 3")).contains("replicas");
+    assertThat(RenderedChart.error("webhook: {prot: 1}")).contains("/webhook", "prot");
+    assertThat(RenderedChart.error("settings: {loglevel: debug}"))
+        .contains("/settings", "loglevel");
+    assertThat(RenderedChart.error("webhook: {port: 70000}")).contains("/webhook/port");
+    assertThat(RenderedChart.error("namespaces: ['a\"b']")).contains("/namespaces/0");
   }
 
   @Test
@@ -297,7 +351,7 @@ class ChartTest {
                 Setting.WEBHOOK_URL,
                 Setting.WEBHOOK_CERTIFICATES,
                 Setting.TELEMETRY_PORT));
-    Map<String, Object> schema = map(parsedMap(Wiring.chart().files().get("values.schema.json")));
+    Map<String, Object> schema = map(parsedMap(RenderedChart.file("values.schema.json")));
     Map<String, Object> settings = map(map(schema.get("properties")).get("settings"));
 
     assertThat(map(settings.get("properties")).keySet())
@@ -335,7 +389,8 @@ class ChartTest {
         "a-release-whose-name-is-as-long-as-helm-lets-it-be-53"
       })
   void settingsAreValidForAnyReleaseName(String release) {
-    List<HasMetadata> objects = parsed(chart.text(release, "ops", "crds: {install: false}"));
+    List<HasMetadata> objects =
+        parsed(RenderedChart.text(release, "ops", "crds: {install: false}"));
     String name = read(objects).webhook().name();
 
     assertThat(objects).anyMatch(one -> isNamed(one, "Service", name + "-webhook"));
@@ -343,7 +398,7 @@ class ChartTest {
 
   @Test
   void quotesBooleanLikeVariableName() {
-    assertThat(chart.text("acko", "ops", "env: {'NO': one}")).contains("name: \"NO\"");
+    assertThat(RenderedChart.text("acko", "ops", "env: {'NO': one}")).contains("name: \"NO\"");
   }
 
   @Test
@@ -351,7 +406,7 @@ class ChartTest {
     String values =
         "{namespaces: ['2024'], cluster: {enabled: true, spec: {size: 1}}, prometheusRule: {enabled: true}}";
 
-    assertThat(chart.text("acko", "2024", values))
+    assertThat(RenderedChart.text("acko", "2024", values))
         .contains("\"2024\"")
         .doesNotContainPattern("(: |\\[)2024");
   }
@@ -364,8 +419,10 @@ class ChartTest {
         .filteredOn(one -> one.getKind().equals("AerospikeCluster"))
         .extracting(one -> one.getMetadata().getLabels())
         .containsExactly(Map.of("shard", "west", "tier", "1"));
-    assertThat(chart.renderError(cluster + "selector: shard!=west")).contains("come from selector");
-    assertThat(chart.renderError(cluster + "namespaces: [one]")).contains("add ops to namespaces");
+    assertThat(RenderedChart.error(cluster + "selector: shard!=west"))
+        .contains("come from selector");
+    assertThat(RenderedChart.error(cluster + "namespaces: [one]"))
+        .contains("add ops to namespaces");
   }
 
   @Test
@@ -449,7 +506,7 @@ class ChartTest {
   @Test
   @Tag("B120")
   void keepsCrdsAndClusterOnUninstall() {
-    assertThat(objects("cluster: {enabled: true, spec: {size: 1}}"))
+    assertThat(withCrds("cluster: {enabled: true, spec: {size: 1}}"))
         .filteredOn(
             one ->
                 one.getKind().equals("CustomResourceDefinition")
@@ -458,19 +515,6 @@ class ChartTest {
         .allMatch(
             one ->
                 one.getMetadata().getAnnotations().get("helm.sh/resource-policy").equals("keep"));
-  }
-
-  @Test
-  void plainManifestsMatchChart() throws IOException {
-    String made =
-        "# Generated from the chart. To update it, run ChartTest with "
-            + "-Dpages.write=true.\n"
-            + chart.text(
-                "aerospike-ce-kubernetes-operator", "acko-system", "crds: {install: false}");
-    if (Boolean.getBoolean("pages.write")) {
-      Files.writeString(PLAIN, made);
-    }
-    assertThat(PLAIN).hasContent(made);
   }
 
   @Test
@@ -491,7 +535,7 @@ class ChartTest {
 
   @Test
   void runsAsNonRootWithoutFixedUser() {
-    assertThat(chart.text("acko", "ops", "crds: {install: false}"))
+    assertThat(RenderedChart.text("acko", "ops", "crds: {install: false}"))
         .contains("runAsNonRoot: true")
         .doesNotContain("runAsUser");
   }
@@ -499,11 +543,16 @@ class ChartTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '"',
       value = {
         "env: {ACKO_SELECTOR: shard=west} | env.ACKO_SELECTOR",
         "settings: {open-duration: soon} | /settings/open-duration",
         "settings: {shutdown-grace-period: 0s} | /settings/shutdown-grace-period",
         "settings: {failure-threshold: 1001} | /settings/failure-threshold",
+        "image: {repository: ''} | image.repository is empty",
+        "image: {repository: 'host:5000/acko:1'} | move it to image.tag",
+        "image: {digest: latest} | /image/digest",
+        "commonLabels: {app.kubernetes.io/name: other} | commonLabels",
         "replicaCount: null | replicaCount",
         "fullnameOverride: 1st | must begin with a letter",
         "podLabels: {app.kubernetes.io/name: other} | podLabels",
@@ -512,11 +561,16 @@ class ChartTest {
         "cluster: {enabled: true} | cluster.spec"
       })
   void rejectsInvalidValuesAtRenderTime(String values, String complaint) {
-    assertThat(chart.renderError(values)).contains(complaint);
+    assertThat(RenderedChart.error(values)).contains(complaint);
   }
 
+  /** Omits the CRDs, which take most of the time to parse. */
   private static List<HasMetadata> objects(String values) {
-    return parsed(chart.text("acko", "ops", values));
+    return parsed(RenderedChart.text("acko", "ops", values, "--set=crds.install=false"));
+  }
+
+  private static List<HasMetadata> withCrds(String values) {
+    return parsed(RenderedChart.text("acko", "ops", values));
   }
 
   private static List<HasMetadata> parsed(String yaml) {
@@ -539,7 +593,7 @@ class ChartTest {
   }
 
   private static Map<String, Object> values() {
-    return map(parsedMap(Wiring.chart().files().get("values.yaml")));
+    return map(parsedMap(RenderedChart.file("values.yaml")));
   }
 
   private static Object parsedMap(String text) {
@@ -551,12 +605,14 @@ class ChartTest {
     return (Map<String, Object>) value;
   }
 
-  /** Returns the paths of all leaf values, including empty maps. */
+  /** Returns the paths of all values. A map that has an override counts as one value. */
   private static Set<String> leaves(String path, Map<String, Object> values) {
     Set<String> leaves = new TreeSet<>();
     values.forEach(
         (key, value) -> {
-          if (value instanceof Map<?, ?> below && !below.isEmpty()) {
+          if (value instanceof Map<?, ?> below
+              && !below.isEmpty()
+              && !OVERRIDES.containsKey(path + key)) {
             leaves.addAll(leaves(path + key + ".", map(value)));
           } else {
             leaves.add(path + key);

@@ -22,12 +22,16 @@ public final class RbacPermissions {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Skips the roles that are aggregated for users. */
+  /** Aggregated roles are for users, not for the operator. */
+  private static boolean isAggregated(ClusterRole role) {
+    return role.getMetadata().getLabels().keySet().stream()
+        .anyMatch(label -> label.startsWith("rbac.authorization.k8s.io/aggregate-to-"));
+  }
+
   private static Stream<PolicyRule> rules(HasMetadata object) {
     return switch (object) {
       case Role role -> role.getRules().stream();
-      case ClusterRole role when role.getMetadata().getLabels().isEmpty() ->
-          role.getRules().stream();
+      case ClusterRole role when !isAggregated(role) -> role.getRules().stream();
       default -> Stream.empty();
     };
   }

@@ -3,78 +3,73 @@ package io.acko.bootstrap.manifest;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.bootstrap.Wiring;
+import io.acko.adapters.testkit.cluster.RequiredPrograms;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 
-/**
- * Renders the chart with Helm's Go packages. If Go is missing, tests are skipped unless the build
- * requires it.
- */
+/** Renders the chart with Helm. Without Helm, tests are skipped unless the build requires it. */
 public final class RenderedChart {
-  private static final int NO_GO = 3;
+  static final Path CHART = Path.of("chart");
 
-  private final Path program;
-  private final Path chart;
+  private static final String REQUIRED =
+      "src/test/resources/io/acko/bootstrap/manifest/required-values.yaml";
 
-  private RenderedChart(Path program, Path chart) {
-    this.program = program;
-    this.chart = chart;
-  }
-
-  /** Writes the chart to a directory. */
-  public static RenderedChart in(Path folder) {
-    Outcome built = run(List.of(Path.of("src/test/chart/build").toAbsolutePath().toString()), "");
-    if (built.code() == NO_GO && !Boolean.getBoolean("control-plane.required")) {
-      System.err.println("SKIPPED: " + built.complaint().strip());
-      Assumptions.abort(built.complaint());
-    }
-    assertThat(built.code()).as(built.complaint()).isZero();
-    try {
-      Wiring.chart().write(folder);
-    } catch (IOException unwritable) {
-      throw new UncheckedIOException(unwritable);
-    }
-    return new RenderedChart(Path.of(built.text().strip()), folder);
-  }
+  private RenderedChart() {}
 
   /** Returns all objects as YAML. The values must be valid. */
-  public String text(String release, String namespace, String values) {
-    Outcome rendered = render(release, namespace, values);
-    assertThat(rendered.code()).as(rendered.complaint()).isZero();
-    return rendered.text();
+  public static String text(String release, String namespace, String values, String... options) {
+    return render(release, namespace, values, options).successful();
   }
 
   /** Returns the error message for invalid values. */
-  public String renderError(String values) {
+  static String error(String values) {
     Outcome rendered = render("acko", "ops", values);
-    assertThat(rendered.code()).as(rendered.text()).isEqualTo(1);
-    return rendered.complaint();
+    assertThat(rendered.code()).as(rendered.out()).isEqualTo(1);
+    return rendered.err();
   }
 
-  private Outcome render(String release, String namespace, String values) {
-    return run(List.of(program.toString(), chart.toString(), release, namespace), values);
+  /** Reads a file of the chart. */
+  static String file(String path) {
+    try {
+      return Files.readString(CHART.resolve(path));
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
   }
 
-  private static Outcome run(List<String> words, String input) {
+  /** Runs Helm or a program that goes with it, and returns its standard output. */
+  public static String run(String... command) {
+    return run(List.of(command), "").successful();
+  }
+
+  private static Outcome render(
+      String release, String namespace, String values, String... options) {
+    List<String> command = new ArrayList<>(List.of("helm", "template", release, "./" + CHART));
+    command.addAll(List.of("--namespace", namespace, "--values", REQUIRED, "--values", "-"));
+    command.addAll(List.of(options));
+    return run(command, values);
+  }
+
+  private static Outcome run(List<String> command, String input) {
+    RequiredPrograms.need("the chart IS NOT TESTED", "helm");
     try {
       Path out = Files.createTempFile("rendered", ".yaml");
       Path err = Files.createTempFile("rendered", ".txt");
       try {
         Process process =
-            new ProcessBuilder(words)
+            new ProcessBuilder(command)
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile())
                 .start();
         try (var stdin = process.getOutputStream()) {
           stdin.write(input.getBytes(StandardCharsets.UTF_8));
         }
-        assertThat(process.waitFor(10, MINUTES)).as("%s exits", words).isTrue();
+        assertThat(process.waitFor(2, MINUTES)).as("%s exits", command).isTrue();
         return new Outcome(process.exitValue(), Files.readString(out), Files.readString(err));
       } finally {
         Files.delete(out);
@@ -84,9 +79,14 @@ public final class RenderedChart {
       throw new UncheckedIOException(unreadable);
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while rendering the chart", stopped);
+      throw new IllegalStateException("interrupted while running " + command, stopped);
     }
   }
 
-  private record Outcome(int code, String text, String complaint) {}
+  private record Outcome(int code, String out, String err) {
+    String successful() {
+      assertThat(code).as("%s%s", err, out).isZero();
+      return out;
+    }
+  }
 }

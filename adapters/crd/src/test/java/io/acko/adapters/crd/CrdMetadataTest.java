@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,7 +141,15 @@ class CrdMetadataTest {
 
   private static List<String> columns(CustomResourceDefinition definition) {
     return version(definition).getAdditionalPrinterColumns().stream()
-        .map(c -> c.getName() + " " + c.getType() + " " + c.getJsonPath() + " " + c.getPriority())
+        .map(
+            c ->
+                c.getName()
+                    + " "
+                    + c.getType()
+                    + " "
+                    + c.getJsonPath()
+                    + " "
+                    + Objects.requireNonNullElse(c.getPriority(), 0))
         .toList();
   }
 }

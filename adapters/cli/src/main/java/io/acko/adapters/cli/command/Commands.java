@@ -1,7 +1,6 @@
 package io.acko.adapters.cli.command;
 
 import io.acko.adapters.cli.install.AlertsCommand;
-import io.acko.adapters.cli.install.ChartCommand;
 import io.acko.adapters.cli.install.CrdsCommand;
 import io.acko.adapters.cli.install.DashboardCommand;
 import io.acko.adapters.cli.install.Installer;
@@ -30,7 +29,6 @@ public record Commands(List<Callable<Integer>> all) {
             new RbacCommand(installer),
             new AlertsCommand(installer),
             new DashboardCommand(installer),
-            new ChartCommand(installer),
             new WebhookCommand(installer),
             simulate.orElseGet(MissingSimulatorCommand::new),
             new ValidateCommand(env),

@@ -9,7 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Renders the installation manifests by replacing their placeholders with settings. */
+/**
+ * Renders the installation manifests by replacing their placeholders with settings. The files are
+ * generated from the Helm chart in {@code bootstrap/chart}.
+ */
 public final class InstallManifest {
   /** A placeholder: a name and an optional argument. */
   private static final Pattern PLACE = Pattern.compile("\\{\\{(\\w+)(?: (\\S+))?}}");
@@ -92,7 +95,7 @@ public final class InstallManifest {
   }
 
   /** Reads a class path resource relative to this package. */
-  static String text(String file) {
+  private static String text(String file) {
     try (InputStream stream = InstallManifest.class.getResourceAsStream(file)) {
       if (stream == null) {
         throw new IllegalStateException(file + " is not on the class path");

@@ -1,4 +1,4 @@
-/** The commands that print the operator's installation manifests and Helm chart. */
+/** The commands that print the operator's installation manifests. */
 @NullMarked
 package io.acko.adapters.cli.install;
 

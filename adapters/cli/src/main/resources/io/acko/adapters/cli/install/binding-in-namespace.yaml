@@ -1,8 +1,11 @@
+# Generated from the Helm chart.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: {{name}}-manager
   namespace: "{{watched}}"
+  labels:
+    app.kubernetes.io/name: {{name}}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole

@@ -1,14 +1,19 @@
+# Generated from the Helm chart.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: {{name}}
   namespace: "{{namespace}}"
+  labels:
+    app.kubernetes.io/name: {{name}}
 ---
 # Namespaced resources. Bound cluster-wide or in each watched namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: {{name}}-manager
+  labels:
+    app.kubernetes.io/name: {{name}}
 rules:
   - apiGroups: [acko.io]
     resources: [aerospikeclusters]
@@ -82,6 +87,8 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: {{name}}-cluster
+  labels:
+    app.kubernetes.io/name: {{name}}
 rules:
   - apiGroups: [acko.io]
     resources: [aerospikeclustertemplates]
@@ -107,10 +114,45 @@ rules:
     resourceNames: ["{{name}}-validating"]
     verbs: [get, patch]
 ---
+# Aggregated into the built-in view, edit and admin roles. Templates are cluster-scoped, so
+# changing them requires a ClusterRoleBinding.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: {{name}}-view
+  labels:
+    app.kubernetes.io/name: {{name}}
+    rbac.authorization.k8s.io/aggregate-to-view: "true"
+rules:
+  - apiGroups: [acko.io]
+    resources: [aerospikeclusters, aerospikeclusters/status, aerospikeclusters/scale, aerospikeclustertemplates]
+    verbs: [get, list, watch]
+  - apiGroups: [acko.io]
+    resources: [aerospikebackups, aerospikerestores, aerospikebackupschedules]
+    verbs: [get, list, watch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: {{name}}-edit
+  labels:
+    app.kubernetes.io/name: {{name}}
+    rbac.authorization.k8s.io/aggregate-to-edit: "true"
+    rbac.authorization.k8s.io/aggregate-to-admin: "true"
+rules:
+  - apiGroups: [acko.io]
+    resources: [aerospikeclusters, aerospikeclusters/scale, aerospikeclustertemplates]
+    verbs: [create, update, patch, delete, deletecollection]
+  - apiGroups: [acko.io]
+    resources: [aerospikebackups, aerospikerestores, aerospikebackupschedules]
+    verbs: [create, update, patch, delete, deletecollection]
+---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
   name: {{name}}-cluster
+  labels:
+    app.kubernetes.io/name: {{name}}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -125,6 +167,8 @@ kind: Role
 metadata:
   name: {{name}}-leader-election
   namespace: "{{namespace}}"
+  labels:
+    app.kubernetes.io/name: {{name}}
 rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
@@ -143,6 +187,8 @@ kind: RoleBinding
 metadata:
   name: {{name}}-leader-election
   namespace: "{{namespace}}"
+  labels:
+    app.kubernetes.io/name: {{name}}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -151,34 +197,3 @@ subjects:
   - kind: ServiceAccount
     name: {{name}}
     namespace: "{{namespace}}"
----
-# Aggregated into the built-in view, edit and admin roles. Templates are cluster-scoped, so
-# changing them requires a ClusterRoleBinding.
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRole
-metadata:
-  name: {{name}}-view
-  labels:
-    rbac.authorization.k8s.io/aggregate-to-view: "true"
-rules:
-  - apiGroups: [acko.io]
-    resources: [aerospikeclusters, aerospikeclusters/status, aerospikeclusters/scale, aerospikeclustertemplates]
-    verbs: [get, list, watch]
-  - apiGroups: [acko.io]
-    resources: [aerospikebackups, aerospikerestores, aerospikebackupschedules]
-    verbs: [get, list, watch]
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRole
-metadata:
-  name: {{name}}-edit
-  labels:
-    rbac.authorization.k8s.io/aggregate-to-edit: "true"
-    rbac.authorization.k8s.io/aggregate-to-admin: "true"
-rules:
-  - apiGroups: [acko.io]
-    resources: [aerospikeclusters, aerospikeclusters/scale, aerospikeclustertemplates]
-    verbs: [create, update, patch, delete, deletecollection]
-  - apiGroups: [acko.io]
-    resources: [aerospikebackups, aerospikerestores, aerospikebackupschedules]
-    verbs: [create, update, patch, delete, deletecollection]

@@ -1,3 +1,4 @@
+# Generated from the Helm chart.
 apiVersion: v1
 kind: Service
 metadata:

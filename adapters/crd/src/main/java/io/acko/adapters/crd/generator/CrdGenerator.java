@@ -101,6 +101,10 @@ final class CrdGenerator {
 
     private static void correct(CustomResourceDefinitionVersion version) {
       version.getAdditionalPrinterColumns().sort(Comparator.comparingInt(PostProcessor::position));
+      // The API server drops a priority of 0, which Argo CD reports as drift.
+      version.getAdditionalPrinterColumns().stream()
+          .filter(column -> column.getPriority() == 0)
+          .forEach(column -> column.setPriority(null));
       JSONSchemaProps schema = version.getSchema().getOpenAPIV3Schema();
       property(schema, "spec")
           .ifPresent(

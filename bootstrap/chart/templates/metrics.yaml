@@ -4,7 +4,7 @@ metadata:
   name: {{ include "acko.name" . }}-metrics
   namespace: {{ .Release.Namespace | quote }}
   labels:
-    {{- include "acko.selector" . | nindent 4 }}
+    {{- include "acko.labels" . | nindent 4 }}
 spec:
   selector:
     {{- include "acko.selector" . | nindent 4 }}
@@ -20,7 +20,7 @@ metadata:
   name: {{ include "acko.name" . }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
-    {{- include "acko.selector" . | nindent 4 }}
+    {{- include "acko.labels" . | nindent 4 }}
     {{- with .Values.serviceMonitor.additionalLabels }}
     {{- toYaml . | nindent 4 }}
     {{- end }}

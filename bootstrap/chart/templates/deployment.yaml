@@ -6,8 +6,10 @@
 {{- if ne (len $ports) (len (uniq $ports)) -}}
 {{- fail "telemetry.port, webhook.port and settings.status-page-port must differ" -}}
 {{- end -}}
-{{- if hasKey (default dict .Values.podLabels) "app.kubernetes.io/name" -}}
-{{- fail "podLabels: app.kubernetes.io/name is the Deployment's selector; set it with fullnameOverride" -}}
+{{- range $value := list "podLabels" "commonLabels" -}}
+{{- if hasKey (default dict (get $.Values $value)) "app.kubernetes.io/name" -}}
+{{- fail (printf "%s: app.kubernetes.io/name is the Deployment's selector; set it with fullnameOverride" $value) -}}
+{{- end -}}
 {{- end -}}
 apiVersion: apps/v1
 kind: Deployment
@@ -15,19 +17,27 @@ metadata:
   name: {{ include "acko.name" . }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
-    {{- include "acko.selector" . | nindent 4 }}
+    {{- include "acko.labels" . | nindent 4 }}
 spec:
   replicas: {{ int .Values.replicaCount }}
+  {{- if .Values.hostNetwork }}
+  # A new pod cannot start on a node where the old pod still uses the ports.
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxSurge: 0
+      maxUnavailable: 1
+  {{- end }}
   selector:
     matchLabels:
       {{- include "acko.selector" . | nindent 6 }}
   template:
     metadata:
       labels:
-        {{- with .Values.podLabels }}
+        {{- include "acko.selector" . | nindent 8 }}
+        {{- with merge dict (default dict .Values.podLabels) (default dict .Values.commonLabels) }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
-        {{- include "acko.selector" . | nindent 8 }}
       {{- with .Values.podAnnotations }}
       annotations:
         {{- toYaml . | nindent 8 }}
@@ -35,6 +45,10 @@ spec:
     spec:
       serviceAccountName: {{ include "acko.name" . }}
       terminationGracePeriodSeconds: {{ int .Values.terminationGracePeriodSeconds }}
+      {{- if .Values.hostNetwork }}
+      hostNetwork: true
+      dnsPolicy: ClusterFirstWithHostNet
+      {{- end }}
       {{- with .Values.imagePullSecrets }}
       imagePullSecrets:
         {{- toYaml . | nindent 8 }}
@@ -65,13 +79,13 @@ spec:
             matchLabels:
               {{- include "acko.selector" . | nindent 14 }}
       {{- end }}
+      {{- with .Values.podSecurityContext }}
       securityContext:
-        runAsNonRoot: true
-        seccompProfile:
-          type: RuntimeDefault
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
       containers:
         - name: manager
-          image: {{ printf "%s:%s" .Values.image.repository (default .Chart.AppVersion .Values.image.tag) | quote }}
+          image: {{ include "acko.image" . | quote }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           args: [run]
           env:
@@ -127,35 +141,26 @@ spec:
               sleep:
                 seconds: 5
           {{- end }}
+          {{- with .Values.startupProbe }}
           startupProbe:
-            httpGet:
-              path: /healthz
-              port: telemetry
-            periodSeconds: 1
-            timeoutSeconds: 5
-            failureThreshold: 300
+            {{- toYaml . | nindent 12 }}
+          {{- end }}
+          {{- with .Values.livenessProbe }}
           livenessProbe:
-            httpGet:
-              path: /healthz
-              port: telemetry
-            periodSeconds: 10
-            timeoutSeconds: 5
-            failureThreshold: 6
+            {{- toYaml . | nindent 12 }}
+          {{- end }}
+          {{- with .Values.readinessProbe }}
           readinessProbe:
-            httpGet:
-              path: /readyz
-              port: telemetry
-            periodSeconds: 5
-            timeoutSeconds: 5
+            {{- toYaml . | nindent 12 }}
+          {{- end }}
           {{- with .Values.resources }}
           resources:
             {{- toYaml . | nindent 12 }}
           {{- end }}
+          {{- with .Values.securityContext }}
           securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
+            {{- toYaml . | nindent 12 }}
+          {{- end }}
           volumeMounts:
             - name: tmp
               mountPath: /tmp
@@ -164,6 +169,9 @@ spec:
               mountPath: /etc/acko/webhook
               readOnly: true
             {{- end }}
+        {{- with .Values.extraContainers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       volumes:
         - name: tmp
           emptyDir: {}
@@ -171,4 +179,7 @@ spec:
         - name: certificates
           secret:
             secretName: {{ .Values.webhook.existingSecret | quote }}
+        {{- end }}
+        {{- with .Values.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
         {{- end }}

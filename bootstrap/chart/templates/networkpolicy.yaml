@@ -6,7 +6,7 @@ metadata:
   name: {{ include "acko.name" . }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
-    {{- include "acko.selector" . | nindent 4 }}
+    {{- include "acko.labels" . | nindent 4 }}
 spec:
   podSelector:
     matchLabels:

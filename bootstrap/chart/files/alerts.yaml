@@ -1,0 +1,206 @@
+# Generated from the output of acko alerts.
+spec:
+  groups:
+    - name: acko.operator
+      rules:
+        - alert: AerospikeOperatorDown
+          expr: absent(acko_build_info)
+          for: 5m
+          labels: {severity: critical}
+          annotations:
+            summary: The operator is down
+            description: 'Prometheus cannot scrape any operator replica. Check that the operator is running and reachable.'
+        - alert: AerospikeOperatorNoLeader
+          expr: max by (namespace, job) (acko_leader) == 0
+          for: 2m
+          labels: {severity: critical}
+          annotations:
+            summary: The operator has no leader
+            description: 'No replica of {{ $labels.job }} holds the Lease, so no cluster is being reconciled.'
+        - alert: AerospikeOperatorPodRestarts
+          expr: changes(process_start_time_seconds[1h]) > 3 and on (job, instance) acko_build_info
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: The operator restarts repeatedly
+            description: '{{ $labels.instance }} has restarted {{ $value }} times in the last hour.'
+        - alert: AerospikeOperatorHighMemory
+          expr: |-
+            sum by (job, instance) (jvm_memory_pool_collection_used_bytes{pool=~".*(Tenured|Old).*"})
+              / sum by (job, instance) (jvm_memory_pool_collection_max_bytes{pool=~".*(Tenured|Old).*"}) > 0.9
+            and on (job, instance) acko_build_info
+          for: 10m
+          labels: {severity: warning}
+          annotations:
+            summary: The operator is low on memory
+            description: '{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its old-generation heap after garbage collection. Raise its memory limit.'
+        - alert: AerospikeOperatorQueueStalled
+          expr: acko_queue_overdue_seconds > 60
+          for: 2m
+          labels: {severity: critical}
+          annotations:
+            summary: The reconcile queue is stalled
+            description: 'A due reconcile has been waiting to start for {{ $value | humanizeDuration }}.'
+        - alert: AerospikeOperatorSlowReconcile
+          expr: |-
+            histogram_quantile(0.99, sum by (job, instance, le) (
+              rate(controller_runtime_reconcile_time_seconds_bucket{controller="aerospikecluster"}[10m]))) > 30
+            and on (job, instance) acko_build_info
+          for: 10m
+          labels: {severity: warning}
+          annotations:
+            summary: Reconciles are slow
+            description: 'The 99th percentile of the reconcile duration is {{ $value | humanizeDuration }}.'
+        - alert: AerospikeOperatorReconcileErrors
+          expr: sum by (kind, reason) (rate(acko_reconcile_failures_total[10m])) > 0
+          for: 15m
+          labels: {severity: warning}
+          annotations:
+            summary: Reconciles fail repeatedly
+            description: 'Reconciles fail with reason {{ $labels.reason }} ({{ $labels.kind }}). See acko_reconcile_errors_total for the affected clusters.'
+        - alert: AerospikeOperatorWatchStale
+          expr: max by (job, instance, kind) (acko_watch_age_seconds) > 900
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: An informer cache is stale
+            description: 'The {{ $labels.kind }} cache has not been confirmed current for {{ $value | humanizeDuration }}. The API server is unreachable or the watch has stalled.'
+        - alert: AerospikeOperatorForbidden
+          expr: 'sum by (verb, resource) (rate(acko_api_requests_total{code="403"}[10m])) > 0'
+          for: 10m
+          labels: {severity: warning}
+          annotations:
+            summary: The operator lacks RBAC permissions
+            description: 'The API server denies {{ $labels.verb }} on {{ $labels.resource }}. Run acko rbac to print the required permissions.'
+        - alert: AerospikeOperatorApiErrors
+          expr: |-
+            sum by (job) (rate(acko_api_requests_total{code=~"429|5..|none"}[10m]))
+              / sum by (job) (rate(acko_api_requests_total[10m])) > 0.1
+          for: 10m
+          labels: {severity: warning}
+          annotations:
+            summary: API server requests are failing
+            description: '{{ $value | humanizePercentage }} of the requests of the operator failed, were throttled or got no response.'
+        - alert: AerospikeOperatorWebhookCertificateExpiring
+          expr: |-
+            min by (certificate) (
+              acko_webhook_certificate_expiry_timestamp_seconds - time()
+                < clamp_max(acko_webhook_certificate_lifetime_seconds / 10, 30 * 86400))
+          for: 1h
+          labels: {severity: warning}
+          annotations:
+            summary: A webhook certificate expires soon
+            description: 'The {{ $labels.certificate }} certificate expires in {{ $value | humanizeDuration }} and has not been renewed.'
+    - name: acko.clusters
+      rules:
+        - alert: AerospikeCircuitBreakerOpen
+          expr: max by (namespace, exported_namespace, name) (acko_circuit_breaker_state) == 2
+          for: 5m
+          labels: {severity: critical}
+          annotations:
+            summary: The circuit breaker is open
+            description: 'The operator has stopped retrying {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }}. See the CircuitBreakerOpen condition for the cause and the fix.'
+        - alert: AerospikeReconcileOverdue
+          expr: |-
+            time() - max by (namespace, exported_namespace, name) (acko_next_reconcile_timestamp_seconds) > 300
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: A reconcile is overdue
+            description: 'The reconcile of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} was due {{ $value | humanizeDuration }} ago.'
+        - alert: AerospikeClusterPodsMissing
+          expr: |-
+            max by (namespace, exported_namespace, name) (acko_cluster_ready_pods) < max by (namespace, exported_namespace, name) (acko_cluster_desired_pods)
+            unless max by (namespace, exported_namespace, name) (
+              acko_cluster_phase == 9 or acko_cluster_phase == 10 or acko_cluster_phase == 13)
+          for: 15m
+          labels: {severity: warning}
+          annotations:
+            summary: Fewer pods are ready than desired
+            description: 'Only {{ $value }} pods of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} are ready.'
+        - alert: AerospikeClusterSplit
+          # The cluster size may be unknown while the circuit breaker is open.
+          expr: |-
+            max by (namespace, exported_namespace, name) (acko_cluster_as_size) == 0 and max by (namespace, exported_namespace, name) (acko_cluster_ready_pods) > 0
+            unless max by (namespace, exported_namespace, name) (acko_circuit_breaker_state) == 2
+            unless max by (namespace, exported_namespace, name) (
+              acko_cluster_phase == 9 or acko_cluster_phase == 10 or acko_cluster_phase == 13)
+          for: 10m
+          labels: {severity: critical}
+          annotations:
+            summary: The Aerospike nodes do not form one cluster
+            description: 'The Aerospike nodes of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} report different cluster sizes or do not respond.'
+        - alert: AerospikeMigrationsStuck
+          expr: |-
+            min_over_time(acko_cluster_migrating_partitions[30m]) > 0
+            and changes(acko_cluster_migrating_partitions[30m]) == 0
+            and acko_cluster_migrating_partitions offset 30m
+          for: 10m
+          labels: {severity: warning}
+          annotations:
+            summary: Migrations are stuck
+            description: '{{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has {{ $value }} partitions left to migrate and has made no progress for 30 minutes.'
+        - alert: AerospikeDisruptionOverdue
+          expr: |-
+            max by (namespace, exported_namespace, name) (acko_cluster_condition{type="DisruptionOverdue"}) == 1
+          for: 0m
+          labels: {severity: warning}
+          annotations:
+            summary: A restart or scale-down is overdue
+            description: 'A restart or scale-down of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has been waiting for 30 minutes. See the DisruptionBlocked condition for the reason.'
+        - alert: AerospikeConfigDegraded
+          expr: |-
+            max by (namespace, exported_namespace, name) (acko_cluster_condition{type="DynamicConfigDegraded"}) == 1
+          for: 10m
+          labels: {severity: warning}
+          annotations:
+            summary: The runtime configuration differs from the spec
+            description: 'Some Aerospike nodes of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} do not run the desired configuration. See the DynamicConfigDegraded condition.'
+        - alert: AerospikeDataAtRisk
+          expr: |-
+            max by (namespace, exported_namespace, name) (acko_cluster_condition{type="DataAtRisk"}) == 1
+          for: 30m
+          labels: {severity: critical}
+          annotations:
+            summary: Another node failure could lose data
+            description: 'An Aerospike node of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has left and the cluster is not stable again. See the DataAtRisk condition.'
+        - alert: AerospikeStopWrites
+          expr: |-
+            max by (namespace, exported_namespace, name) (acko_cluster_condition{type="StopWrites"}) == 1
+          for: 1m
+          labels: {severity: critical}
+          annotations:
+            summary: A namespace rejects writes
+            description: 'A namespace of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} rejects writes. See the StopWrites condition for the cause and the fix.'
+        - alert: AerospikeBackupTooOld
+          # The deadline follows from the schedule, so the rule fits hourly and weekly backups.
+          expr: |-
+            time() - max by (namespace, exported_namespace, name, schedule) (acko_backup_schedule_deadline_timestamp_seconds) > 0
+          for: 5m
+          labels: {severity: critical}
+          annotations:
+            summary: The last backup is too old
+            description: 'Schedule {{ $labels.schedule }} should have completed a backup of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} {{ $value | humanizeDuration }} ago. Run kubectl describe aerospikebackupschedule for the cause.'
+        - alert: AerospikeBackupScheduleFailing
+          expr: |-
+            max by (namespace, exported_namespace, name, schedule) (acko_backup_schedule_ready) == 0
+          for: 15m
+          labels: {severity: warning}
+          annotations:
+            summary: A backup schedule is failing
+            description: 'Schedule {{ $labels.schedule }} of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} is not ready. Run kubectl describe aerospikebackupschedule for the cause.'
+        - alert: AerospikeClusterPausedLong
+          expr: |-
+            time() - max by (namespace, exported_namespace, name) (acko_cluster_paused_timestamp_seconds > 0) > 86400
+          for: 0m
+          labels: {severity: info}
+          annotations:
+            summary: Reconciliation has been paused for over a day
+            description: '{{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has been paused for {{ $value | humanizeDuration }}.'
+        - alert: AerospikeClusterDeletionStuck
+          expr: max by (namespace, exported_namespace, name) (acko_cluster_phase) == 10
+          for: 30m
+          labels: {severity: warning}
+          annotations:
+            summary: A cluster deletion is stuck
+            description: 'The deletion of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has not finished after 30 minutes. See status.phaseReason.'

@@ -1,0 +1,207 @@
+{{- $name := include "acko.name" . -}}
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: {{ $name }}
+  namespace: {{ $.Release.Namespace | quote }}
+  labels:
+    {{- include "acko.labels" $ | nindent 4 }}
+  {{- with .Values.serviceAccount.annotations }}
+  annotations:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
+---
+# Namespaced resources. Bound cluster-wide or in each watched namespace.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: {{ $name }}-manager
+  labels:
+    {{- include "acko.labels" $ | nindent 4 }}
+rules:
+  - apiGroups: [acko.io]
+    resources: [aerospikeclusters]
+    verbs: [get, list, watch, patch]
+  - apiGroups: [acko.io]
+    resources: [aerospikeclusters/status]
+    verbs: [patch]
+  - apiGroups: [acko.io]
+    resources: [aerospikeclusters/finalizers]
+    verbs: [update]
+  # The patch removes the force-reconcile annotation.
+  - apiGroups: [acko.io]
+    resources: [aerospikebackups, aerospikerestores, aerospikebackupschedules]
+    verbs: [list, watch, patch]
+  - apiGroups: [acko.io]
+    resources: [aerospikebackups/status, aerospikerestores/status, aerospikebackupschedules/status]
+    verbs: [patch]
+  # A schedule creates and deletes its backups, and a cluster the restore for spec.bootstrap.
+  - apiGroups: [acko.io]
+    resources: [aerospikebackups, aerospikerestores]
+    verbs: [create, delete]
+  - apiGroups: [acko.io]
+    resources: [aerospikerestores]
+    verbs: [get]
+  - apiGroups: [batch]
+    resources: [jobs]
+    verbs: [get, create, delete]
+  - apiGroups: [""]
+    resources: [configmaps, services]
+    verbs: [get, list, watch, create, patch, delete]
+  - apiGroups: [apps]
+    resources: [statefulsets]
+    verbs: [get, list, watch, create, patch, delete]
+  - apiGroups: [policy]
+    resources: [poddisruptionbudgets]
+    verbs: [get, list, watch, create, patch, delete]
+  - apiGroups: [networking.k8s.io]
+    resources: [networkpolicies]
+    verbs: [get, list, watch, create, patch, delete]
+  # Used only if Cilium is installed.
+  - apiGroups: [cilium.io]
+    resources: [ciliumnetworkpolicies]
+    verbs: [get, list, watch, create, patch, delete]
+  # StatefulSets create the PVCs. The operator labels, annotates, expands and deletes them.
+  - apiGroups: [""]
+    resources: [persistentvolumeclaims]
+    verbs: [get, list, watch, patch, delete]
+  # Deletes crashed or lost pods, and annotates pods after a dynamic configuration change or when
+  # their volumes are ready. Creates and deletes preflight pods.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [get, list, watch, create, patch, delete]
+  # Sets the readiness gate condition.
+  - apiGroups: [""]
+    resources: [pods/status]
+    verbs: [patch]
+  - apiGroups: [""]
+    resources: [pods/eviction]
+    verbs: [create]
+  # Read by name when the spec enables them. Their CRDs are optional.
+  - apiGroups: [monitoring.coreos.com]
+    resources: [servicemonitors, prometheusrules]
+    verbs: [get, create, patch, delete]
+  # Lists the Events of a StatefulSet, a PVC or a pod only while a pod cannot be created or started.
+  - apiGroups: [""]
+    resources: [events]
+    verbs: [create, list]
+---
+# Cluster-scoped resources.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: {{ $name }}-cluster
+  labels:
+    {{- include "acko.labels" $ | nindent 4 }}
+rules:
+  - apiGroups: [acko.io]
+    resources: [aerospikeclustertemplates]
+    verbs: [list, watch]
+  # Reads the external address and the health of a pod's Kubernetes node.
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [get]
+  # Finds the Kubernetes nodes on which a pod and its volumes can be rescheduled.
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [list]
+  - apiGroups: [""]
+    resources: [persistentvolumes]
+    verbs: [get]
+  {{- if .Values.webhook.enabled }}
+  # Sets the caBundle of the operator's own webhook configurations.
+  - apiGroups: [admissionregistration.k8s.io]
+    resources: [mutatingwebhookconfigurations]
+    resourceNames: ["{{ $name }}-mutating"]
+    verbs: [get, patch]
+  - apiGroups: [admissionregistration.k8s.io]
+    resources: [validatingwebhookconfigurations]
+    resourceNames: ["{{ $name }}-validating"]
+    verbs: [get, patch]
+  {{- end }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: {{ $name }}-cluster
+  labels:
+    {{- include "acko.labels" $ | nindent 4 }}
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: {{ $name }}-cluster
+subjects:
+  - kind: ServiceAccount
+    name: {{ $name }}
+    namespace: {{ $.Release.Namespace | quote }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: {{ $name }}-leader-election
+  namespace: {{ $.Release.Namespace | quote }}
+  labels:
+    {{- include "acko.labels" $ | nindent 4 }}
+rules:
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    verbs: [get, create, update]
+  {{- if and .Values.webhook.enabled (not .Values.webhook.existingSecret) }}
+  # The webhook certificate Secret. RBAC cannot restrict create by name.
+  - apiGroups: [""]
+    resources: [secrets]
+    resourceNames: ["{{ $name }}-webhook-keys"]
+    verbs: [get, patch]
+  - apiGroups: [""]
+    resources: [secrets]
+    verbs: [create]
+  {{- end }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: {{ $name }}-leader-election
+  namespace: {{ $.Release.Namespace | quote }}
+  labels:
+    {{- include "acko.labels" $ | nindent 4 }}
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: {{ $name }}-leader-election
+subjects:
+  - kind: ServiceAccount
+    name: {{ $name }}
+    namespace: {{ $.Release.Namespace | quote }}
+---
+# Aggregated into the built-in view, edit and admin roles. Templates are cluster-scoped, so
+# changing them requires a ClusterRoleBinding.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: {{ $name }}-view
+  labels:
+    {{- include "acko.labels" $ | nindent 4 }}
+    rbac.authorization.k8s.io/aggregate-to-view: "true"
+rules:
+  - apiGroups: [acko.io]
+    resources: [aerospikeclusters, aerospikeclusters/status, aerospikeclusters/scale, aerospikeclustertemplates]
+    verbs: [get, list, watch]
+  - apiGroups: [acko.io]
+    resources: [aerospikebackups, aerospikerestores, aerospikebackupschedules]
+    verbs: [get, list, watch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: {{ $name }}-edit
+  labels:
+    {{- include "acko.labels" $ | nindent 4 }}
+    rbac.authorization.k8s.io/aggregate-to-edit: "true"
+    rbac.authorization.k8s.io/aggregate-to-admin: "true"
+rules:
+  - apiGroups: [acko.io]
+    resources: [aerospikeclusters, aerospikeclusters/scale, aerospikeclustertemplates]
+    verbs: [create, update, patch, delete, deletecollection]
+  - apiGroups: [acko.io]
+    resources: [aerospikebackups, aerospikerestores, aerospikebackupschedules]
+    verbs: [create, update, patch, delete, deletecollection]

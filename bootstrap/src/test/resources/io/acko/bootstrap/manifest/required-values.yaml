@@ -1,0 +1,3 @@
+# The only value that the chart requires.
+image:
+  repository: acko
