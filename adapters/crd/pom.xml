@@ -69,7 +69,6 @@
         <!-- The generator's Maven plugin does not support the post-processing in CrdGenerator. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.3</version>
         <executions>
           <execution>
             <id>write-definitions</id>
