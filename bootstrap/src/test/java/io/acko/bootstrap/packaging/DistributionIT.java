@@ -2,87 +2,131 @@ package io.acko.bootstrap.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.testkit.cluster.RequiredPrograms;
 import java.io.BufferedInputStream;
+import java.io.File;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the CLI archive, unpacked in an empty directory. */
+/** Builds the CLI's release archive, installs it with krew and runs it in an empty environment. */
 class DistributionIT {
   /** The fixed timestamp of the reproducible build. */
   private static final Instant BUILT = Instant.parse("2026-01-01T00:00:00Z");
 
-  private static final int EXECUTABLE = 0755;
-  private static final int PLAIN = 0644;
+  private static final Path SCRIPTS = Path.of("../.ci").toAbsolutePath();
 
   @TempDir static Path folder;
 
+  private static Path work = Path.of("");
+  private static Path archive = Path.of("");
   private static Path home = Path.of("");
-  private static Shell shell = new Shell(Path.of(""));
 
   @BeforeAll
-  static void unpacks() throws IOException, InterruptedException {
-    Path work = Files.createDirectory(folder.resolve("a folder of one's own"));
-    shell = new Shell(work);
-    assertThat(shell.run("tar", "-xzf", archive().toString()).code()).isZero();
-    try (Stream<Path> roots = Files.list(work)) {
-      home = roots.toList().getFirst();
-    }
-  }
-
-  static Path archive() throws IOException {
-    try (Stream<Path> built = Files.list(Path.of("target").toAbsolutePath())) {
-      return built
-          .filter(file -> file.getFileName().toString().matches("acko-\\d.*\\.tar\\.gz"))
-          .findFirst()
-          .orElseThrow(() -> new AssertionError("no archive in target: run mvn package first"));
-    }
-  }
-
-  private static Shell.Result acko(String... words) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of(home.resolve("bin/acko").toString()));
-    command.addAll(List.of(words));
-    return shell.run(command.toArray(String[]::new));
-  }
-
-  @Test
-  void printsVersion() throws IOException, InterruptedException {
-    Shell.Result output = acko("--version");
-    assertThat(output.code()).as(output.out()).isZero();
-    assertThat(output.out()).startsWith("acko 0.");
-  }
-
-  @Test
-  void validatesSample() throws IOException, InterruptedException {
-    Shell.Result validated =
-        acko("validate", "-f", home.resolve("samples/memory-3.yaml").toString());
-    assertThat(validated.code()).as(validated.out()).isZero();
+  static void buildsAndUnpacks() throws IOException, InterruptedException {
+    RequiredPrograms.need("install GNU tar", OS.MAC.isCurrentOs() ? "gtar" : "tar");
+    work = Files.createDirectory(folder.resolve("a folder of one's own"));
+    Path jars = only(Path.of("target").toAbsolutePath(), "acko-[0-9]*.tar.gz");
+    succeed(SCRIPTS.resolve("cli-archive").toString(), jars.toString(), "release");
+    archive = only(work.resolve("release"), "acko-*-{linux,darwin}-{amd64,arm64}.tar.gz");
+    succeed("tar", "-xzf", archive.toString());
+    home = only(work, "acko-*");
   }
 
   @Test
   void runsSimulation() throws IOException, InterruptedException {
-    Shell.Result executed = acko("simulate");
-    assertThat(executed.code()).as(executed.out()).isZero();
-    assertThat(folder.resolve("a folder of one's own/acko-simulation.html")).isNotEmptyFile();
+    assertThat(withoutEnvironment(home.resolve("bin/acko"), "simulate")).contains("▶ user");
+    assertThat(work.resolve("acko-simulation.html")).isNotEmptyFile();
   }
 
   @Test
-  void worksAsKubectlPlugin() throws IOException, InterruptedException {
-    Path link = folder.resolve("kubectl-acko");
-    Files.createSymbolicLink(link, home.resolve("bin/acko"));
-    Shell.Result helped = shell.run(link.toString(), "--help");
-    assertThat(helped.code()).as(helped.out()).isZero();
-    assertThat(helped.out()).contains("kubectl acko");
+  void connectsWithEcKeys() throws Exception {
+    try (EcApiServer server = new EcApiServer()) {
+      Files.writeString(work.resolve("kubeconfig"), server.kubeconfig());
+
+      assertThat(
+              withoutEnvironment(
+                  home.resolve("bin/acko"), "status", "demo", "--kubeconfig", "kubeconfig"))
+          .startsWith("default/demo  Completed");
+    }
+  }
+
+  @Test
+  void installsWithKrewAndCompletes() throws IOException, InterruptedException {
+    RequiredPrograms.need("install it as .ci/run does", "krew");
+    String manifest = succeed(SCRIPTS.resolve("krew-manifest").toString(), "OWNER/REPO", "release");
+    String version = home.getFileName().toString().substring("acko-".length());
+    assertThat(manifest)
+        .contains("/OWNER/REPO/releases/download/v" + version + "/" + archive.getFileName());
+    Files.writeString(work.resolve("acko.yaml"), manifest);
+    Path bin = work.resolve("krew/bin");
+
+    succeed(
+        "env",
+        "KREW_ROOT=" + bin.getParent(),
+        "KREW_NO_UPGRADE_CHECK=1",
+        "krew",
+        "install",
+        "--manifest=acko.yaml",
+        "--archive=" + archive);
+
+    assertThat(withoutEnvironment(bin.resolve("kubectl-acko"), "--help"))
+        .startsWith("Usage: kubectl acko");
+    Path completion =
+        Files.createSymbolicLink(bin.resolve("kubectl_complete-acko"), Path.of("kubectl-acko"));
+    assertThat(withoutEnvironment(completion, "val")).isEqualTo("validate\n:4\n");
+  }
+
+  @Test
+  void runtimeHasEveryModuleThatTheJarsUse() throws IOException, InterruptedException {
+    Set<String> linked =
+        withoutEnvironment(home.resolve("runtime/bin/java"), "--list-modules")
+            .lines()
+            .map(line -> line.split("@")[0])
+            .collect(Collectors.toSet());
+    StringWriter jdeps = new StringWriter();
+    String jars;
+    try (Stream<Path> files = Files.list(home.resolve("lib"))) {
+      jars = files.map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    }
+    ToolProvider.findFirst("jdeps")
+        .orElseThrow()
+        .run(
+            new PrintWriter(jdeps, true),
+            new PrintWriter(jdeps, true),
+            new String[] {"-summary", "--multi-release", "25", "-include", ".*", "-cp", jars});
+
+    // Jackson reads the annotations of java.beans if they exist. That module is large and optional.
+    assertThat(
+            Pattern.compile("(?m)^\\S+ -> ((?:java|jdk)\\.\\S+)$")
+                .matcher(jdeps.toString())
+                .results()
+                .filter(use -> !linked.contains(use.group(1)))
+                .map(MatchResult::group))
+        .as("modules to add to .ci/cli-archive")
+        .singleElement()
+        .asString()
+        .matches("jackson-databind-.*\\.jar -> java\\.desktop");
   }
 
   @Test
@@ -92,17 +136,42 @@ class DistributionIT {
         .extracting(TarArchiveEntry::getName)
         .doesNotHaveDuplicates()
         .allMatch(
-            name -> name.matches("acko-[^/]+/((bin|lib|samples)/[^/]*|LICENSE|acko-sbom.json)?"));
-    for (TarArchiveEntry entry : entries) {
-      assertThat(entry.getLastModifiedTime().toInstant()).as(entry.getName()).isEqualTo(BUILT);
-      assertThat(entry.getLongUserId() + entry.getLongGroupId()).as(entry.getName()).isZero();
-      assertThat(entry.getUserName()).as(entry.getName()).isIn("", "root");
-      int mode = entry.isDirectory() || entry.getName().endsWith("/bin/acko") ? EXECUTABLE : PLAIN;
-      assertThat(entry.getMode() & 0777).as(entry.getName()).isEqualTo(mode);
-    }
-    assertThat(entries)
-        .extracting(TarArchiveEntry::getName)
+            name ->
+                name.matches(
+                    "acko-[^/]+/((bin|lib|samples)/[^/]*|runtime/.*|LICENSE|acko-sbom.json)?"))
         .noneMatch(name -> name.matches(".*(junit|assertj|testcontainers|awaitility).*"));
+    for (TarArchiveEntry entry : entries) {
+      String name = entry.getName();
+      assertThat(entry.getLastModifiedTime().toInstant()).as(name).isEqualTo(BUILT);
+      assertThat(entry.getLongUserId() + entry.getLongGroupId()).as(name).isZero();
+      assertThat(entry.getUserName()).as(name).isEmpty();
+      // The JVM starts the credential plugins of a kubeconfig through jspawnhelper.
+      boolean program = name.matches(".*/(bin/acko|runtime/bin/.*|jspawnhelper|jexec)");
+      assertThat(entry.getMode() & 0777)
+          .as(name)
+          .isEqualTo(entry.isDirectory() || program ? 0755 : 0644);
+    }
+  }
+
+  private static String withoutEnvironment(Path program, String... arguments)
+      throws IOException, InterruptedException {
+    return succeed(
+        Stream.concat(Stream.of("env", "-i", "PATH=", program.toString()), Stream.of(arguments))
+            .toArray(String[]::new));
+  }
+
+  private static String succeed(String... command) throws IOException, InterruptedException {
+    Shell.Result result = new Shell(work).run(command);
+    assertThat(result.code()).as(result.out()).isZero();
+    return result.out();
+  }
+
+  private static Path only(Path directory, String glob) throws IOException {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, glob)) {
+      List<Path> found = StreamSupport.stream(files.spliterator(), false).toList();
+      assertThat(found).as("%s in %s", glob, directory).hasSize(1);
+      return found.getFirst();
+    }
   }
 
   private static List<TarArchiveEntry> entries() throws IOException {
@@ -110,7 +179,7 @@ class DistributionIT {
     try (TarArchiveInputStream tar =
         new TarArchiveInputStream(
             new GzipCompressorInputStream(
-                new BufferedInputStream(Files.newInputStream(archive()))))) {
+                new BufferedInputStream(Files.newInputStream(archive))))) {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
         entries.add(entry);
       }
