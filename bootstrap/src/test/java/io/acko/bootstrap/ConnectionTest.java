@@ -17,8 +17,12 @@ class ConnectionTest {
       apiVersion: v1
       kind: Config
       current-context: here
-      contexts: [{name: here, context: {cluster: here, user: me, namespace: team}}]
-      clusters: [{name: here, cluster: {server: "https://127.0.0.1:1"}}]
+      contexts:
+        - {name: here, context: {cluster: here, user: me, namespace: team}}
+        - {name: there, context: {cluster: there, user: me, namespace: prod}}
+      clusters:
+        - {name: here, cluster: {server: "https://127.0.0.1:1"}}
+        - {name: there, cluster: {server: "https://127.0.0.1:2"}}
       users: [{name: me, user: {token: none}}]
       """;
 
@@ -42,6 +46,31 @@ class ConnectionTest {
     assertThat(result.code()).isEqualTo(1);
     assertThat(result.err()).contains("team/demo").contains("127.0.0.1:1");
     assertThat(result.out()).isEmpty();
+  }
+
+  @Test
+  void contextOptionSelectsServerAndNamespace() {
+    CliRunner.Result result =
+        new CliRunner().run("status", "demo", "--kubeconfig", kubeconfig, "--context", "there");
+
+    assertThat(result.err()).contains("prod/demo", "127.0.0.1:2");
+  }
+
+  @Test
+  void unknownContextNeverFallsBackToTheCurrentOne() {
+    CliRunner.Result result =
+        new CliRunner().run("restart", "demo", "--kubeconfig", kubeconfig, "--context", "typo");
+
+    assertThat(result.code()).isEqualTo(1);
+    assertThat(result.err()).hasLineCount(1).contains("no context 'typo'");
+  }
+
+  @Test
+  void rejectsNameWithKindOrNamespace() {
+    CliRunner.Result result = new CliRunner().run("status", "asc/demo", "--kubeconfig", kubeconfig);
+
+    assertThat(result.code()).isEqualTo(2);
+    assertThat(result.err()).contains("'asc/demo' is not a cluster name");
   }
 
   @Test

@@ -31,6 +31,7 @@ import java.util.Optional;
 /** Wires the CLI's use cases to an API server, with uncached reads and no leader election. */
 public final class CliServicesModule extends AbstractModule {
   private final Optional<Path> kubeconfig;
+  private final Optional<String> context;
   private final Duration requestTimeout;
   private final String identity;
   private final TimeSource time;
@@ -39,8 +40,13 @@ public final class CliServicesModule extends AbstractModule {
    * @param identity a name that is unique to this process
    */
   public CliServicesModule(
-      Optional<Path> kubeconfig, Duration requestTimeout, String identity, TimeSource time) {
+      Optional<Path> kubeconfig,
+      Optional<String> context,
+      Duration requestTimeout,
+      String identity,
+      TimeSource time) {
     this.kubeconfig = kubeconfig;
+    this.context = context;
     this.requestTimeout = requestTimeout;
     this.identity = identity;
     this.time = time;
@@ -55,7 +61,7 @@ public final class CliServicesModule extends AbstractModule {
         .toInstance(
             KubernetesSettings.defaults(
                     kubeconfig, LeaseSettings.defaults("default", identity), OperatorModule.VERSION)
-                .withRequestTimeout(requestTimeout));
+                .with(context, requestTimeout));
   }
 
   @Provides

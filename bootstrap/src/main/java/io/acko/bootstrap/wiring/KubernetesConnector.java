@@ -28,11 +28,15 @@ final class KubernetesConnector implements ClusterConnector {
   }
 
   @Override
-  public CliServices connect(Optional<String> kubeconfig) {
+  public CliServices connect(Optional<String> kubeconfig, Optional<String> context) {
     OperatorSettings settings = settings(kubeconfig);
     return Injectors.wire(
         new CliServicesModule(
-            settings.kubeconfig(), settings.requestTimeout(), "acko_" + UUID.randomUUID(), time),
+            settings.kubeconfig(),
+            context,
+            settings.requestTimeout(),
+            "acko_" + UUID.randomUUID(),
+            time),
         CliServices.class);
   }
 

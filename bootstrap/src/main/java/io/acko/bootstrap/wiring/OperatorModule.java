@@ -49,6 +49,7 @@ import io.acko.bootstrap.lifecycle.VirtualThreadReconcileExecutor;
 import io.acko.domain.backup.BackupPlanner;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -89,6 +90,7 @@ public final class OperatorModule extends AbstractModule {
     OperatorSettings.LeaseConfig lease = settings.lease();
     return new KubernetesSettings(
         settings.kubeconfig(),
+        Optional.empty(),
         Set.copyOf(settings.namespaces()),
         settings.selector(),
         new KubernetesSettings.LeaseSettings(

@@ -93,9 +93,13 @@ public final class KubernetesModule extends AbstractModule {
   static KubernetesSession session(KubernetesSettings settings, RequestMetrics metrics) {
     return new KubernetesSession(
         KubernetesClients.create(
-            settings.kubeconfig(), settings.version(), settings.requestTimeout(), metrics),
+            settings.kubeconfig(),
+            settings.context(),
+            settings.version(),
+            settings.requestTimeout(),
+            metrics),
         KubernetesClients.create(
-            settings.kubeconfig(), settings.version(), LEASE_REQUEST, metrics));
+            settings.kubeconfig(), settings.context(), settings.version(), LEASE_REQUEST, metrics));
   }
 
   @Provides

@@ -30,7 +30,11 @@ class BrokenKubeconfigTest {
     assertThatThrownBy(
             () ->
                 KubernetesClients.create(
-                    Optional.empty(), "test", Duration.ofSeconds(1), new RequestMetrics()))
+                    Optional.empty(),
+                    Optional.empty(),
+                    "test",
+                    Duration.ofSeconds(1),
+                    new RequestMetrics()))
         .hasMessageContaining("KUBECONFIG")
         .hasMessageNotContaining("hunter2")
         .hasNoCause();

@@ -71,7 +71,11 @@ class UnreachableServerTest {
     environment = new ApiContractEnvironment(controlPlane);
     client =
         KubernetesClients.create(
-            Optional.of(controlPlane.kubeconfig()), "test", TIMEOUT, new RequestMetrics());
+            Optional.of(controlPlane.kubeconfig()),
+            Optional.empty(),
+            "test",
+            TIMEOUT,
+            new RequestMetrics());
     api = new RestClient(client, TIMEOUT);
     ConversionCache conversions = new ConversionCache();
     watch =

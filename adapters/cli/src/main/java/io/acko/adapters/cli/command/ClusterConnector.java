@@ -4,8 +4,12 @@ import java.util.Optional;
 
 /** Connects commands to an API server. Without a kubeconfig argument the environment decides. */
 public interface ClusterConnector {
-  /** Opens a connection, which the caller must close. */
-  CliServices connect(Optional<String> kubeconfig);
+  /**
+   * Opens a connection, which the caller must close.
+   *
+   * @param context the kubeconfig context; if empty, the current one
+   */
+  CliServices connect(Optional<String> kubeconfig, Optional<String> context);
 
   /** Returns whether any API server is configured, reachable or not. */
   boolean isConfigured(Optional<String> kubeconfig);

@@ -1,5 +1,6 @@
 package io.acko.adapters.cli.command;
 
+import io.acko.adapters.ui.file.UsageException;
 import io.acko.domain.spec.ClusterKey;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -15,22 +16,30 @@ final class ConnectionOptions {
   @Option(
       names = "--kubeconfig",
       paramLabel = "FILE",
-      description =
-          "Kubeconfig file (default: ACKO_KUBECONFIG, KUBECONFIG, ~/.kube/config, then "
-              + "the pod's service account).")
+      description = "Kubeconfig file (default: ACKO_KUBECONFIG, then the same as kubectl).")
   private String kubeconfig = "";
+
+  @Option(
+      names = "--context",
+      paramLabel = "NAME",
+      description = "Kubeconfig context (default: the current context).")
+  private Optional<String> context = Optional.empty();
 
   /** Opens a connection, which the caller must close. */
   CliServices open(CliEnvironment env) {
-    return env.connector().connect(kubeconfig());
+    return env.connector().connect(kubeconfig(), context);
   }
 
   /** Returns whether any API server is configured, reachable or not. */
   boolean isConfigured(CliEnvironment env) {
-    return env.connector().isConfigured(kubeconfig());
+    return context.isPresent() || env.connector().isConfigured(kubeconfig());
   }
 
   ClusterKey key(CliServices services, String name) {
+    if (name.contains("/")) {
+      throw new UsageException(
+          "'" + name + "' is not a cluster name; specify only the name, and the namespace with -n");
+    }
     return new ClusterKey(namespace(services), name);
   }
 

@@ -1,5 +1,6 @@
 package io.acko.adapters.kubernetes.client;
 
+import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -16,17 +17,29 @@ public final class KubernetesClients {
 
   private KubernetesClients() {}
 
-  /** Creates a client that counts its requests. */
+  /**
+   * Creates a client that counts its requests.
+   *
+   * @param context the kubeconfig context; if empty, the current one
+   * @throws IllegalStateException if the kubeconfig is missing or invalid, or lacks the context
+   */
   public static KubernetesClient create(
-      Optional<Path> kubeconfig, String version, Duration timeout, RequestMetrics metrics) {
+      Optional<Path> kubeconfig,
+      Optional<String> context,
+      String version,
+      Duration timeout,
+      RequestMetrics metrics) {
     int millis = Math.toIntExact(timeout.toMillis());
     // The default is KUBECONFIG or ~/.kube/config, then the pod's service account.
     Config found =
         kubeconfig
-            .map(KubernetesClients::read)
-            .orElseGet(() -> requireConfigured(autoConfigured()));
+            .map(file -> read(file, context))
+            .orElseGet(() -> requireConfigured(autoConfigured(context)));
+    context.ifPresent(name -> requireContext(found, name));
     Config config =
         new ConfigBuilder(found)
+            // Autoconfiguration would mix in the credentials of the current context.
+            .withAutoConfigure(context.isEmpty() && Boolean.TRUE.equals(found.getAutoConfigure()))
             .withUserAgent("acko/" + version)
             .withConnectionTimeout(millis)
             .withRequestTimeout(millis)
@@ -41,11 +54,13 @@ public final class KubernetesClients {
 
   /** Returns whether a kubeconfig or an in-cluster configuration is available. */
   static boolean isConfigured(Optional<Path> kubeconfig) {
-    return kubeconfig.isPresent() || !isFallback(autoConfigured());
+    return kubeconfig.isPresent() || !isFallback(autoConfigured(Optional.empty()));
   }
 
-  private static Config autoConfigured() {
-    return load(() -> Config.autoConfigure(null), "the file in KUBECONFIG or ~/.kube/config");
+  private static Config autoConfigured(Optional<String> context) {
+    return load(
+        () -> Config.autoConfigure(context.orElse(null)),
+        "the file in KUBECONFIG or ~/.kube/config");
   }
 
   /** Drops the parser's exception, because it quotes the line, which may contain a token. */
@@ -62,8 +77,19 @@ public final class KubernetesClients {
         && System.getenv("KUBERNETES_SERVICE_HOST") == null;
   }
 
-  private static Config read(Path file) {
-    return load(() -> Config.fromKubeconfig(file.toFile()), file.toString());
+  private static Config read(Path file, Optional<String> context) {
+    return load(() -> Config.fromKubeconfig(context.orElse(null), file.toFile()), file.toString());
+  }
+
+  /** The client library would use the current context instead, which may be another cluster. */
+  private static void requireContext(Config found, String name) {
+    NamedContext selected = found.getCurrentContext();
+    if (selected == null || !name.equals(selected.getName())) {
+      throw new IllegalStateException(
+          "the kubeconfig has no context '"
+              + name
+              + "'; list them with: kubectl config get-contexts");
+    }
   }
 
   /** Without any configuration, the client library falls back to the in-cluster address. */

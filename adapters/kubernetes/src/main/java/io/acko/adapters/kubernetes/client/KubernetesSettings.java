@@ -11,6 +11,7 @@ import java.util.Set;
  * The settings of the Kubernetes adapter.
  *
  * @param kubeconfig if empty, {@code KUBECONFIG} or the pod's service account is used
+ * @param context the kubeconfig context; if empty, the current one
  * @param namespaces the namespaces to watch; empty for all
  * @param selector selects the clusters to reconcile
  * @param lease the leader election settings
@@ -23,6 +24,7 @@ import java.util.Set;
  */
 public record KubernetesSettings(
     Optional<Path> kubeconfig,
+    Optional<String> context,
     Set<String> namespaces,
     ManagedClusterSelector selector,
     LeaseSettings lease,
@@ -51,6 +53,7 @@ public record KubernetesSettings(
       Optional<Path> kubeconfig, LeaseSettings lease, String version) {
     return new KubernetesSettings(
         kubeconfig,
+        Optional.empty(),
         Set.of(),
         ManagedClusterSelector.ALL,
         lease,
@@ -61,10 +64,11 @@ public record KubernetesSettings(
         WebhookObjects.of(lease.namespace(), WebhookObjects.NAME));
   }
 
-  /** Returns a copy with a different request timeout. */
-  public KubernetesSettings withRequestTimeout(Duration timeout) {
+  /** Returns a copy with a different kubeconfig context and request timeout. */
+  public KubernetesSettings with(Optional<String> newContext, Duration timeout) {
     return new KubernetesSettings(
         kubeconfig,
+        newContext,
         namespaces,
         selector,
         lease,

@@ -50,7 +50,8 @@ class KubernetesClientsTest {
     System.setProperty(
         Config.KUBERNETES_AUTH_SERVICEACCOUNT_TOKEN_FILE_SYSTEM_PROPERTY, token.toString());
     try (KubernetesClient client =
-        KubernetesClients.create(Optional.empty(), "test", TIMEOUT, new RequestMetrics())) {
+        KubernetesClients.create(
+            Optional.empty(), Optional.empty(), "test", TIMEOUT, new RequestMetrics())) {
       RestClient api = new RestClient(client, TIMEOUT);
       assertThat(api.get(NAMESPACE))
           .isInstanceOfSatisfying(
@@ -68,7 +69,11 @@ class KubernetesClientsTest {
 
     try (KubernetesClient client =
         KubernetesClients.create(
-            Optional.of(controlPlane.kubeconfig()), "test", TIMEOUT, new RequestMetrics())) {
+            Optional.of(controlPlane.kubeconfig()),
+            Optional.empty(),
+            "test",
+            TIMEOUT,
+            new RequestMetrics())) {
       assertThat(client.getMasterUrl().toString()).startsWith(admin.getMasterUrl());
       assertThat(client.getConfiguration().getRequestRetryBackoffLimit()).isZero();
       assertThat(client.getConfiguration().getUserAgent()).isEqualTo("acko/test");

@@ -66,6 +66,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
     client =
         KubernetesClients.create(
             Optional.of(controlPlane.kubeconfig()),
+            Optional.empty(),
             "test",
             Duration.ofSeconds(10),
             new RequestMetrics());

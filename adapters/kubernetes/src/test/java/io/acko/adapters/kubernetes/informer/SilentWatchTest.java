@@ -44,7 +44,11 @@ class SilentWatchTest {
   private void startCaches(Duration requestTimeout) {
     client =
         KubernetesClients.create(
-            Optional.of(controlPlane.kubeconfig()), "test", requestTimeout, new RequestMetrics());
+            Optional.of(controlPlane.kubeconfig()),
+            Optional.empty(),
+            "test",
+            requestTimeout,
+            new RequestMetrics());
     caches =
         new NamespaceInformers(
             new InformerFactory(client, Optional.of(environment.namespace())), now);

@@ -39,7 +39,11 @@ class LeaderElectionLoopTest {
   void begin() {
     client =
         KubernetesClients.create(
-            Optional.of(controlPlane.kubeconfig()), "test", REQUEST, new RequestMetrics());
+            Optional.of(controlPlane.kubeconfig()),
+            Optional.empty(),
+            "test",
+            REQUEST,
+            new RequestMetrics());
     namespace = ScratchNamespace.create(client, "lease");
   }
 

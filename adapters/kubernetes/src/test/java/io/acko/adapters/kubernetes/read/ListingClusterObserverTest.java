@@ -64,7 +64,11 @@ class ListingClusterObserverTest extends ClusterObserverContract {
     environment.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
     try (KubernetesClient client =
         KubernetesClients.create(
-            Optional.of(controlPlane.kubeconfig()), "test", TIMEOUT, new RequestMetrics())) {
+            Optional.of(controlPlane.kubeconfig()),
+            Optional.empty(),
+            "test",
+            TIMEOUT,
+            new RequestMetrics())) {
       ConversionCache conversions = new ConversionCache();
       InformerClusterWatch watch =
           new InformerClusterWatch(

@@ -56,6 +56,7 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
     client =
         KubernetesClients.create(
             Optional.of(controlPlane.kubeconfig()),
+            Optional.empty(),
             "test",
             Duration.ofSeconds(10),
             new RequestMetrics());
