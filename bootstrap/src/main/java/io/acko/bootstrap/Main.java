@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** The entry point of the {@code acko} command. */
 @CommandLine.Command(
@@ -25,6 +27,12 @@ import picocli.CommandLine;
     description = "A Kubernetes operator for Aerospike Community Edition.",
     mixinStandardHelpOptions = true,
     version = "acko 0.1.0",
+    footerHeading = "Examples:%n",
+    footer = {
+      "  ${COMMAND-NAME} status demo -n data",
+      "  ${COMMAND-NAME} plan -f demo.yaml",
+      "  ${COMMAND-NAME} explain spec.size"
+    },
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
       "0:success",
@@ -32,12 +40,21 @@ import picocli.CommandLine;
       "2:invalid argument or setting",
       "3:a required tool or component is missing"
     })
-public final class Main {
+public final class Main implements Callable<Integer> {
   /** Guice's class file reader does not support this JDK and logs long warnings about it. */
   private static final Logger LINE_NUMBERS =
       Logger.getLogger("com.google.inject.internal.util.LineNumbers");
 
+  @CommandLine.Spec private CommandSpec spec = CommandSpec.create();
+
   private Main() {}
+
+  /** Prints the help, because no command was given. */
+  @Override
+  public Integer call() {
+    spec.commandLine().usage(spec.commandLine().getErr());
+    return spec.exitCodeOnInvalidInput();
+  }
 
   public static void main(String[] args) {
     LINE_NUMBERS.setLevel(Level.OFF);
@@ -56,8 +73,9 @@ public final class Main {
   }
 
   static CommandLine commandLine(CommandLineModule module) {
-    List<Object> commands = new ArrayList<>(List.of(new RunCommand()));
-    commands.addAll(Injectors.wire(module, Commands.class).all());
+    List<Object> commands = new ArrayList<>(Injectors.wire(module, Commands.class).all());
+    commands.add(new RunCommand());
+    commands.add(new CommandLine.HelpCommand());
     return withCommands(commands);
   }
 
@@ -67,9 +85,11 @@ public final class Main {
     line.setCaseInsensitiveEnumValuesAllowed(true);
     // The help must show "kubectl acko" when running as a kubectl plugin.
     line.setCommandName(System.getProperty("acko.command", line.getCommandName()));
-    line.getSubcommands()
-        .values()
-        .forEach(command -> SettingOptions.declare(command.getCommandSpec()));
+    for (CommandLine command : line.getSubcommands().values()) {
+      SettingOptions.declare(command.getCommandSpec());
+      command.getCommandSpec().version(line.getCommandSpec().version());
+    }
+    line.setParameterExceptionHandler(new UsageErrors());
     line.setExecutionExceptionHandler(
         (thrown, command, _) -> {
           Collection<String> why =

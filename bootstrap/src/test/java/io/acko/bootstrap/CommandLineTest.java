@@ -70,6 +70,18 @@ class CommandLineTest {
   }
 
   @Test
+  void printsHelpWithoutCommand() {
+    assertThat(run()).isEqualTo(2);
+    assertThat(err.toString()).startsWith("Usage: acko").contains("status");
+  }
+
+  @Test
+  void commandsPrintTheVersionToo() {
+    assertThat(run("status", "--version")).isZero();
+    assertThat(out.toString()).startsWith("acko 0.");
+  }
+
+  @Test
   void helpListsCommandsAndExitCodes() {
     assertThat(run("--help")).isZero();
     assertThat(out.toString()).contains("simulate").contains("Exit codes");

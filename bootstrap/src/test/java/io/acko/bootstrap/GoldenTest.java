@@ -25,6 +25,7 @@ class GoldenTest {
           validate-warned    | 0 | validate -f GIVEN/warned.yaml
           validate-templated | 1 | validate -f GIVEN/templated.yaml
           validate-json      | 0 | validate -f GIVEN/warned.yaml -o json
+          validate-json-bad  | 2 | validate -f GIVEN/no-such-file.yaml -o json
           render-conf        | 0 | render --conf -f samples/file-3.yaml
           render-rejected    | 1 | render -f GIVEN/broken.yaml
           plan-create        | 0 | plan --simulate --no-simulation -f samples/file-3.yaml
@@ -42,6 +43,14 @@ class GoldenTest {
           explain-section    | 0 | explain network.heartbeat
           explain-unknown    | 2 | explain spec.aerospikeConfg
           help               | 0 | --help
+          usage-command      | 2 | statsu
+          usage-version      | 2 | version
+          usage-option       | 2 | status demo --namepsace=data
+          usage-argument     | 2 | status demo other
+          usage-value        | 2 | status demo -o yaml
+          usage-profile      | 2 | simulate --profile fast
+          usage-missing      | 2 | validate
+          help-status        | 0 | help status
           help-simulate      | 0 | simulate --help
           """)
   void outputMatchesGoldenFile(String name, int code, String words) throws IOException {

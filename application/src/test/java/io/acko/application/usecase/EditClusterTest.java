@@ -18,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -123,6 +124,11 @@ class EditClusterTest {
     @Override
     public Reading<List<Event>> events(ClusterKey key) {
       return new Reading.Known<>(List.of());
+    }
+
+    @Override
+    public Reading<Map<String, String>> podNodes(ClusterKey key) {
+      return new Reading.Known<>(Map.of());
     }
 
     @Override

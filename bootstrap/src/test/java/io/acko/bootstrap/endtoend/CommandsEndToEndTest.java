@@ -57,6 +57,15 @@ class CommandsEndToEndTest {
       assertThat(status.out()).contains("breaker   Closed").contains("aerospike cluster size 3");
       assertThat(YamlCodec.read("json", json.out()).getFirst().object().text("status", "phase"))
           .contains("Completed");
+      String node =
+          rig.client
+              .pods()
+              .inNamespace(rig.namespace.name())
+              .withName(NAME + "-0-0")
+              .get()
+              .getSpec()
+              .getNodeName();
+      assertThat(status.out()).containsPattern(NAME + "-0-0 .* " + node + " ");
       assertThat(List.of(plan, same, status, json))
           .extracting(CliRunner.Result::code)
           .containsOnly(0);

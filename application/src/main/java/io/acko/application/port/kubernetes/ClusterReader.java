@@ -7,9 +7,10 @@ import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** Reads an AerospikeCluster and its Events from the API server, without a cache. */
+/** Reads an AerospikeCluster, its Events and its pods from the API server, without a cache. */
 public interface ClusterReader {
 
   /** Returns the complete resource, or an unknown result if the request fails. Never throws. */
@@ -17,6 +18,9 @@ public interface ClusterReader {
 
   /** Returns the cluster's Events, oldest first. Never throws. */
   Reading<List<Event>> events(ClusterKey key);
+
+  /** Returns the Kubernetes node of each scheduled pod, by pod name. Never throws. */
+  Reading<Map<String, String>> podNodes(ClusterKey key);
 
   /**
    * A Kubernetes Event.

@@ -3,11 +3,13 @@ package io.acko.application.port.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.application.port.ContractEnvironment;
+import io.acko.application.port.Fixtures;
 import io.acko.application.port.kubernetes.ClusterReader.Event;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterStatus;
@@ -79,6 +81,20 @@ public abstract class ClusterReaderContract {
     List<Event> none = known(records().events(environment().createCluster().key()));
 
     assertThat(none).isEmpty();
+  }
+
+  @Test
+  void readsNodesOnlyOfGivenClustersPods() {
+    ClusterResource one = world().createCluster();
+    ClusterResource other = world().createCluster();
+    ObservedObject set = world().create(one.key(), Fixtures.statefulSet(one));
+    String pod = one.names().pod(0, 0);
+    world().createPod(one.key(), pod, set.ref(), set.uid());
+
+    assertThat(known(records().podNodes(one.key())))
+        .containsOnlyKeys(pod)
+        .allSatisfy((_, node) -> assertThat(node).isNotBlank().isNotEqualTo(pod));
+    assertThat(known(records().podNodes(other.key()))).isEmpty();
   }
 
   private Optional<JsonObject> stored(ClusterKey key) {

@@ -1,5 +1,6 @@
 package io.acko.adapters.cli.bundle;
 
+import io.acko.adapters.cli.output.ClusterReport;
 import io.acko.adapters.cli.output.PlanPrinter;
 import io.acko.adapters.cli.output.StatusDocument;
 import io.acko.adapters.cli.output.StatusPrinter;
@@ -8,10 +9,7 @@ import io.acko.adapters.ui.text.Redaction;
 import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.plan.ChangePreview;
 import io.acko.application.plan.PreviewResult;
-import io.acko.application.port.kubernetes.ClusterReader.Event;
-import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonArray;
-import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
@@ -22,7 +20,6 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -34,18 +31,10 @@ import java.util.zip.ZipOutputStream;
  * The diagnostic files of one cluster, with secrets redacted.
  *
  * @param version the CLI version
- * @param object the stored AerospikeCluster
- * @param backups the cluster's backups, restores and schedules
  * @param preview what the next reconcile would do
  */
 public record SupportBundle(
-    String version,
-    ClusterKey key,
-    Instant at,
-    JsonObject object,
-    Reading<List<Event>> events,
-    Reading<List<JsonObject>> backups,
-    PreviewResult preview) {
+    String version, ClusterKey key, Instant at, ClusterReport report, PreviewResult preview) {
   private static final int WIDTH = 100;
 
   /** Writes a zip archive. Equal bundles produce identical bytes. */
@@ -65,11 +54,11 @@ public record SupportBundle(
   public Map<String, String> files() {
     Map<String, String> files = new TreeMap<>();
     files.put("README.txt", about());
-    files.put("resource.json", json(object));
-    files.put("status.txt", page(out -> new StatusPrinter(object, events, backups, at).print(out)));
-    files.put("status.json", json(StatusDocument.of(object, events)));
-    files.put("backups.json", json(document(backups.known().map(JsonArray::of))));
-    files.put("breaker.json", json(object.map("status").map("circuitBreaker")));
+    files.put("resource.json", json(report.object()));
+    files.put("status.txt", page(out -> new StatusPrinter(report, at).print(out)));
+    files.put("status.json", json(StatusDocument.of(report)));
+    files.put("backups.json", json(document(report.backups().known().map(JsonArray::of))));
+    files.put("breaker.json", json(report.object().map("status").map("circuitBreaker")));
     switch (preview) {
       case PreviewResult.Unavailable(String why) ->
           files.put("plan.txt", "cannot read the cluster: " + why + "\n");
@@ -134,7 +123,7 @@ public record SupportBundle(
             key,
             at,
             version,
-            object.map("status").text("operatorVersion").orElse("unknown"),
+            report.object().map("status").text("operatorVersion").orElse("unknown"),
             Redaction.PLACEHOLDER);
   }
 }

@@ -1,5 +1,6 @@
 package io.acko.adapters.cli.command;
 
+import io.acko.adapters.cli.output.ClusterReport;
 import io.acko.application.port.kubernetes.BackupClient;
 import io.acko.application.port.kubernetes.ClusterReader;
 import io.acko.application.usecase.EditCluster;
@@ -32,6 +33,12 @@ public record CliServices(
     String namespace,
     Runnable disconnect)
     implements AutoCloseable {
+  /** Reads what belongs to a stored cluster. */
+  ClusterReport report(ClusterKey key, JsonObject object) {
+    return new ClusterReport(
+        object, reader.events(key), backupResources(key), reader.podNodes(key));
+  }
+
   /** Returns all backups, restores and schedules of a cluster. */
   Reading<List<JsonObject>> backupResources(ClusterKey cluster) {
     List<JsonObject> all = new ArrayList<>();

@@ -24,7 +24,7 @@ public final class ExplainCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(
-      paramLabel = "FIELD",
+      paramLabel = "TERM",
       description =
           "A field path or its last segments, an annotation, a rule ID, a condition type or a reason.")
   private String field = "";

@@ -1,5 +1,6 @@
 package io.acko.adapters.cli.command;
 
+import io.acko.adapters.cli.output.ClusterReport;
 import io.acko.adapters.cli.output.ProgressPrinter;
 import io.acko.adapters.cli.output.StatusDocument;
 import io.acko.adapters.cli.output.StatusPrinter;
@@ -7,12 +8,8 @@ import io.acko.adapters.crd.mapping.StatusMapping;
 import io.acko.adapters.crd.yaml.PrettyJson;
 import io.acko.adapters.ui.file.UsageException;
 import io.acko.adapters.ui.text.TextWriter;
-import io.acko.application.port.kubernetes.ClusterReader.Event;
-import io.acko.domain.failure.Reading;
-import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import java.io.PrintWriter;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -57,7 +54,7 @@ public final class StatusCommand implements Callable<Integer> {
         .read(
             name,
             (services, key, object) -> {
-              print(services, key, object);
+              print(services.report(key, object));
               return watch ? watch(services, key) : 0;
             });
   }
@@ -79,15 +76,13 @@ public final class StatusCommand implements Callable<Integer> {
     return result.exitCode();
   }
 
-  private void print(CliServices services, ClusterKey key, JsonObject object) {
-    Reading<List<Event>> events = services.reader().events(key);
+  private void print(ClusterReport report) {
     PrintWriter out = spec.commandLine().getOut();
     if (output.isJson()) {
-      out.println(PrettyJson.write(StatusDocument.of(object, events)));
+      out.println(PrettyJson.write(StatusDocument.of(report)));
       out.flush();
     } else {
-      new StatusPrinter(object, events, services.backupResources(key), env.time().now())
-          .print(new TextWriter(out, env.columns()));
+      new StatusPrinter(report, env.time().now()).print(new TextWriter(out, env.columns()));
     }
   }
 }

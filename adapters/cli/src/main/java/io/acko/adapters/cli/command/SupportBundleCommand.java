@@ -57,9 +57,7 @@ public final class SupportBundleCommand implements Callable<Integer> {
         env.version(),
         key,
         env.time().now(),
-        object,
-        services.reader().events(key),
-        services.backupResources(key),
+        services.report(key, object),
         services.plan().plan(key, ClusterSpec.read(object.map("spec"))));
   }
 

@@ -70,16 +70,24 @@ public final class ValidateCommand implements Callable<Integer> {
           ours -> results.add(validator.validate(one, ours, before(validator, stored, one, ours))),
           () -> others.add(one.kind() + "/" + one.name()));
     }
-    if (results.isEmpty()) {
-      all.requireValid();
-      throw new UsageException(
-          "no acko.io resource in " + files.text() + "; " + InputFiles.describe(given));
+    List<String> inputErrors = new ArrayList<>(all.errors());
+    if (results.isEmpty() && inputErrors.isEmpty()) {
+      inputErrors.add("no acko.io resource in " + files.text() + "; " + InputFiles.describe(given));
     }
-    print(new ValidationPrinter(results, others));
-    all.requireValid();
-    boolean bad =
-        results.stream().anyMatch(one -> strict ? !one.problems().isEmpty() : one.errors() > 0);
-    return bad ? 1 : 0;
+    boolean valid =
+        inputErrors.isEmpty()
+            && results.stream()
+                .allMatch(one -> strict ? one.problems().isEmpty() : one.errors() == 0);
+    ValidationPrinter printer = new ValidationPrinter(results, others);
+    PrintWriter out = spec.commandLine().getOut();
+    if (output.isJson()) {
+      out.println(PrettyJson.write(printer.document(valid, inputErrors)));
+      out.flush();
+    } else if (!results.isEmpty()) {
+      printer.print(new TextWriter(out, env.columns()));
+    }
+    new InputFiles(given, inputErrors).requireValid();
+    return valid ? 0 : 1;
   }
 
   private void requireOneOf(List<ParsedResource> given, List<ParsedResource> stored) {
@@ -107,15 +115,5 @@ public final class ValidateCommand implements Callable<Integer> {
     return stored(after, stored)
         .filter(old -> OfflineValidator.kind(old).equals(Optional.of(kind)))
         .map(old -> validator.withDefaults(old, kind, Optional.empty()));
-  }
-
-  private void print(ValidationPrinter page) {
-    PrintWriter out = spec.commandLine().getOut();
-    if (output.isJson()) {
-      out.println(PrettyJson.write(page.document()));
-      out.flush();
-    } else {
-      page.print(new TextWriter(out, env.columns()));
-    }
   }
 }

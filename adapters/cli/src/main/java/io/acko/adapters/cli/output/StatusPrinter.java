@@ -39,25 +39,17 @@ public final class StatusPrinter {
   private final JsonObject metadata;
   private final JsonObject stored;
   private final ClusterStatus status;
-  private final Reading<List<Event>> events;
-  private final Reading<List<JsonObject>> backups;
+  private final ClusterReport report;
   private final Instant now;
 
   /**
-   * @param object the whole AerospikeCluster resource
-   * @param backups the cluster's backups, restores and schedules
    * @param now the time that ages are relative to
    */
-  public StatusPrinter(
-      JsonObject object,
-      Reading<List<Event>> events,
-      Reading<List<JsonObject>> backups,
-      Instant now) {
-    this.metadata = object.map("metadata");
-    this.stored = object.map("status");
+  public StatusPrinter(ClusterReport report, Instant now) {
+    this.metadata = report.object().map("metadata");
+    this.stored = report.object().map("status");
     this.status = StatusMapping.read(stored);
-    this.events = events;
-    this.backups = backups;
+    this.report = report;
     this.now = now;
   }
 
@@ -90,7 +82,7 @@ public final class StatusPrinter {
     entry(out, "restarts", list("pending: ", status.pendingRestartPods()));
     pods(out);
     restarts(out);
-    BackupPrinter.print(backups, now, out);
+    BackupPrinter.print(report.backups(), now, out);
     conditions(out);
     events(out);
     out.flush();
@@ -185,9 +177,12 @@ public final class StatusPrinter {
     status.pods().forEach((name, pod) -> rows.add(podRow(name, pod)));
     table(
         out,
-        List.of("pod", "ready", "rack", "config", "template", "node", "last restart"),
+        List.of("pod", "ready", "rack", "config", "template", "node ID", "node", "last restart"),
         rows,
         "pods  none in the status");
+    if (!rows.isEmpty() && report.podNodes() instanceof Reading.Unknown<?>(String why)) {
+      out.item("nodes  ", "unknown: " + why);
+    }
   }
 
   private List<String> podRow(String name, PodStatus pod) {
@@ -200,6 +195,7 @@ public final class StatusPrinter {
         abbreviate(pod.configHash()),
         abbreviate(pod.podSpecHash()),
         pod.nodeId().orElse("-"),
+        report.podNodes().known().map(nodes -> nodes.getOrDefault(name, "-")).orElse("unknown"),
         pod.lastRestart().map(last -> age(last.at()) + ": " + last.reason().text()).orElse("-"));
   }
 
@@ -234,7 +230,7 @@ public final class StatusPrinter {
   }
 
   private void events(TextWriter out) {
-    switch (events) {
+    switch (report.events()) {
       case Reading.Unknown<List<Event>>(String why) -> {
         out.blank();
         out.item("events  ", "unknown: " + why);

@@ -61,9 +61,16 @@ public final class ValidationPrinter {
     return number + " " + thing + (number == 1 ? "" : "s");
   }
 
-  /** Returns the results as JSON. */
-  public JsonObject document() {
+  /**
+   * Returns the results as JSON. Scripts rely on its fields, so only add to them.
+   *
+   * @param valid whether the command succeeds
+   * @param inputErrors why files or documents could not be validated
+   */
+  public JsonObject document(boolean valid, List<String> inputErrors) {
     return JsonObject.build()
+        .put("valid", valid)
+        .put("inputErrors", JsonArray.ofTexts(inputErrors))
         .put("errors", all.stream().mapToLong(ValidationResult::errors).sum())
         .put("warnings", all.stream().mapToLong(ValidationResult::warnings).sum())
         .put("objects", JsonArray.of(all.stream().map(ValidationPrinter::document).toList()))
@@ -91,6 +98,7 @@ public final class ValidationPrinter {
         .put("line", result.resource().lines().of(""))
         .put("kind", result.resource().kind())
         .put("name", result.resource().name())
+        .put("namespace", result.resource().object().at("metadata", "namespace"))
         .put("findings", JsonArray.of(findings))
         .build();
   }

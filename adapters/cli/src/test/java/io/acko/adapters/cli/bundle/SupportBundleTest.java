@@ -3,6 +3,7 @@ package io.acko.adapters.cli.bundle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.acko.adapters.cli.output.ClusterReport;
 import io.acko.adapters.crd.yaml.InvalidYamlException;
 import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.adapters.simulation.operator.OperatorProcess;
@@ -86,15 +87,17 @@ class SupportBundleTest {
         "1.2.3",
         KEY,
         NOON,
-        YamlCodec.read("given", HOSTILE).getFirst().object(),
-        new Reading.Known<>(
-            List.of(
-                new Event(
-                    ClusterEvent.Severity.WARNING,
-                    "Failed",
-                    "curl -H 'authorization: basic aHVudGVyMi1t' secret=hunter2-n",
-                    Optional.of(NOON)))),
-        new Reading.Known<>(List.of(YamlCodec.read("given", BACKUP).getFirst().object())),
+        new ClusterReport(
+            YamlCodec.read("given", HOSTILE).getFirst().object(),
+            new Reading.Known<>(
+                List.of(
+                    new Event(
+                        ClusterEvent.Severity.WARNING,
+                        "Failed",
+                        "curl -H 'authorization: basic aHVudGVyMi1t' secret=hunter2-n",
+                        Optional.of(NOON)))),
+            new Reading.Known<>(List.of(YamlCodec.read("given", BACKUP).getFirst().object())),
+            new Reading.Known<>(Map.of())),
         UNSEEN);
   }
 
@@ -152,7 +155,15 @@ class SupportBundleTest {
     JsonObject object = YamlCodec.read("given", "spec: {" + field + "}").getFirst().object();
     SupportBundle bundle =
         new SupportBundle(
-            "1.2.3", KEY, NOON, object, new Reading.Unknown<>("not asked"), NO_BACKUPS, UNSEEN);
+            "1.2.3",
+            KEY,
+            NOON,
+            new ClusterReport(
+                object,
+                new Reading.Unknown<>("not asked"),
+                NO_BACKUPS,
+                new Reading.Known<>(Map.of())),
+            UNSEEN);
 
     String json = bundle.files().get("resource.json");
     assertThat(json).doesNotContain("hunter2").contains("kept");
@@ -191,7 +202,15 @@ class SupportBundleTest {
             .plan(KEY, spec);
     Map<String, String> files =
         new SupportBundle(
-                "1.2.3", KEY, NOON, object, new Reading.Unknown<>("not asked"), NO_BACKUPS, preview)
+                "1.2.3",
+                KEY,
+                NOON,
+                new ClusterReport(
+                    object,
+                    new Reading.Unknown<>("not asked"),
+                    NO_BACKUPS,
+                    new Reading.Known<>(Map.of())),
+                preview)
             .files();
     assertThat(files.get("pods.json")).contains("\"memory-3-0-2\"", "\"ready\"");
     assertThat(files.get("servers.json")).contains("\"memory-3-0-0\"", "\"membership\"");
@@ -214,9 +233,11 @@ class SupportBundleTest {
               "1.2.3",
               KEY,
               NOON,
-              hostile().object(),
-              new Reading.Known<>(List.of(event)),
-              NO_BACKUPS,
+              new ClusterReport(
+                  hostile().report().object(),
+                  new Reading.Known<>(List.of(event)),
+                  NO_BACKUPS,
+                  new Reading.Known<>(Map.of())),
               UNSEEN);
       assertThat(bundle.files().get("status.txt")).contains("--password").doesNotContain("hunter2");
     }

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,33 +42,41 @@ class StatusPrinterTest {
                   "retries are suspended",
                   Optional.of(NOON.minusSeconds(720)))));
 
+  private static final Reading<Map<String, String>> NODES =
+      new Reading.Known<>(Map.of("demo-0-0", "worker-1", "demo-0-1", "worker-2"));
+
   @ParameterizedTest
   @ValueSource(strings = {"status-open", "status-waiting", "status-none"})
   void matchesGoldenFile(String name) throws IOException, InvalidYamlException {
-    StringWriter out = new StringWriter();
-    new StatusPrinter(given(name), EVENTS, backups(name), NOON)
-        .print(new TextWriter(new PrintWriter(out), 100));
-
-    Path golden = RESOURCES.resolve("golden/" + name + ".txt");
-    if (Boolean.getBoolean("pages.write")) {
-      Files.writeString(golden, out.toString());
-    }
-    assertThat(out.toString()).isEqualTo(Files.readString(golden));
+    assertGolden(name + ".txt", text(report(name)));
   }
 
   @Test
-  void reportsUnreadableEventsAndBackupsAsUnknown() throws IOException, InvalidYamlException {
-    StringWriter out = new StringWriter();
-    new StatusPrinter(
-            given("status-none"),
-            new Reading.Unknown<>("events is forbidden"),
-            new Reading.Unknown<>("backups are forbidden"),
-            NOON)
-        .print(new TextWriter(new PrintWriter(out), 100));
+  void jsonMatchesGoldenFile() throws IOException, InvalidYamlException {
+    JsonObject document = StatusDocument.of(report("status-waiting"));
 
-    assertThat(out.toString())
+    assertThat(document.map("status")).isEqualTo(report("status-waiting").object().map("status"));
+    assertGolden("status-waiting.json", PrettyJson.write(document.without("status")) + "\n");
+  }
+
+  @Test
+  void reportsUnreadablePartsAsUnknown() throws IOException, InvalidYamlException {
+    ClusterReport report =
+        new ClusterReport(
+            report("status-open").object(),
+            new Reading.Unknown<>("no events"),
+            new Reading.Unknown<>("no backups"),
+            new Reading.Unknown<>("no pods"));
+
+    assertThat(text(report))
         .contains(
-            "events  unknown: events is forbidden", "backups  unknown: backups are forbidden");
+            "events  unknown: no events", "backups  unknown: no backups", "nodes  unknown: no pods")
+        .containsPattern("AC0000000000000 +unknown");
+    JsonObject document = StatusDocument.of(report);
+    Map<String, String> causes =
+        Map.of("events", "no events", "backups", "no backups", "podNodes", "no pods");
+    assertThat(document.map("unknown").texts()).isEqualTo(causes);
+    assertThat(causes.keySet()).allMatch(part -> document.get(part).isEmpty());
   }
 
   @Test
@@ -78,40 +87,33 @@ class StatusPrinterTest {
           phase: FuturePhase
           conditions: [{type: FutureCondition, status: "True", reason: Why, message: text}]
         """;
+    JsonObject object = YamlCodec.read("acko", yaml).getFirst().object();
+
+    assertThat(text(new ClusterReport(object, EVENTS, new Reading.Known<>(List.of()), NODES)))
+        .contains("FuturePhase", "FutureCondition")
+        .doesNotContain("breaker");
+  }
+
+  private static String text(ClusterReport report) {
     StringWriter out = new StringWriter();
-    new StatusPrinter(
-            YamlCodec.read("acko", yaml).getFirst().object(),
-            EVENTS,
-            new Reading.Known<>(List.of()),
-            NOON)
-        .print(new TextWriter(new PrintWriter(out), 100));
-
-    assertThat(out.toString()).contains("FuturePhase", "FutureCondition").doesNotContain("breaker");
+    new StatusPrinter(report, NOON).print(new TextWriter(new PrintWriter(out), 100));
+    return out.toString();
   }
 
-  @Test
-  void jsonContainsFullStatus() throws IOException, InvalidYamlException {
-    JsonObject object = given("status-open");
-
-    JsonObject document = StatusDocument.of(object, EVENTS);
-
-    assertThat(document.map("status")).isEqualTo(object.map("status"));
-    assertThat(document.list("events").maps()).hasSize(2);
-    assertThat(YamlCodec.read("json", PrettyJson.write(document)).getFirst().object())
-        .isEqualTo(document);
+  private static void assertGolden(String name, String text) throws IOException {
+    Path golden = RESOURCES.resolve("golden/" + name);
+    if (Boolean.getBoolean("pages.write")) {
+      Files.writeString(golden, text);
+    }
+    assertThat(text).isEqualTo(Files.readString(golden));
   }
 
-  private static JsonObject given(String name) throws IOException, InvalidYamlException {
-    return documents(name).getFirst();
-  }
-
-  private static Reading<List<JsonObject>> backups(String name)
-      throws IOException, InvalidYamlException {
-    return new Reading.Known<>(documents(name).stream().skip(1).toList());
-  }
-
-  private static List<JsonObject> documents(String name) throws IOException, InvalidYamlException {
+  /** Reads a file with a cluster, followed by its backup resources. */
+  private static ClusterReport report(String name) throws IOException, InvalidYamlException {
     Path file = RESOURCES.resolve("given/" + name + ".yaml");
-    return YamlCodec.read(name, Files.readString(file)).stream().map(one -> one.object()).toList();
+    List<JsonObject> all =
+        YamlCodec.read(name, Files.readString(file)).stream().map(one -> one.object()).toList();
+    return new ClusterReport(
+        all.getFirst(), EVENTS, new Reading.Known<>(all.subList(1, all.size())), NODES);
   }
 }

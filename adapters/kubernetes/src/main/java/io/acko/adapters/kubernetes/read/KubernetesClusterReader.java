@@ -9,15 +9,18 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Reads a cluster and its Events with one request each. */
+/** Reads a cluster, its Events and its pods with one request each. */
 public final class KubernetesClusterReader implements ClusterReader {
   private final UncachedReader reader;
 
@@ -47,6 +50,24 @@ public final class KubernetesClusterReader implements ClusterReader {
                   .map(KubernetesClusterReader::toEvent)
                   .sorted(Comparator.comparing(event -> event.at().orElse(Instant.EPOCH)))
                   .toList());
+      case Reading.Unknown<JsonObject>(String why) -> new Reading.Unknown<>(why);
+    };
+  }
+
+  @Override
+  public Reading<Map<String, String>> podNodes(ClusterKey key) {
+    ApiPath path =
+        ApiPath.collection(key.namespace(), "v1", ObjectKind.POD.plural())
+            .with("labelSelector", new ObjectNames(key).selectorText());
+    return switch (reader.list(path)) {
+      case Reading.Known<JsonObject>(JsonObject list) -> {
+        Map<String, String> nodes = new TreeMap<>();
+        for (JsonObject pod : list.list("items").maps()) {
+          pod.text("spec", "nodeName")
+              .ifPresent(node -> nodes.put(pod.text("metadata", "name").orElse(""), node));
+        }
+        yield new Reading.Known<>(nodes);
+      }
       case Reading.Unknown<JsonObject>(String why) -> new Reading.Unknown<>(why);
     };
   }

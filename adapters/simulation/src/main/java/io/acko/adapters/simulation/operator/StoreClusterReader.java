@@ -13,11 +13,14 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
-/** Reads clusters and their events from the store, for the CLI. */
+/** Reads clusters, their events and their pods from the store, for the CLI. */
 final class StoreClusterReader implements ClusterReader {
   private final ObjectStore store;
 
@@ -47,6 +50,19 @@ final class StoreClusterReader implements ClusterReader {
             .filter(event -> event.text("regarding").equals(Optional.of(uid)))
             .map(StoreClusterReader::toEvent)
             .toList());
+  }
+
+  @Override
+  public Reading<Map<String, String>> podNodes(ClusterKey key) {
+    Map<String, String> nodes = new TreeMap<>();
+    for (StoredObject pod : store.list(Kinds.POD)) {
+      Map<String, String> labels = pod.metadata().map("labels").texts();
+      if (pod.key().namespace().equals(key.namespace())
+          && labels.entrySet().containsAll(new ObjectNames(key).selector().entrySet())) {
+        StoredPodMapper.of(pod).nodeName().ifPresent(node -> nodes.put(pod.key().name(), node));
+      }
+    }
+    return new Reading.Known<>(nodes);
   }
 
   private static Event toEvent(JsonObject event) {
