@@ -85,11 +85,11 @@ public abstract class ClusterReaderContract {
 
   @Test
   void readsNodesOnlyOfGivenClustersPods() {
-    ClusterResource one = world().createCluster();
-    ClusterResource other = world().createCluster();
-    ObservedObject set = world().create(one.key(), Fixtures.statefulSet(one));
+    ClusterResource one = environment().createCluster();
+    ClusterResource other = environment().createCluster();
+    ObservedObject set = environment().create(one.key(), Fixtures.statefulSet(one));
     String pod = one.names().pod(0, 0);
-    world().createPod(one.key(), pod, set.ref(), set.uid());
+    environment().createPod(one.key(), pod, set.ref(), set.uid());
 
     assertThat(known(records().podNodes(one.key())))
         .containsOnlyKeys(pod)
