@@ -4,7 +4,6 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
@@ -184,9 +183,5 @@ public final class Clusters {
   /** Returns a healthy cluster member with the given pending migrations. */
   public static AerospikeNodeInfo node(String id, int size, String key, long migrations) {
     return Nodes.node(id, size, key, migrations);
-  }
-
-  public static JsonValue text(String text) {
-    return JsonValue.of(text);
   }
 }

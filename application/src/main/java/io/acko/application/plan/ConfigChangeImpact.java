@@ -67,6 +67,6 @@ public record ConfigChangeImpact(int rack, List<String> pods, Optional<ConfigUpd
         .rack(pod.rack())
         .map(rack -> ServerConfig.of(stored.spec(), rack))
         .filter(config -> config.hash().equals(pod.revision().configHash()))
-        .map(now -> new ConfigUpdate(now, now.changeTo(next, stored.names(), desired), false));
+        .map(now -> new ConfigUpdate(now.changeTo(next, stored.names(), desired), false));
   }
 }

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param why the reasons, one clause each
  */
-public record PodImpact(String pod, int rack, Action action, List<String> why) {
+public record PodImpact(String pod, Action action, List<String> why) {
   public PodImpact {
     why = List.copyOf(why);
   }

@@ -61,8 +61,7 @@ public final class PodImpactAnalyzer {
   }
 
   private static PodImpact hibernated(ObservedPod pod) {
-    return new PodImpact(
-        pod.name(), pod.rack(), PodImpact.Action.HIBERNATE, List.of("the cluster hibernates"));
+    return new PodImpact(pod.name(), PodImpact.Action.HIBERNATE, List.of("the cluster hibernates"));
   }
 
   private List<PodImpact> whenRunning() {
@@ -75,9 +74,7 @@ public final class PodImpactAnalyzer {
         String name = names.pod(rack.id(), ordinal);
         ObservedPod pod = existing.remove(name);
         all.add(
-            pod == null
-                ? new PodImpact(name, rack.id(), PodImpact.Action.CREATE, List.of())
-                : of(pod, rack));
+            pod == null ? new PodImpact(name, PodImpact.Action.CREATE, List.of()) : of(pod, rack));
       }
     }
     existing.values().forEach(pod -> all.add(removed(pod)));
@@ -88,7 +85,6 @@ public final class PodImpactAnalyzer {
     boolean listed = desired.racks().stream().anyMatch(rack -> rack.id() == pod.rack());
     return new PodImpact(
         pod.name(),
-        pod.rack(),
         PodImpact.Action.REMOVE,
         List.of(listed ? "the cluster scales down" : "its rack was removed from the spec"));
   }
@@ -114,7 +110,7 @@ public final class PodImpactAnalyzer {
         && PlannedRefills.isRequested(desired, names, operation, pod)) {
       why.add("it returns empty and is refilled from the other replicas");
     }
-    return new PodImpact(pod.name(), rack.id(), action, why);
+    return new PodImpact(pod.name(), action, why);
   }
 
   /** Returns why the pod's template is outdated, or empty if it is up to date. */

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * <p>Not thread-safe: its loop synchronizes access.
  */
-public final class WorkQueue<K extends Comparable<K>> {
+final class WorkQueue<K extends Comparable<K>> {
   /** How long a change waits for related changes. */
   static final Duration DEBOUNCE = Duration.ofMillis(100);
 
@@ -37,7 +37,7 @@ public final class WorkQueue<K extends Comparable<K>> {
    *
    * @param spacing the minimum interval between two change-triggered reconciles of a resource
    */
-  public WorkQueue(Duration spacing) {
+  WorkQueue(Duration spacing) {
     this.spacing = spacing;
   }
 
@@ -65,7 +65,7 @@ public final class WorkQueue<K extends Comparable<K>> {
   }
 
   /** Enqueues a resource that has changed. */
-  public void changed(K key, Instant now) {
+  void changed(K key, Instant now) {
     adjustForClock(now);
     Entry entry = entries.getOrDefault(key, Entry.NEW);
     Entry dirty = new Entry(entry.due(), entry.running(), true, entry.triggered(), entry.started());
@@ -73,7 +73,7 @@ public final class WorkQueue<K extends Comparable<K>> {
   }
 
   /** Enqueues a resource without the debounce delay. */
-  public void enqueueNow(K key, Instant now) {
+  void enqueueNow(K key, Instant now) {
     changed(key, now);
     Optional.ofNullable(entries.get(key))
         .filter(entry -> !entry.running())
@@ -81,7 +81,7 @@ public final class WorkQueue<K extends Comparable<K>> {
   }
 
   /** Returns the most overdue resource and marks it as running until {@link #finished}. */
-  public Optional<K> take(Instant now) {
+  Optional<K> take(Instant now) {
     adjustForClock(now);
     Optional<K> next = first().filter(dueTime -> !dueTime.at().isAfter(now)).map(DueTime::key);
     next.ifPresent(
@@ -93,7 +93,7 @@ public final class WorkQueue<K extends Comparable<K>> {
   }
 
   /** Requeues a resource after its reconcile; earlier if it changed in the meantime. */
-  public void finished(K key, Requeue requeue, Instant now) {
+  void finished(K key, Requeue requeue, Instant now) {
     adjustForClock(now);
     Entry entry = entries.get(key);
     if (entry == null || !entry.running()) {
@@ -104,7 +104,7 @@ public final class WorkQueue<K extends Comparable<K>> {
   }
 
   /** Removes a deleted resource, unless it has been enqueued again. */
-  public void forget(K key) {
+  void forget(K key) {
     Entry entry = entries.get(key);
     if (entry != null && !entry.running() && entry.due().isEmpty()) {
       entries.remove(key);
@@ -112,7 +112,7 @@ public final class WorkQueue<K extends Comparable<K>> {
   }
 
   /** Returns the earliest due time. */
-  public Optional<Instant> nextDue() {
+  Optional<Instant> nextDue() {
     return first().map(DueTime::at);
   }
 
@@ -128,7 +128,7 @@ public final class WorkQueue<K extends Comparable<K>> {
   }
 
   /** Returns a snapshot for metrics. */
-  public WorkQueueState state(Instant now) {
+  WorkQueueState state(Instant now) {
     return new WorkQueueState(
         entries.size(),
         (int) entries.values().stream().filter(entry -> isDue(entry, now)).count(),
@@ -147,11 +147,6 @@ public final class WorkQueue<K extends Comparable<K>> {
         .filter(Duration::isPositive)
         .max(Comparator.naturalOrder())
         .orElse(Duration.ZERO);
-  }
-
-  /** Returns the number of known resources. */
-  public int size() {
-    return entries.size();
   }
 
   /**

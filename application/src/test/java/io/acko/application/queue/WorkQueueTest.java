@@ -116,11 +116,11 @@ class WorkQueueTest {
   void forgetsOnlyIdleClusters() {
     queue.changed(A, T0);
     queue.forget(A);
-    assertThat(queue.size()).isEqualTo(1);
+    assertThat(queue.state(Instant.MAX).clusters()).isEqualTo(1);
     queue.take(T0.plusSeconds(1));
     queue.finished(A, Requeue.ON_CHANGE, T0.plusSeconds(1));
     queue.forget(A);
-    assertThat(queue.size()).isZero();
+    assertThat(queue.state(Instant.MAX).clusters()).isZero();
   }
 
   /** In any call order, a cluster has at most one running reconcile and no change is lost. */

@@ -4,7 +4,7 @@ import io.acko.domain.json.FieldPath;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
-import io.acko.domain.spec.MonitoringDefaults;
+import io.acko.domain.spec.MonitoringSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,14 +48,14 @@ public final class SpecDefaulter {
     List<FieldDefault> defaults = new ArrayList<>();
     defaults.add(
         new FieldDefault(
-            "spec.monitoring.exporterImage", exports, JsonValue.of(MonitoringDefaults.IMAGE)));
+            "spec.monitoring.exporterImage", exports, JsonValue.of(MonitoringSettings.IMAGE)));
     defaults.add(
-        new FieldDefault("spec.monitoring.port", exports, JsonValue.of(MonitoringDefaults.PORT)));
+        new FieldDefault("spec.monitoring.port", exports, JsonValue.of(MonitoringSettings.PORT)));
     defaults.add(
         new FieldDefault(
             "spec.monitoring.serviceMonitor.interval",
             scrapes,
-            JsonValue.of(MonitoringDefaults.INTERVAL)));
+            JsonValue.of(MonitoringSettings.INTERVAL)));
     defaults.add(new FieldDefault("spec.podSpec.multiPodPerHost", onHost, JsonValue.of(false)));
     defaults.add(
         new FieldDefault(

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Creates the validation input for any document, however malformed. */
-public final class ValidationInputFactory {
+final class ValidationInputFactory {
   private static final ClusterSpec NO_CLUSTER = ClusterSpec.read(JsonObject.EMPTY);
 
   private static final ReadResult<JsonObject> NO_TEMPLATE = new ReadResult.NotFound<>();
@@ -22,7 +22,7 @@ public final class ValidationInputFactory {
   private ValidationInputFactory() {}
 
   /** Creates the input for a cluster in an admission request. */
-  public static ValidationInput ofCluster(
+  static ValidationInput ofCluster(
       ObjectNames names,
       JsonObject object,
       ReadResult<JsonObject> template,
@@ -50,7 +50,7 @@ public final class ValidationInputFactory {
    *
    * @param template the template's values; not found if the spec refers to no template
    */
-  public static ValidationInput ofCluster(
+  static ValidationInput ofCluster(
       ObjectNames names, JsonObject spec, ReadResult<JsonObject> template) {
     ClusterKey key = names.cluster();
     JsonObject metadata =
@@ -69,7 +69,7 @@ public final class ValidationInputFactory {
   }
 
   /** Creates the input for a template in an admission request. */
-  public static ValidationInput ofTemplate(JsonObject object, Optional<ValidationInput> before) {
+  static ValidationInput ofTemplate(JsonObject object, Optional<ValidationInput> before) {
     return new ValidationInput(
         ValidatedResourceKind.TEMPLATE,
         object,

@@ -20,9 +20,9 @@ import java.util.Optional;
  * <p>The approval annotation holds a hash of the desired revision, so it is valid for one rollout
  * only and needs no stored state. Reverting to the previously applied spec needs no approval.
  */
-public final class CanaryRollout {
+final class CanaryRollout {
   /** The annotation that approves a rollout. Its value must be the {@linkplain #target target}. */
-  public static final String APPROVAL_ANNOTATION = "acko.io/approve-canary";
+  static final String APPROVAL_ANNOTATION = "acko.io/approve-canary";
 
   private CanaryRollout() {}
 
@@ -30,7 +30,7 @@ public final class CanaryRollout {
    * Returns the hash of the desired revision of all racks. It does not depend on the operator
    * version.
    */
-  public static String target(RackTopology topology) {
+  private static String target(RackTopology topology) {
     StringBuilder revisions = new StringBuilder();
     for (RackStatefulSet set : topology.statefulSets()) {
       DesiredRevision desired = DesiredRevision.of(set.object());

@@ -80,7 +80,7 @@ public record DataLossOverride(ClusterKey cluster, String value, String changeId
   }
 
   /** Returns the command that adds these namespaces to the override. */
-  public String command(Collection<String> namespaces) {
+  private String command(Collection<String> namespaces) {
     Set<String> all = new TreeSet<>(covered());
     all.addAll(namespaces);
     return "kubectl annotate --overwrite -n %s asc %s %s=%s"

@@ -226,7 +226,7 @@ final class MembershipChecks {
   }
 
   /** Reports members whose value is bad or unknown. Unreachable members have their own check. */
-  static <T> List<String> each(
+  private static <T> List<String> each(
       SafetyContext context,
       Function<AerospikeNodeInfo, Reading<T>> fact,
       Predicate<T> good,

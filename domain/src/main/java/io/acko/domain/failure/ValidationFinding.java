@@ -19,11 +19,6 @@ public record ValidationFinding(
     return findings.stream().filter(finding -> finding.severity.isError()).toList();
   }
 
-  /** Returns the findings that do not deny a change, in their order. */
-  public static List<ValidationFinding> warnings(List<ValidationFinding> findings) {
-    return findings.stream().filter(finding -> !finding.severity.isError()).toList();
-  }
-
   /** Formats path, message, fix and rule id as one line. */
   public String text() {
     return path + ": " + message + "; " + fix + " [" + rule + "]";

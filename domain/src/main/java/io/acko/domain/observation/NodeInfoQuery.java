@@ -9,7 +9,6 @@ import static io.acko.domain.aerospike.info.IdentityInfoCommands.NODE;
 import static io.acko.domain.aerospike.info.PeerInfoCommands.SERVICE_CLEAR_STD;
 
 import io.acko.domain.aerospike.info.ClusterInfoCommands;
-import io.acko.domain.aerospike.info.ClusterStableQuery;
 import io.acko.domain.aerospike.info.HostAndPort;
 import io.acko.domain.aerospike.info.InfoCommand;
 import io.acko.domain.aerospike.info.InfoErrorCode;
@@ -86,7 +85,7 @@ public record NodeInfoQuery(int size) {
   }
 
   private InfoCommand<String> stable() {
-    return ClusterInfoCommands.clusterStable(ClusterStableQuery.atSize(size));
+    return ClusterInfoCommands.clusterStable(size);
   }
 
   private ObservedMembership membership(NodeInfoParser statistics, InfoResponses first) {

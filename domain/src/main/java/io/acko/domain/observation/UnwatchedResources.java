@@ -80,11 +80,4 @@ public record UnwatchedResources(
   public ObjectLookup of(ObjectRef ref) {
     return objects.getOrDefault(ref, new ObjectLookup.Failed("not queried"));
   }
-
-  /** Returns a copy with the health of Kubernetes nodes and the node of each local volume. */
-  public UnwatchedResources withNodeHealth(
-      SortedMap<String, Reading<KubernetesNodeHealth>> health, SortedMap<String, String> hosts) {
-    return new UnwatchedResources(
-        objects, schedulableNodes, volumeNodes, events, nodeAddresses, health, hosts);
-  }
 }

@@ -8,9 +8,6 @@ import java.util.stream.Collectors;
 /** Where backups are stored. Each backup is one directory below the prefix. */
 public sealed interface BackupDestination {
 
-  /** Returns the directory that contains the backups, without outer slashes. It may be empty. */
-  String prefix();
-
   /** Returns the destination for display, such as {@code s3://bucket/prefix}. */
   String url();
 

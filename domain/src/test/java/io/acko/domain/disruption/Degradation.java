@@ -140,8 +140,14 @@ record Degradation(String name, Consumer<TestCluster> change) {
     Reading<KubernetesNodeHealth> health =
         new Reading.Known<>(new KubernetesNodeHealth("c", state, Optional.of(since), false));
     return cluster.withUnwatched(
-        UnwatchedResources.NOT_QUERIED.withNodeHealth(
-            new TreeMap<>(Map.of("c", health)), new TreeMap<>()));
+        new UnwatchedResources(
+            new TreeMap<>(),
+            new Reading.Unknown<>("not queried"),
+            new TreeMap<>(),
+            Map.of(),
+            new Reading.Unknown<>("not queried"),
+            new TreeMap<>(Map.of("c", health)),
+            new TreeMap<>()));
   }
 
   private static List<Degradation> ofOtherPods(TestCluster cluster, String subject) {

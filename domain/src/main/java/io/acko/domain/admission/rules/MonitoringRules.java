@@ -8,7 +8,6 @@ import static io.acko.domain.admission.rules.FieldCheck.ifTrue;
 
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonValue;
-import io.acko.domain.spec.MonitoringDefaults;
 import io.acko.domain.spec.MonitoringSettings;
 import java.math.BigInteger;
 import java.util.List;
@@ -41,7 +40,7 @@ final class MonitoringRules {
                   "exporter-image-unpinned",
                   MONITORING + "exporterImage",
                   "'{}' is not pinned, so pods may run different exporter versions",
-                  "use a version tag, such as " + MonitoringDefaults.IMAGE,
+                  "use a version tag, such as " + MonitoringSettings.IMAGE,
                   ifText(MonitoringRules::isUnpinned).in(MonitoringRules::enabled, "exporterImage"))
               .forClustersAndTemplates(),
           ValidationRule.error(

@@ -60,9 +60,10 @@ public final class ClusterInfoCommands {
 
   /**
    * Returns the {@code cluster-stable} command, which yields the cluster key if this Aerospike node
-   * considers the cluster stable.
+   * sees a cluster of this size without migrations.
    */
-  public static InfoCommand<String> clusterStable(ClusterStableQuery query) {
-    return new InfoCommand<>(query.text(), InfoValueParser::hex);
+  public static InfoCommand<String> clusterStable(int size) {
+    return new InfoCommand<>(
+        "cluster-stable:size=" + size + ";ignore-migrations=false", InfoValueParser::hex);
   }
 }

@@ -22,7 +22,7 @@ public record HostAndPort(String host, int port) {
   }
 
   /** Parses {@code host:port}. */
-  static Reading<HostAndPort> read(String text) {
+  private static Reading<HostAndPort> read(String text) {
     Matcher form = FORM.matcher(text);
     if (!form.matches() || Integer.parseInt(form.group(3)) > MAX_PORT) {
       return new Reading.Unknown<>("is not a valid host:port: " + InfoValueParser.abbreviate(text));

@@ -21,12 +21,9 @@ public record InfoErrorCode(int number) {
   /** The cluster is unstable or does not match the query. */
   public static final InfoErrorCode CLUSTER_KEY_MISMATCH = new InfoErrorCode(7);
 
-  public static final InfoErrorCode TIMEOUT = new InfoErrorCode(9);
-
   /** The namespace is missing from the command or unknown to this Aerospike node. */
   public static final InfoErrorCode NAMESPACE = new InfoErrorCode(20);
 
-  public static final InfoErrorCode FORBIDDEN = new InfoErrorCode(22);
   public static final InfoErrorCode ENTERPRISE_ONLY = new InfoErrorCode(25);
 
   /** Formats an error text with this code, as the server does. */

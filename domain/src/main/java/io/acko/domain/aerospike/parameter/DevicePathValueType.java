@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The path of a device or file, optionally followed by the path of its shadow device. */
-public record DevicePathValueType() implements ValueType {
+record DevicePathValueType() implements ValueType {
   @Override
   public Optional<String> validate(List<String> words) {
     return switch (words.size()) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** A 64-bit hexadecimal number. */
-public record HexValueType() implements ValueType {
+record HexValueType() implements ValueType {
   @Override
   public Optional<String> validate(List<String> words) {
     return SingleTokenCheck.validate(

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A host and a port separated by a space, as in a mesh seed. */
-public record HostPortValueType(NumberRange port) implements ValueType {
+record HostPortValueType(NumberRange port) implements ValueType {
   @Override
   public Optional<String> validate(List<String> words) {
     if (words.size() != 2) {

@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A single token of limited length, such as a name, a path or an address. */
-public record StringValueType(String description, int minLength, int maxLength)
-    implements ValueType {
+record StringValueType(String description, int minLength, int maxLength) implements ValueType {
   @Override
   public Optional<String> validate(List<String> words) {
     return SingleTokenCheck.validate(

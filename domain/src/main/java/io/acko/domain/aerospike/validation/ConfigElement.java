@@ -5,9 +5,6 @@ import io.acko.domain.aerospike.conffile.ConfItem;
 /** A parameter value or a section of a parsed Aerospike configuration. */
 public sealed interface ConfigElement permits ConfigValue, ParsedConfigSection {
 
-  /** Returns the path relative to {@code aerospikeConfig}. */
-  String path();
-
   /** Returns this element as an item of {@code aerospike.conf}. */
   ConfItem item();
 }

@@ -26,7 +26,7 @@ public record StoredBackup(
   }
 
   /** Returns the number of records in all namespaces. */
-  public long records() {
+  private long records() {
     return namespaces.stream().mapToLong(Namespace::records).sum();
   }
 

@@ -52,7 +52,7 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
     return OrphanNodes.isOrphan(observed(), pod);
   }
 
-  Reading<ReplicationFactors> running(String pod) {
+  private Reading<ReplicationFactors> running(String pod) {
     return observed().node(pod).flatMap(ReplicationFactors::of);
   }
 

@@ -34,7 +34,7 @@ record MissingMembers(SortedMap<String, Member> pods) {
   }
 
   /** Describes each missing member. */
-  String message() {
+  private String message() {
     return pods.keySet().stream().map(this::describe).collect(Collectors.joining("; "));
   }
 

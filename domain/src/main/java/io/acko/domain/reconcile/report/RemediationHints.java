@@ -95,7 +95,7 @@ public final class RemediationHints {
   }
 
   /** Returns the command that forces a reconcile. */
-  static String forceCommand(ClusterKey key) {
+  private static String forceCommand(ClusterKey key) {
     return "kubectl annotate asc "
         + key.name()
         + " -n "

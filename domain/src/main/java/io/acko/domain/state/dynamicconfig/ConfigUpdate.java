@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *
  * @param avoidsRestart whether the operator applies the whole change to the running node
  */
-public record ConfigUpdate(ServerConfig from, ConfigChangeSet change, boolean avoidsRestart) {
+public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
 
   /**
    * Returns the updates by pod name. A pod is omitted if it runs the desired configuration, or one
@@ -47,16 +47,15 @@ public record ConfigUpdate(ServerConfig from, ConfigChangeSet change, boolean av
               byConsoleLog.computeIfAbsent(
                   // ACKO adds neither this annotation nor a console log.
                   !pod.revision().templateHash().isEmpty(),
-                  added ->
-                      of(desired, from, from.changeTo(next, resource.names(), desired, added))));
+                  added -> of(desired, from.changeTo(next, resource.names(), desired, added))));
         }
       }
     }
     return updates;
   }
 
-  private static ConfigUpdate of(ClusterSpec desired, ServerConfig from, ConfigChangeSet change) {
-    return new ConfigUpdate(from, change, desired.enableDynamicConfigUpdate() && isDynamic(change));
+  private static ConfigUpdate of(ClusterSpec desired, ConfigChangeSet change) {
+    return new ConfigUpdate(change, desired.enableDynamicConfigUpdate() && isDynamic(change));
   }
 
   /** Returns whether every difference can be set on a running node and read back. */

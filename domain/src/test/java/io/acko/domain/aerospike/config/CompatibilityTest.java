@@ -105,7 +105,8 @@ class CompatibilityTest {
             """
                 .formatted(SERVICE, NETWORK, ON_DISK, LOGGING));
     assertThat(ValidationFinding.errors(findings(spec))).isEmpty();
-    assertThat(ValidationFinding.warnings(findings(spec)))
+    assertThat(findings(spec))
+        .filteredOn(finding -> !finding.severity().isError())
         .extracting(ValidationFinding::path)
         .containsExactly("spec.aerospikeConfig.security");
     assertThat(conf(spec))

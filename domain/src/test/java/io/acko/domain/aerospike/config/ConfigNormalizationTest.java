@@ -43,7 +43,8 @@ class ConfigNormalizationTest {
         spec(
             "{size: 3, aerospikeConfig: {namespaces: [{name: a, data-size: 1073741824, storage-engine: {type: memory}}]}}");
     assertThat(conf(spec)).contains("\tstorage-engine memory {\n\t\tdata-size 1073741824\n\t}");
-    assertThat(ValidationFinding.warnings(findings(spec)))
+    assertThat(findings(spec))
+        .filteredOn(finding -> !finding.severity().isError())
         .extracting(ValidationFinding::path)
         .containsExactly("spec.aerospikeConfig.namespaces[0].data-size");
   }
@@ -54,7 +55,8 @@ class ConfigNormalizationTest {
         "{size: 3, image: \"%s\", aerospikeConfig: {namespaces: [{name: a, storage-engine: {type: memory}}]}}";
     assertThat(conf(spec(text.formatted("aerospike:ce-8.1.1.1")))).contains("data-size 536870912");
     assertThat(conf(spec(text.formatted("aerospike:ce-8.0.0.1")))).contains("data-size 268435456");
-    assertThat(ValidationFinding.warnings(findings(spec(text.formatted("aerospike:ce-8.1.1.1")))))
+    assertThat(findings(spec(text.formatted("aerospike:ce-8.1.1.1"))))
+        .filteredOn(finding -> !finding.severity().isError())
         .singleElement()
         .satisfies(warning -> assertThat(warning.message()).contains("minimum"));
   }
@@ -120,7 +122,8 @@ class ConfigNormalizationTest {
     ClusterSpec spec =
         ClusterSpec.read(JsonObject.build().put("size", 2).put("aerospikeConfig", config).build());
     assertThat(conf(spec)).doesNotContain("a.b 3002", "info {", "3003");
-    assertThat(ValidationFinding.warnings(findings(spec)))
+    assertThat(findings(spec))
+        .filteredOn(finding -> !finding.severity().isError())
         .extracting(ValidationFinding::path)
         .containsExactly(
             "spec.aerospikeConfig.network.info",

@@ -7,7 +7,6 @@ import io.acko.domain.aerospike.info.GetConfigContext.Namespace;
 import io.acko.domain.aerospike.info.GetConfigContext.Network;
 import io.acko.domain.aerospike.info.GetConfigContext.Service;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,18 +17,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CommandTextTest {
 
   static Stream<Arguments> commands() {
-    Optional<String> test = Optional.of("test");
+
     return Stream.of(
         Arguments.of(
-            ClusterInfoCommands.clusterStable(ClusterStableQuery.atSize(3)),
-            "cluster-stable:size=3;ignore-migrations=false"),
-        Arguments.of(
-            ClusterInfoCommands.clusterStable(new ClusterStableQuery(Optional.empty(), true, test)),
-            "cluster-stable:ignore-migrations=true;namespace=test"),
-        Arguments.of(
-            ClusterInfoCommands.clusterStable(
-                new ClusterStableQuery(Optional.empty(), false, test)),
-            "cluster-stable:namespace=test"),
+            ClusterInfoCommands.clusterStable(3), "cluster-stable:size=3;ignore-migrations=false"),
         Arguments.of(ClusterInfoCommands.namespace("test"), "namespace/test"),
         Arguments.of(ClusterInfoCommands.RECLUSTER, "recluster:"),
         Arguments.of(ConfigInfoCommands.getConfig(new Service()), "get-config:context=service"),

@@ -23,12 +23,11 @@ final class CommandsByText {
     String name = text.split("[:/]", 2)[0];
     return switch (name) {
       case "build" -> Optional.of(IdentityInfoCommands.BUILD);
-      case "edition" -> Optional.of(IdentityInfoCommands.EDITION);
-      case "release" -> Optional.of(IdentityInfoCommands.RELEASE);
+
       case "node" -> Optional.of(IdentityInfoCommands.NODE);
       case "cluster-name" -> Optional.of(IdentityInfoCommands.CLUSTER_NAME);
       case "namespaces" -> Optional.of(IdentityInfoCommands.NAMESPACES);
-      case "status" -> Optional.of(IdentityInfoCommands.STATUS);
+
       case "service-clear-std" -> Optional.of(PeerInfoCommands.SERVICE_CLEAR_STD);
       case "services-alumni-reset" -> Optional.of(PeerInfoCommands.SERVICES_ALUMNI_RESET);
       case "statistics" -> Optional.of(ClusterInfoCommands.STATISTICS);
@@ -48,8 +47,7 @@ final class CommandsByText {
 
   private static Optional<InfoCommand<?>> withParameters(String name, String text) {
     return switch (name) {
-      case "cluster-stable" ->
-          Optional.of(ClusterInfoCommands.clusterStable(ClusterStableQuery.atSize(3)));
+      case "cluster-stable" -> Optional.of(ClusterInfoCommands.clusterStable(3));
       case "namespace" -> Optional.of(ClusterInfoCommands.namespace("test"));
       case "get-config" -> Optional.of(ConfigInfoCommands.getConfig(new Service()));
       case "set-config", "log-set", "set-log" ->

@@ -78,12 +78,9 @@ class RecordedResponsesTest {
     assertThat(read)
         .contains(
             IdentityInfoCommands.BUILD,
-            IdentityInfoCommands.EDITION,
-            IdentityInfoCommands.RELEASE,
             IdentityInfoCommands.NODE,
             IdentityInfoCommands.CLUSTER_NAME,
             IdentityInfoCommands.NAMESPACES,
-            IdentityInfoCommands.STATUS,
             PeerInfoCommands.SERVICE_CLEAR_STD,
             PeerInfoCommands.SERVICES_ALUMNI_RESET,
             ClusterInfoCommands.STATISTICS,

@@ -25,8 +25,6 @@ final class ResponseNotation {
       case OkResponse.OK -> "ok";
       case String text -> word(text, row);
       case Long number -> "number " + number;
-      case BuildInfo(var edition, var version, var system, var machine, var revision) ->
-          "release " + String.join(" | ", edition, version, system, machine, revision);
 
       case InfoFields fields -> "fields " + fields.all().size() + ": " + chosen(fields, row);
       case List<?> list -> list(list, row);

@@ -310,7 +310,13 @@ class LostPodPolicyTest {
 
   private static TestCluster health(TestCluster cluster, Reading<KubernetesNodeHealth> health) {
     return cluster.withUnwatched(
-        UnwatchedResources.NOT_QUERIED.withNodeHealth(
-            new TreeMap<>(Map.of("c", health)), new TreeMap<>(Map.of("pv-2", "c"))));
+        new UnwatchedResources(
+            new TreeMap<>(),
+            new Reading.Unknown<>("not queried"),
+            new TreeMap<>(),
+            Map.of(),
+            new Reading.Unknown<>("not queried"),
+            new TreeMap<>(Map.of("c", health)),
+            new TreeMap<>(Map.of("pv-2", "c"))));
   }
 }
